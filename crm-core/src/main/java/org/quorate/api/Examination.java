@@ -59,7 +59,6 @@ final class Examination {
         problems.addAll(added(before, after, RoleChecks::problems));
         unreadable(after).ifPresent(problems::add);
         problems.addAll(added(before, after, IdleOptions::of));
-        warnings.addAll(added(before, after, IdleOptions::tuning));
         var state = control.state();
         (risks == Risks.TAKEN ? warnings : problems)
                 .addAll(added(before, after, configuration -> Hazards.grave(state, configuration)));
@@ -137,6 +136,11 @@ final class Examination {
 
     private void check(Primitive primitive, List<Problem> problems, List<Problem> warnings) {
         var path = "primitive " + primitive.id();
+        if (primitive.isFenceDevice() && primitive.agent().type().equals("fence_watchdog")) {
+            problems.add(new Problem(path, "a watchdog needs no device here: set 'watchdog = auto' in"
+                    + " quorated.conf; it is relied on where no device fences a node, or where one fails"));
+            return;
+        }
         switch (control.agents().metadata(primitive.agent())) {
             case Lookup.Found(var metadata) -> {
                 var findings = PrimitiveCheck.check(primitive, metadata);

@@ -1,8 +1,12 @@
 package org.quorate.api;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.model.Claim;
 import org.quorate.model.Configuration;
+import org.quorate.model.Durations;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.OptionCatalog;
@@ -32,8 +36,21 @@ final class Hazards {
 
     /** Those that write to data that another node has too: taken only from who insists. */
     static List<Problem> grave(ClusterState state, Configuration configuration) {
-        return new Hazards(state, configuration).of(Claim.PROMOTE,
-                "; or take the risk with: crm --force configure ...");
+        var hazards = new Hazards(state, configuration);
+        var force = "; or take the risk with: crm --force configure ...";
+        return Stream
+                .concat(hazards.of(Claim.PROMOTE, force).stream(), hazards.missingWatchdog(force).stream())
+                .toList();
+    }
+
+    /** The option says that every node has a watchdog. */
+    private Optional<Problem> missingWatchdog(String andElse) {
+        var timeout = OptionCatalog.property(configuration, "fencing-watchdog-timeout");
+        return Durations.parse(timeout).filter(Duration::isZero).isPresent() || doAllNodesHaveAWatchdog()
+                ? Optional.empty()
+                : Optional
+                        .of(new Problem("property fencing-watchdog-timeout", "not every node has a watchdog:"
+                                + " set 'watchdog = auto' in quorated.conf on every node" + andElse));
     }
 
     /** The others. They stay down until somebody says that the node is off. */

@@ -168,6 +168,7 @@ final class ResourceStatusLines {
             case Request.Move(var to, _, var until) ->
                 object().put("move", to.value()).put("until", until.toString()).done();
             case Request.Stay(var on, _) -> object().put("stay", on.value()).done();
+            case Request.Lock(var to, _, _) -> object().put("lock", to.value()).done();
             case Request.Restart _ -> object().put("restart", true).done();
         };
     }

@@ -107,6 +107,8 @@ final class ResourceStatusJson {
                         .put("until", until.toString()).done();
             case Request.Stay(var on, var asked) ->
                 object().put("stay", on.value()).put("asked", asked).done();
+            case Request.Lock(var to, var asked, var since) ->
+                object().put("lock", to.value()).put("asked", asked).put("since", since.toString()).done();
             case Request.Restart(var asked) -> object().put("restart", asked).done();
         };
     }
@@ -182,6 +184,9 @@ final class ResourceStatusJson {
     }
 
     private static Request request(JsonAt in) {
+        if (in.has("lock")) {
+            return new Request.Lock(Values.node(in, "lock"), in.whole("asked"), in.field("since").instant());
+        }
         if (in.has("stay")) {
             return new Request.Stay(Values.node(in, "stay"), in.whole("asked"));
         }

@@ -28,7 +28,6 @@ import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.setup.ClusterKey;
 import org.quorate.node.HandsEvent;
 import org.quorate.node.HandsState;
-import org.quorate.rules.ClusterOptions;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Owners;
 import org.quorate.state.Roll;
@@ -280,7 +279,7 @@ final class Daemon implements AutoCloseable {
             detection.look(Owners.timings(newest.configuration()));
             membership.watch(Roll.members(newest));
             exempt.look(newest.configuration());
-            executor.allow(ClusterOptions.nodeActionLimit(newest.configuration()));
+            executor.follow(newest.configuration());
             loop.stateChanged();
             dc.stateChanged();
             control.touch();

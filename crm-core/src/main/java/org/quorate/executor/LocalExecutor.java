@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +22,9 @@ import org.quorate.agent.MonitorRunner;
 import org.quorate.agent.NeedsReset;
 import org.quorate.agent.Vault;
 import org.quorate.agent.Watchdog;
-import org.quorate.executor.systemd.SystemdUnits;
 import org.quorate.executor.ExecutorSettings.Tracking;
+import org.quorate.executor.systemd.SystemdUnits;
+import org.quorate.model.Configuration;
 
 /**
  * Everything that runs agents on this node, wired. One per run folder at a time: whoever opens it must hold a
@@ -36,8 +38,7 @@ public final class LocalExecutor implements AutoCloseable {
     public record Reports(Consumer<AgentResult> operations, Consumer<AgentResult> monitors,
             BiConsumer<Long, FenceOutcome> fencing) {}
 
-    private final int usualLimit;
-    private final Turns turns;
+    private final Throttle throttle;
     private final ScheduledExecutorService timer;
     private final ResourceCgroups cgroups;
     private final RecurringMonitors monitors;
@@ -57,20 +58,22 @@ public final class LocalExecutor implements AutoCloseable {
                 Thread.ofPlatform().name("executor-timer").daemon().factory());
         var output = new LeftOutput(settings.output());
         var launcher = new AgentLauncher(settings, cgroups, output, vault);
-        usualLimit = settings.parallel();
-        turns = new Turns(usualLimit);
+        var turns = new Turns(settings.parallel());
+        throttle = new Throttle(settings.parallel(), Throttle::loadOfThisMachine, turns::allow);
         catalog = new InstalledAgents(launcher);
         var attempts = new FenceAttempts(launcher, catalog);
-        var operations = Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
-                new Unfencing(settings.devices(), attempts), units,
-                new LocalChecks(settings.folders().agentState(), LocalChecks.commands(launcher),
-                        (attribute, value) -> bulletin.get().say(attribute, value)));
+        var operations = new TimedOperations(InstantSource.system(),
+                Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
+                        new Unfencing(settings.devices(), attempts), units,
+                        new LocalChecks(settings.folders().agentState(), LocalChecks.commands(launcher),
+                                (attribute, value) -> bulletin.get().say(attribute, value))));
         traces = ResourceTraces.open(settings);
         processes = new ResourceProcesses(settings.nodeToken(), cgroups, traces);
         monitors = new RecurringMonitors(operations, turns, timer, processes, reports.monitors());
         runner = new ProcessAgentRunner(new Reloads(operations, catalog), turns, monitors, traces,
                 reports.operations());
         fencing = new ProcessFenceRunner(attempts, reports.fencing());
+        var _ = timer.scheduleWithFixedDelay(throttle::look, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
         var _ = timer.scheduleWithFixedDelay(output::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -93,9 +96,9 @@ public final class LocalExecutor implements AutoCloseable {
         return new LocalExecutor(settings, vault, reports);
     }
 
-    /** From now on so many operations run at once, and as many monitors; 0 for as many as is usual. */
-    public void allow(int atOnce) {
-        turns.allow(atOnce == 0 ? usualLimit : atOnce);
+    /** From now on as many operations run at once as this configuration allows, and as many monitors. */
+    public void follow(Configuration configuration) {
+        throttle.follow(configuration);
     }
 
     public AgentRunner runner() {

@@ -25,14 +25,14 @@ final class RecurringMonitors implements MonitorRunner {
     /** The first look comes soon, but not while the rest of what has just been started still starts. */
     private static final Duration FIRST = Duration.ofMillis(500);
 
-    private final Operations operations;
+    private final TimedOperations operations;
     private final Turns turns;
     private final ScheduledExecutorService timer;
     private final Consumer<AgentResult> report;
     private final ServiceExits exits;
     private final Map<Long, Monitor> monitors = new ConcurrentHashMap<>();
 
-    RecurringMonitors(Operations operations, Turns turns, ScheduledExecutorService timer,
+    RecurringMonitors(TimedOperations operations, Turns turns, ScheduledExecutorService timer,
             ResourceProcesses processes, Consumer<AgentResult> report) {
         this.operations = operations;
         this.turns = turns;
@@ -148,7 +148,7 @@ final class RecurringMonitors implements MonitorRunner {
                 exits.runs(call.resource());
             }
             finish(new AgentResult(ticket, outcome, started, now));
-            scheduleNext(interval);
+            scheduleNext(operations.rest(call));
         }
 
         /** Under the lock, so that nothing is reported after {@link #end}. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -14,11 +15,7 @@ public final class IdleOptions {
 
     private record Idle(Predicate<String> asks, String why) {}
 
-    private static final Map<String, Idle> PROPERTIES = Map.of("shutdown-lock",
-            new Idle(OptionKind::isTrue,
-                    "resources of a node that was shut down move; to keep one where it is: crm resource"
-                            + " stop, or is-managed=false"),
-            "enable-startup-probes",
+    private static final Map<String, Idle> PROPERTIES = Map.of("enable-startup-probes",
             new Idle(IdleOptions::isFalse, "every node that joins is asked what runs there, for safety"),
             "enable-acl",
             new Idle(OptionKind::isTrue, "who may change what is set by the groups in quorated.conf"),
@@ -28,23 +25,17 @@ public final class IdleOptions {
             "node-pending-timeout",
             new Idle(IdleOptions::isLong, "a node that does not join is not fenced for that"));
 
-    private static final String LIMIT = "how many agents run at once is set for each node, with"
-            + " node-action-limit";
-
-    /** Of these nothing depends on whether they are obeyed, and many configurations have them. */
-    private static final Map<String, Idle> TUNING = Map.of("batch-limit",
-            new Idle(value -> value.matches("-?[1-9]\\d*"), LIMIT), "load-threshold",
-            new Idle(_ -> true, LIMIT), "migration-limit",
-            new Idle(value -> !value.equals("-1"), "each live migration begins when its turn comes"),
-            "fencing-watchdog-timeout",
-            new Idle(value -> !value.equals("0"),
-                    "an armed watchdog is relied on without it, for as long as its driver says"));
-
-    private static final Map<String, Idle> OPERATION = Map.of("start-delay",
-            new Idle(IdleOptions::isLong,
-                    "operations begin when their turn comes; let the agent's start return when the"
-                            + " service is up"),
-            "interval-origin", new Idle(value -> !value.isEmpty(), "monitors recur from when they began"),
+    private static final Map<String, Idle> ENDING = Map.of(OperationTimes.DELAY,
+            new Idle(IdleOptions::isLong, "a stop or a demotion begins at once, for safety"));
+    private static final Map<String, Idle> NOT_RECURRING = Map.of("interval",
+            new Idle(IdleOptions::isLong, "only monitors recur; a deeper look is one with OCF_CHECK_LEVEL"));
+    /** These are done once whatever their interval is, as in Pacemaker; a monitor recurs. */
+    private static final Set<String> STANDARD = Set.of("start", "stop", "promote", "demote", "notify",
+            "reload",
+            "reload-agent", "migrate_to", "migrate_from", "monitor");
+    private static final Map<String, Idle> OPERATION = Map.of(OperationTimes.ORIGIN,
+            new Idle(value -> !value.isEmpty() && OperationTimes.parseOrigin(value).isEmpty(),
+                    "it takes a time such as 02:00 or 2030-01-06T02:00+01:00"),
             "role", new Idle(value -> value.toLowerCase(Locale.ROOT).equals("stopped"),
                     "only what runs is monitored; nodes are asked as they join"));
 
@@ -52,21 +43,19 @@ public final class IdleOptions {
 
     private IdleOptions() {}
 
-    /** Those that only make the cluster faster or slower: whoever sets one is told, and no more. */
-    public static List<Problem> tuning(Configuration configuration) {
-        var idle = new IdleOptions();
-        configuration.properties().forEach(set -> idle.check("property", TUNING, set.values()));
-        return List.copyOf(idle.problems);
-    }
-
     public static List<Problem> of(Configuration configuration) {
         var idle = new IdleOptions();
         configuration.properties().forEach(set -> idle.check("property", PROPERTIES, set.values()));
         configuration.opDefaults().forEach(set -> idle.check("op_defaults", OPERATION, set.values()));
         for (var primitive : configuration.primitives()) {
             for (var operation : primitive.operations()) {
-                idle.check("primitive " + primitive.id() + " op " + operation.name(), OPERATION,
-                        operation.attributes());
+                var path = "primitive " + primitive.id() + " op " + operation.name();
+                idle.check(path, OPERATION, operation.attributes());
+                if (operation.name().equals("stop") || operation.name().equals("demote")) {
+                    idle.check(path, ENDING, operation.attributes());
+                } else if (!STANDARD.contains(operation.name())) {
+                    idle.check(path, NOT_RECURRING, operation.attributes());
+                }
             }
         }
         return List.copyOf(idle.problems);
@@ -82,7 +71,7 @@ public final class IdleOptions {
 
     private void check(String path, Map<String, Idle> options, Map<String, String> values) {
         values.forEach((name, value) -> {
-            var idle = options.get(name);
+            var idle = options.get(OptionCatalog.PROPERTIES.canonical(name));
             if (idle != null && idle.asks().test(value)) {
                 problems.add(new Problem(path + " " + name,
                         "a running cluster does nothing with " + name + "=" + value + ": " + idle.why()));

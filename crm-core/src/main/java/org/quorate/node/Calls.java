@@ -1,6 +1,7 @@
 package org.quorate.node;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -10,6 +11,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.membership.NodeName;
 import org.quorate.model.CloneFacts;
 import org.quorate.model.Operation;
+import org.quorate.model.OperationTimes;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
@@ -48,6 +50,11 @@ final class Calls {
         CloneFacts.of(state.cluster().configuration(), primitive.id(), primitive.id().value(),
                 state.cluster().resourceNodes().size()).ifPresent(facts -> meta.putAll(facts.meta()));
         meta.putAll(run.told());
+        meta.keySet().removeAll(List.of(OperationTimes.DELAY, OperationTimes.ORIGIN));
+        if (run.task() != Task.STOP && run.task() != Task.DEMOTE && !run.isProbe()) {
+            // What ends an owner, or finds one, is never put off.
+            meta.putAll(effective.times(primitive, run.key()).meta());
+        }
         meta.put("on_node", state.self().name().value());
         meta.put("on_node_uuid", state.self().name().value());
         meta.put("timeout", Long.toString(run.timeout().toMillis()));

@@ -52,6 +52,22 @@ public record ClusterOptions(Membership membership, Fencing fencing, StartFailur
         return new Reader(configuration).count("node-action-limit", "node-action-limit", 0);
     }
 
+    /** Option {@code batch-limit}: how many actions run in the cluster at once; 0 for any number. */
+    public static int batchLimit(Configuration configuration) {
+        return new Reader(configuration).count("batch-limit", "batch-limit", 0);
+    }
+
+    /** Option {@code migration-limit}: how many live migrations a node is part of at once; 0 for any. */
+    public static int migrationLimit(Configuration configuration) {
+        return new Reader(configuration).count("migration-limit", "migration-limit", 0);
+    }
+
+    /** Option {@code load-threshold}, in percent of a node's cores; 0 where it is not set. */
+    public static int loadThreshold(Configuration configuration) {
+        return configuration.property("load-threshold").flatMap(Score::parseLeading).map(Score::value)
+                .orElse(0);
+    }
+
     private record Reader(Configuration configuration) {
 
         Optional<String> word(String name, String alias) {

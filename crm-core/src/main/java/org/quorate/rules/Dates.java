@@ -29,7 +29,7 @@ final class Dates {
         return end(during).filter(now::isAfter).isEmpty();
     }
 
-    private static Optional<Instant> end(During during) {
+    static Optional<Instant> end(During during) {
         if (during.end().isPresent() || during.duration().isEmpty()) {
             return during.end();
         }

@@ -15,6 +15,7 @@ import org.quorate.model.Durations;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
+import org.quorate.model.OperationTimes;
 import org.quorate.model.Resource;
 import org.quorate.model.Resource.Group;
 import org.quorate.model.Resource.Primitive;
@@ -94,12 +95,21 @@ public final class EffectiveAttributes {
         return primitive.operations().stream().filter(o -> o.key().equals(key)).findFirst();
     }
 
-    /** Time from start to forced kill of an operation, configured or not; 20 s where nothing says more. */
-    public Duration timeout(Primitive primitive, String key) {
+    private SortedMap<String, String> attributesOf(Primitive primitive, String key) {
         var attributes = new TreeMap<String, String>();
         add(attributes, configuration.opDefaults(), NOWHERE);
         operation(primitive, key).ifPresent(operation -> attributes.putAll(operation.attributes()));
-        return Optional.ofNullable(attributes.get("timeout")).flatMap(Durations::parse)
+        return attributes;
+    }
+
+    /** When an operation runs, configured or not. */
+    public OperationTimes times(Primitive primitive, String key) {
+        return OperationTimes.configured(attributesOf(primitive, key));
+    }
+
+    /** Time from start to forced kill of an operation, configured or not; 20 s where nothing says more. */
+    public Duration timeout(Primitive primitive, String key) {
+        return Optional.ofNullable(attributesOf(primitive, key).get("timeout")).flatMap(Durations::parse)
                 .filter(d -> d.isPositive()).orElse(Operation.DEFAULT_TIMEOUT);
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.model.ResourceId;
+import org.quorate.scheduler.ordering.Lanes;
 import org.quorate.scheduler.ordering.Numbering;
 import org.quorate.scheduler.placement.Candidate;
 import org.quorate.scheduler.placement.Placement;
@@ -48,7 +49,8 @@ public final class Scheduler {
         var situation = planned.situation();
         var placements = Placements.of(situation, planned.cluster(), waiting(planned));
         var id = state.progress().transition().id() + 1;
-        var actions = firstOf(Numbering.actions(planned.drafts(), planned.edges(), id), id).stream()
+        var numbered = firstOf(Numbering.actions(planned.drafts(), planned.edges(), id), id);
+        var actions = Lanes.limited(numbered, id, state.configuration()).stream()
                 .map(action -> explained(action, placements)).toList();
         return new Decision(new Transition(id, state.position().index(), now, actions),
                 List.copyOf(placements.values()), Blockages.of(planned, placements),

@@ -26,8 +26,10 @@ public final class FeatureLevel {
     public static final int RESULTS_TOGETHER = 4;
     /** Instances of clones that are told apart, and of which one is promoted. */
     public static final int PROMOTED_INSTANCES = 5;
+    /** Shutdown locks, data positions that outlive an incarnation, and inquiries of nodes. */
+    public static final int LOCKS_AND_INQUIRIES = 6;
     /** What this version understands. */
-    public static final int NEWEST = PROMOTED_INSTANCES;
+    public static final int NEWEST = LOCKS_AND_INQUIRIES;
 
     private FeatureLevel() {}
 

@@ -65,7 +65,7 @@ final class Presences {
                 || known.presence() != Presence.MEMBER) {
             return Applied.duplicate(state);
         }
-        return Applied.relevant(state.with(leaving.node(),
+        return Applied.relevant(Locks.locked(state, leaving).with(leaving.node(),
                 known.withPresence(Presence.LEAVING, leaving.at(), state.position().index())));
     }
 

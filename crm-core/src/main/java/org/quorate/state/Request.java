@@ -21,6 +21,9 @@ public sealed interface Request {
      */
     record Stay(NodeName on, long asked) implements Request {}
 
+    /** It ran on a node that was shut down and waits for it ({@link Locks}); ends when it runs again. */
+    record Lock(NodeName to, long asked, Instant since) implements Request {}
+
     /** Stop and start once where it is; ends when a transition after {@code asked} has started it. */
     record Restart(long asked) implements Request {}
 }

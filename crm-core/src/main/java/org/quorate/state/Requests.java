@@ -73,6 +73,7 @@ final class Requests {
             for (var primitive : primitives(state, named)) {
                 after = after.with(primitive, forgotten(after.resource(primitive), forget));
             }
+            after = Locks.released(after, named, forget.nodes());
         }
         return Applied.relevant(after);
     }
@@ -132,7 +133,7 @@ final class Requests {
                 .filter(request -> switch (request) {
                     case Request.Move(var to, _, _) -> !to.equals(node);
                     case Request.Stay(var on, _) -> !on.equals(node);
-                    case Request.Restart _ -> true;
+                    case Request.Lock _,Request.Restart _ -> true;
                 }).toList());
     }
 
@@ -143,9 +144,16 @@ final class Requests {
                     && (how == Ending.FAILED || Serving.isOn(state, id, node));
             case Request.Stay(var on, _) -> !node.equals(on) && how == Ending.SUCCEEDED
                     && Serving.isOn(state, id, node);
+            case Request.Lock _ -> !isLeaving(state, node) && primitives(state, id).stream()
+                    .anyMatch(member -> Serving.isOn(state, member, node));
             case Request.Restart restart -> how == Ending.FAILED || primitives(state, id).stream()
                     .allMatch(member -> wasStartedAfter(state, member, restart.asked()));
         };
+    }
+
+    private static boolean isLeaving(ClusterState state, NodeName node) {
+        var status = state.nodes().get(node);
+        return status != null && status.presence() == NodeStatus.Presence.LEAVING;
     }
 
     /** A clone was, when each of its instances that runs was. */
@@ -162,7 +170,7 @@ final class Requests {
         return start != null && start.action().transition() > transition;
     }
 
-    private static ClusterState with(ClusterState state, ResourceId id, Request request) {
+    static ClusterState with(ClusterState state, ResourceId id, Request request) {
         var status = state.resource(id);
         var requests = new ArrayList<Request>();
         status.requests().stream().filter(old -> old instanceof Request.Restart != isRestart(request))

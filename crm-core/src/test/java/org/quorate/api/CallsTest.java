@@ -384,12 +384,14 @@ class CallsTest {
                             "dependent": {"resource": "b"},
                             "primary": {"resource": "b", "role": "Promoted"}}},
                            {"edit": "set-values", "section": "properties",
-                            "values": {"values": {"shutdown-lock": "true"}}}]}""");
+                            "values": {"values": {"transition-delay": "5s",
+                                                  "stonith-watchdog-timeout": "10s"}}}]}""");
 
         assertThat(problems(reply)).anySatisfy(problem -> assertThat(problem).contains("exclusivity="))
                 .anySatisfy(problem -> assertThat(problem).contains("cannot be promoted"))
                 .anySatisfy(problem -> assertThat(problem).contains("'b' is never Promoted"))
-                .anySatisfy(problem -> assertThat(problem).contains("shutdown-lock=true"));
+                .anySatisfy(problem -> assertThat(problem).contains("transition-delay=5s"))
+                .anySatisfy(problem -> assertThat(problem).contains("not every node has a watchdog"));
     }
 
     @Test

@@ -180,7 +180,9 @@ final class RandomValues {
                                 : Optional.of(new Owner.Promotion(actionId(), random.nextInt(3))))),
                 some(() -> random.nextBoolean()
                         ? new Request.Move(node(), number(), instant())
-                        : new Request.Restart(number())));
+                        : random.nextBoolean()
+                                ? new Request.Lock(node(), number(), instant())
+                                : new Request.Restart(number())));
     }
 
     private ResourceOnNode onNode() {

@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.model.Operation;
+import org.quorate.state.Story;
 
 class IdleOptionsTest {
 
@@ -14,19 +19,20 @@ class IdleOptionsTest {
 
     @Test
     void whatWouldBeMissedIsRefused() {
-        assertThat(IdleOptions.of(with("shutdown-lock", "true"))).singleElement()
-                .extracting(Problem::path).isEqualTo("property shutdown-lock");
-        assertThat(IdleOptions.of(with("shutdown-lock", "false"))).isEmpty();
+        for (var name : List.of("transition-delay", "crmd-transition-delay")) {
+            assertThat(IdleOptions.of(with(name, "5s"))).singleElement().extracting(Problem::path)
+                    .isEqualTo("property " + name);
+            assertThat(IdleOptions.of(with(name, "0"))).isEmpty();
+        }
     }
 
-    /** Real configurations have them, and must load. */
-    @Test
-    void limitsAreTakenAndTold() {
-        for (var limit : List.of("batch-limit", "load-threshold", "migration-limit")) {
-            assertThat(IdleOptions.of(with(limit, "30"))).isEmpty();
-            assertThat(IdleOptions.tuning(with(limit, "30"))).hasSize(1);
-        }
-        assertThat(IdleOptions.tuning(with("batch-limit", "0"))).isEmpty();
-        assertThat(IdleOptions.tuning(with("node-action-limit", "30"))).isEmpty();
+    @ParameterizedTest
+    @CsvSource({"monitor,start-delay,5s,0", "stop,start-delay,5s,1", "monitor,interval-origin,02:00,0",
+            "monitor,interval-origin,night,1", "backup,interval,1h,1", "backup,interval,0,0"})
+    void anOperationKeepsItsTimesOrIsRefused(String action, String name, String value, int problems) {
+        var operation = new Operation(action, new TreeMap<>(Map.of(name, value)), NvSet.of(Map.of()));
+        var primitive = Story.primitive("a").withOperations(List.of(operation));
+
+        assertThat(IdleOptions.of(Configuration.EMPTY.withResources(List.of(primitive)))).hasSize(problems);
     }
 }

@@ -212,4 +212,16 @@ class OperatorIT {
             test.crm(first, "configure", "property", "symmetric-cluster=true");
         }
     }
+
+    @Test
+    void aBanEndsWithItsLifetime() throws IOException {
+        dummy("banned");
+        var home = test.active("banned").name();
+        test.crm(first, "configure", "location", "home", "banned", "100:", home);
+
+        test.crm(first, "resource", "ban", "banned", home, "PT8S");
+
+        test.await("it has left and returned", ClusterUnderTest.RECOVERY,
+                () -> count("start_0", "banned") >= 3 && home.equals(test.view().places().get("banned")));
+    }
 }

@@ -32,7 +32,7 @@ import org.quorate.state.FeatureLevel;
  */
 final class WholeConfiguration {
 
-    /** What {@code policy} must not act on: the scheduler fences, and the daemon knows no shutdown locks. */
+    /** What {@code policy} must not act on: the scheduler fences, and tells shutdown locks as locations. */
     private static final Map<String, String> OURS = Map.of("fencing-enabled", "false", "shutdown-lock",
             "false", "have-watchdog", "false", "enable-startup-probes", "true");
     /** Names that mean an option of {@link #OURS} too. */

@@ -30,6 +30,9 @@ public final class Wishes {
     /** Begins the id of the location that keeps a resource where it is. */
     public static final String STAY = "#stay-";
 
+    /** Begins the id of the locations that keep a resource for a node that was shut down. */
+    public static final String LOCK = "#lock-";
+
     private Wishes() {}
 
     static List<Element> locations(Situation situation, Map<ResourceId, NodeName> stays) {
@@ -38,6 +41,7 @@ public final class Wishes {
         for (var resource : situation.resources().values()) {
             resource.requests().stream().flatMap(request -> goal(request).stream()).findFirst()
                     .ifPresent(to -> moves.putIfAbsent(top(situation, resource), to));
+            locations.addAll(locks(situation, resource));
             lastGranted(situation, resource).ifPresent(node -> locations.add(location(GRANT,
                     resource.id(), node, resource.options().stickiness())));
         }
@@ -51,12 +55,29 @@ public final class Wishes {
         return locations;
     }
 
+    /** The node that the resource waits for, by a shutdown lock. */
+    public static Optional<NodeName> lockedTo(ResourceView resource) {
+        return resource.requests().stream().filter(Request.Lock.class::isInstance)
+                .map(request -> ((Request.Lock) request).to()).findFirst();
+    }
+
+    /** While its node is down it runs on no other; when the node is back it prefers that. */
+    private static List<Element> locks(Situation situation, ResourceView resource) {
+        return lockedTo(resource).flatMap(situation::node).map(home -> switch (home.availability()) {
+            case LEAVING, LEFT ->
+                situation.nodes().keySet().stream().filter(node -> !node.equals(home.name()))
+                        .map(node -> location(LOCK + node + "-", resource.id(), node, Score.MINUS_INFINITY))
+                        .toList();
+            default -> List.of(location(LOCK, resource.id(), home.name(), Score.INFINITY));
+        }).orElse(List.of());
+    }
+
     /** Where the operator wants it to be. */
     private static Optional<NodeName> goal(Request request) {
         return switch (request) {
             case Request.Move(var to, _, _) -> Optional.of(to);
             case Request.Stay(var on, _) -> Optional.of(on);
-            case Request.Restart _ -> Optional.empty();
+            case Request.Lock _,Request.Restart _ -> Optional.empty();
         };
     }
 

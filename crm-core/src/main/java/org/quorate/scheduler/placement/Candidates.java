@@ -109,6 +109,9 @@ final class Candidates {
         if (id.startsWith(Wishes.MOVE)) {
             return Reason.of(Reason.Kind.MOVE, "to", node.value());
         }
+        if (id.startsWith(Wishes.LOCK)) {
+            return Reason.of(Reason.Kind.SHUTDOWN_LOCK, "to", Wishes.lockedTo(resource).orElse(node).value());
+        }
         if (id.startsWith(Wishes.GRANT) || id.startsWith(Wishes.STAY)) {
             return stickiness(node, resource.options().stickiness());
         }

@@ -1,24 +1,35 @@
 package org.quorate.scheduler.situation;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.model.Durations;
+import org.quorate.model.OptionCatalog;
+import org.quorate.rules.DateRules;
 import org.quorate.state.Activity;
 import org.quorate.state.Attributes;
+import org.quorate.state.Locks;
 import org.quorate.state.Request;
 
-/** What time alone does: failures that expire, moves that end, dampened attributes that come into force. */
+/**
+ * What time alone does: failures expire, moves and shutdown locks end, dampened attributes come into force,
+ * rules with dates begin and cease to hold.
+ */
 public final class Horizon {
 
     private Horizon() {}
 
     /** The next instant at which a decision may change with nothing else happening. */
     public static Instant next(Situation situation) {
-        var next = Attributes.nextChange(situation.state(), situation.now());
+        var next = earlier(Attributes.nextChange(situation.state(), situation.now()), ofDates(situation),
+                situation.now());
         for (var resource : situation.resources().values()) {
             for (var request : resource.requests()) {
                 if (request instanceof Request.Move(_, _, var until)) {
                     next = earlier(next, until, situation.now());
+                } else if (request instanceof Request.Lock lock) {
+                    next = earlier(next, Locks.end(situation.configuration(), lock), situation.now());
                 }
             }
             for (var observed : resource.history().on().values()) {
@@ -29,6 +40,18 @@ public final class Horizon {
             }
         }
         return next;
+    }
+
+    /** The clock may be set meanwhile: a date is awaited for cluster-recheck-interval at a time. */
+    private static Instant ofDates(Situation situation) {
+        var next = DateRules.nextChange(situation.configuration(), situation.now());
+        if (next.equals(Instant.MAX)) {
+            return next;
+        }
+        var recheck = Durations
+                .parse(OptionCatalog.property(situation.configuration(), "cluster-recheck-interval"))
+                .filter(Duration::isPositive).orElse(Duration.ofDays(1));
+        return earlier(next, situation.now().plus(recheck), situation.now());
     }
 
     private static Instant earlier(Instant one, Instant other, Instant now) {

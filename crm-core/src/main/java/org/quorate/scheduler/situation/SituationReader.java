@@ -22,6 +22,7 @@ import org.quorate.rules.ResourceOptions.Recovery;
 import org.quorate.state.Action;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Locks;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Kind;
@@ -99,7 +100,11 @@ final class SituationReader {
         }
         var kinds = new LinkedHashMap<Class<?>, Request>();
         for (var request : all) {
-            var isOver = request instanceof Request.Move move && !move.until().isAfter(now);
+            var isOver = switch (request) {
+                case Request.Move move -> !move.until().isAfter(now);
+                case Request.Lock lock -> !Locks.end(state.configuration(), lock).isAfter(now);
+                case Request.Stay _,Request.Restart _ -> false;
+            };
             if (!isOver) {
                 kinds.putIfAbsent(request.getClass(), request);
             }

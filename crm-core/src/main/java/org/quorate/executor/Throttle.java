@@ -1,0 +1,55 @@
+package org.quorate.executor;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.DoubleSupplier;
+import java.util.function.IntConsumer;
+import org.quorate.model.Configuration;
+import org.quorate.rules.ClusterOptions;
+
+/** How many agents run on this node at once: as configured, and half as many while it is overloaded. */
+final class Throttle {
+
+    private final int usual;
+    private final DoubleSupplier load;
+    private final IntConsumer allow;
+    private int limit;
+    private int thresholdPercent;
+
+    /** @param load processes that run or want to, for each core */
+    Throttle(int usual, DoubleSupplier load, IntConsumer allow) {
+        this.usual = usual;
+        this.load = load;
+        this.allow = allow;
+        limit = usual;
+    }
+
+    /** The load of the last minute, for each core; 0 where the kernel does not say. */
+    static double loadOfThisMachine() {
+        try {
+            return Double.parseDouble(Files.readString(Path.of("/proc/loadavg")).split(" ", 2)[0])
+                    / Runtime.getRuntime().availableProcessors();
+        } catch (IOException | NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    /** Takes the limits of a configuration. */
+    synchronized void follow(Configuration configuration) {
+        int set = ClusterOptions.nodeActionLimit(configuration);
+        int atOnce = set == 0 ? usual : set;
+        int threshold = ClusterOptions.loadThreshold(configuration);
+        if (atOnce != limit || threshold != thresholdPercent) {
+            limit = atOnce;
+            thresholdPercent = threshold;
+            look();
+        }
+    }
+
+    /** The load may have changed. */
+    synchronized void look() {
+        boolean isOverloaded = thresholdPercent > 0 && load.getAsDouble() * 100 > thresholdPercent;
+        allow.accept(isOverloaded ? Math.max(1, limit / 2) : limit);
+    }
+}

@@ -1,0 +1,82 @@
+package org.quorate.executor;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.AgentOutcome;
+import org.quorate.agent.ExitCode;
+import org.quorate.model.OperationTimes;
+
+/**
+ * Operations that keep their {@link OperationTimes}. Until the first run of a monitor is due, the start or
+ * promotion before it answers for it: no transition waits for that run. Safe on any thread.
+ */
+final class TimedOperations implements Operations {
+
+    private final InstantSource clock;
+    private final Operations operations;
+    private final Map<String, BroughtUp> broughtUp = new ConcurrentHashMap<>();
+
+    /** The last action of a resource has ended well at that time, and a monitor would say this. */
+    private record BroughtUp(Instant at, Duration bootTime, ExitCode state) {}
+
+    TimedOperations(InstantSource clock, Operations operations) {
+        this.clock = clock;
+        this.operations = operations;
+    }
+
+    @Override
+    public AgentOutcome run(AgentCall call, AgentRun run) {
+        if (call.isRecurring()) {
+            var up = broughtUp.get(call.resource());
+            return up != null && untilFirst(call).isPositive()
+                    ? new AgentOutcome.Exited(up.state(), "", "")
+                    : operations.run(call, run);
+        }
+        var delay = OperationTimes.told(call.meta()).delay();
+        if (delay.isPositive() && !run.pause(delay)) {
+            return new AgentOutcome.CouldNotRun("cancelled");
+        }
+        var outcome = operations.run(call, run);
+        switch (call.action()) {
+            case START, MIGRATE_FROM, DEMOTE -> note(call, outcome, ExitCode.OK);
+            case PROMOTE -> note(call, outcome, ExitCode.PROMOTED);
+            case STOP, MIGRATE_TO, MONITOR -> broughtUp.remove(call.resource());
+            case NOTIFY, RELOAD, RELOAD_AGENT, META_DATA, VALIDATE_ALL -> {
+                // It is as it was.
+            }
+        }
+        return outcome;
+    }
+
+    private void note(AgentCall call, AgentOutcome outcome, ExitCode state) {
+        if (outcome.code() == ExitCode.OK) {
+            broughtUp.put(call.resource(), new BroughtUp(clock.instant(), Posix.bootTime(), state));
+        } else {
+            broughtUp.remove(call.resource());
+        }
+    }
+
+    /** From now until the next run of a recurring monitor. */
+    Duration rest(AgentCall call) {
+        var first = untilFirst(call);
+        return first.isPositive()
+                ? first
+                : OperationTimes.told(call.meta()).rest(clock.instant(), interval(call));
+    }
+
+    private Duration untilFirst(AgentCall call) {
+        var up = broughtUp.get(call.resource());
+        return up == null
+                ? Duration.ZERO
+                : OperationTimes.told(call.meta()).untilFirst(up.at(), interval(call)).plus(up.bootTime())
+                        .minus(Posix.bootTime());
+    }
+
+    private static Duration interval(AgentCall call) {
+        return Duration.ofMillis(Math.max(1, Long.parseLong(call.meta().getOrDefault("interval", "0"))));
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.model;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * When an operation runs: its attributes {@code start-delay} and {@code interval-origin}.
+ *
+ * @param delay how long it waits for its first run; in [0 s, 24 h]
+ * @param origin a recurring one runs a whole number of intervals before or after this
+ */
+public record OperationTimes(Duration delay, Optional<Instant> origin) {
+
+    public static final String DELAY = "start-delay";
+    public static final String ORIGIN = "interval-origin";
+    private static final Duration LONGEST = Duration.ofDays(1);
+
+    /** From the attributes of an operation, as they are configured. */
+    public static OperationTimes configured(Map<String, String> attributes) {
+        return of(attributes.getOrDefault(DELAY, "0"), attributes);
+    }
+
+    /** From what {@link #meta} has made. */
+    public static OperationTimes told(Map<String, String> meta) {
+        return of(meta.getOrDefault(DELAY, "0") + "ms", meta);
+    }
+
+    private static OperationTimes of(String delay, Map<String, String> attributes) {
+        return new OperationTimes(
+                Durations.parse(delay).map(time -> time.compareTo(LONGEST) > 0 ? LONGEST : time)
+                        .orElse(Duration.ZERO),
+                Optional.ofNullable(attributes.get(ORIGIN)).flatMap(OperationTimes::parseOrigin));
+    }
+
+    /** An instant, or a time of day such as {@code 02:00}; UTC where no offset is given. */
+    static Optional<Instant> parseOrigin(String text) {
+        return Instants.parse(text).or(() -> Instants.parse("1970-01-01 " + text));
+    }
+
+    /** As agents are told: the delay in milliseconds. */
+    public SortedMap<String, String> meta() {
+        var meta = new TreeMap<String, String>();
+        if (delay.isPositive()) {
+            meta.put(DELAY, Long.toString(delay.toMillis()));
+        }
+        origin.ifPresent(instant -> meta.put(ORIGIN, instant.toString()));
+        return meta;
+    }
+
+    /** From the end of a run at that instant to the next run. */
+    public Duration rest(Instant now, Duration interval) {
+        return origin.map(from -> interval.minusMillis(
+                Math.floorMod(Duration.between(from, now).toMillis(), interval.toMillis()))).orElse(interval);
+    }
+
+    /** From a start at that instant to the first run of a monitor. */
+    public Duration untilFirst(Instant started, Duration interval) {
+        return origin.isPresent() ? delay.plus(rest(started.plus(delay), interval)) : delay;
+    }
+}
