@@ -3,8 +3,11 @@ package org.quorate.api;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog;
+import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
@@ -61,6 +64,13 @@ public interface ClusterControl {
 
     /** The agents of this node. */
     AgentCatalog agents();
+
+    /**
+    * What the agents of a member object to; empty where it does not answer within 24 s.
+    *
+    * @param life names the run of its daemon
+    */
+    CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls);
 
     /** Seals what only the nodes of this cluster are to read. */
     Vault vault();

@@ -127,18 +127,18 @@ final class EditCalls {
             throw new Refusal(Reply.CONFLICT, "configuration", "the edits were made for version " + base
                     + " of the configuration, but it is at " + cib.version() + " by now");
         }
-        var judged = judge(cib.current(), edits, risks);
+        var judged = judge(cib.current(), edits, after -> examination.of(cib.current(), after, risks));
         if (!judged.problems().isEmpty()) {
             throw new Refusal(Reply.INVALID, judged.problems());
         }
         return judged;
     }
 
-    private Examination.Findings judge(Configuration before, List<ConfigurationEdit> edits,
-            Risks risks) {
+    private static Examination.Findings judge(Configuration before, List<ConfigurationEdit> edits,
+            Function<Configuration, Examination.Findings> examine) {
         return switch (ConfigurationEdits.apply(before, edits)) {
             case EditResult.Impossible(var problems) -> new Examination.Findings(problems, List.of());
-            case EditResult.Edited(var after) -> examination.of(before, after, risks);
+            case EditResult.Edited(var after) -> examine.apply(after);
         };
     }
 
@@ -147,18 +147,29 @@ final class EditCalls {
     }
 
     Reply verify(Call call) {
-        var body = call.body("v", "edits", "configuration", "force");
+        var body = call.body("v", "edits", "configuration", "force", "everywhere");
         var current = control.state().configuration();
         Examination.Findings judged;
         if (body.has("configuration")) {
-            judged = examination.of(Configuration.EMPTY,
-                    ConfigurationJson.configuration(body.field("configuration")), risks(body));
+            judged = verified(body, Configuration.EMPTY,
+                    ConfigurationJson.configuration(body.field("configuration")),
+                    risks(body));
         } else if (body.has("edits")) {
-            judged = judge(current, ConfigurationJson.edits(body.field("edits")), risks(body));
+            judged = judge(current, ConfigurationJson.edits(body.field("edits")),
+                    after -> verified(body, current, after, risks(body)));
         } else {
-            judged = examination.of(Configuration.EMPTY, current, Risks.TAKEN);
+            judged = verified(body, Configuration.EMPTY, current, Risks.TAKEN);
         }
         return Reply.ok(Reply.fields().put("problems", ConfigurationJson.problems(judged.problems()))
                 .put("warnings", ConfigurationJson.problems(judged.warnings())));
+    }
+
+    /** No agent is run for a configuration that is invalid by itself. */
+    private Examination.Findings verified(JsonAt body, Configuration before, Configuration after,
+            Risks risks) {
+        var judged = examination.of(before, after, risks);
+        return body.flag("everywhere", false) && judged.problems().isEmpty()
+                ? NodeExamination.of(control, before, after, judged, clock.instant())
+                : judged;
     }
 }

@@ -20,6 +20,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
 import org.quorate.state.Failures;
 import org.quorate.state.OpRecord;
+import org.quorate.state.Reason;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Work;
@@ -106,7 +107,19 @@ final class ResourceStatusLines {
                 .putUnlessEmpty("pending", pending.getOrDefault(id, ""))
                 .putUnlessEmpty("unknownOn", texts(unknown))
                 .putUnlessEmpty("blocked", list(judged.blocked(), reason -> Json.text(control.words(reason))))
+                .putUnlessEmpty("consent", list(judged.blocked().stream()
+                        .filter(reason -> reason.kind() == Reason.Kind.DATA_LOSS
+                                && reason.facts().containsKey("attribute"))
+                        .toList(), this::consent))
                 .putUnlessEmpty("requests", list(status.requests(), ResourceStatusLines::request));
+    }
+
+    /** The node attribute by which an operator agrees to a loss of data. */
+    private Json consent(Reason loss) {
+        var fields = object().put("to", control.words(loss));
+        List.of("node", "attribute", "value")
+                .forEach(name -> fields.put(name, loss.facts().getOrDefault(name, "")));
+        return fields.done();
     }
 
     private Json running(Sight.Running running) {

@@ -56,6 +56,10 @@ public final class CommandCodec {
             case Command.VoterAdmitted(var base, var voter, var number, var at) ->
                 fields("voter-admitted", at).put("baseVersion", base).put("node", voter.value())
                         .put("number", number).done();
+            case Command.Inquiry(var id, var life, var calls, var at) -> fields("inquiry", at).put("id", id)
+                    .put("life", life).put("calls", list(calls, InquiryJson::json)).done();
+            case Command.InquiryAnswered(var id, var objections, var at) -> fields("inquiry-answered", at)
+                    .put("id", id).put("objections", list(objections, InquiryJson::json)).done();
             case Command.VotersSettled(var version, var at) ->
                 fields("voters-settled", at).put("version", version).done();
         };
@@ -147,6 +151,10 @@ public final class CommandCodec {
                     in.whole("sequence"), ResourceStatusJson.opRecord(in.field("result")), at);
             case "voter-admitted" -> new Command.VoterAdmitted(in.whole("baseVersion"),
                     Values.node(in, "node"), in.count("number"), at);
+            case "inquiry" ->
+                new Command.Inquiry(in.text("id"), in.text("life"), in.list("calls", InquiryJson::call), at);
+            case "inquiry-answered" ->
+                new Command.InquiryAnswered(in.text("id"), in.list("objections", InquiryJson::objection), at);
             case "voters-settled" -> new Command.VotersSettled(in.whole("version"), at);
             default -> asked(in, at);
         };

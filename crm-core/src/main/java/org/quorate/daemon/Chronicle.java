@@ -89,6 +89,8 @@ final class Chronicle {
             case Command.ChangeVoters change -> told("voters: " + words(change.change()) + ", by "
                     + change.origin().user() + " on " + change.origin().node());
             case Command.VoterAdmitted admitted -> told("node " + admitted.voter() + " votes from now on");
+            case Command.Inquiry _ -> usual("a node is asked to validate resources");
+            case Command.InquiryAnswered _ -> usual("a node has validated resources");
             case Command.VotersSettled _ -> usual("the change of voters has settled");
         }
     }

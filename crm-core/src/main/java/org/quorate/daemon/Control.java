@@ -6,13 +6,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog;
+import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.api.Alone;
 import org.quorate.api.ClusterControl;
@@ -43,6 +46,7 @@ final class Control implements ClusterControl {
     private final Membership membership;
     private final AgentCatalog agents;
     private final Vault vault;
+    private final InquiryDesk inquiries;
     private final Inbox inbox;
     private final CompletionStage<String> ended;
     private final Places places;
@@ -58,8 +62,8 @@ final class Control implements ClusterControl {
             CompletionStage<String> ended, Places places, Supplier<Punctuality> punctuality,
             Solitude.Self self) {}
 
-    /** The agents of this node, and what opens the secrets that they are told. */
-    record Agents(AgentCatalog installed, Vault vault) {}
+    /** The agents of this node, what opens the secrets that they are told, and who asks those of others. */
+    record Agents(AgentCatalog installed, Vault vault, InquiryDesk inquiries) {}
 
     private record Waiting(long known, CompletableFuture<Long> change) {}
 
@@ -69,6 +73,7 @@ final class Control implements ClusterControl {
         membership = parts.membership();
         agents = parts.agents().installed();
         vault = parts.agents().vault();
+        inquiries = parts.agents().inquiries();
         inbox = parts.inbox();
         ended = parts.ended();
         places = parts.places();
@@ -168,6 +173,11 @@ final class Control implements ClusterControl {
     @Override
     public AgentCatalog agents() {
         return agents;
+    }
+
+    @Override
+    public CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls) {
+        return inquiries.ask(life, calls);
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.quorate.executor.ExecutorSettings;
 import org.quorate.executor.GuardedWatchdog;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
+import org.quorate.membership.AgreedLog;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Membership;
 import org.quorate.membership.MembershipEvent;
@@ -42,6 +43,9 @@ final class Daemon implements AutoCloseable {
 
     private final Settings settings;
     private final Places places;
+    /** Names this run of the daemon. */
+    private final String life = UUID.randomUUID().toString();
+    private final InquiryDesk inquiries;
     private final FileLock lock;
     private final LocalExecutor executor;
     private final GuardedWatchdog watchdog;
@@ -87,7 +91,8 @@ final class Daemon implements AutoCloseable {
                 result -> with(sink, wired -> wired.agentEnded(result)),
                 result -> with(sink, wired -> wired.monitorEnded(result)),
                 (ticket, outcome) -> with(sink, wired -> wired.fenced(ticket, outcome))));
-        replicated = new ReplicatedState(() -> listener().changed(), new Narrator(Instant.now()));
+        inquiries = new InquiryDesk(life, executor.validations(), this::log);
+        replicated = new ReplicatedState(() -> listener().changed(), story());
         detection = new KeptDetection(settings.folders().data());
         membership = MembershipAssembly.open(
                 new MembershipSettings(settings.node(), settings.peers(), settings.folders().data(),
@@ -114,7 +119,7 @@ final class Daemon implements AutoCloseable {
         dc = new DcLoop(DcState.initial(settings.node()), replicated, effects, membership.clock());
         guardian.keep(loop::mustEnd);
         control = new Control(settings, new Control.Parts(replicated, membership,
-                new Control.Agents(executor.catalog(), vault), toLoop, effects.ended(), places,
+                new Control.Agents(executor.catalog(), vault, inquiries), toLoop, effects.ended(), places,
                 this::punctuality,
                 new Solitude.Self(self.name(), self.life(), self.traits().boot())));
         inbox.set(event -> {
@@ -129,10 +134,25 @@ final class Daemon implements AutoCloseable {
         loop.start();
         dc.start();
         api = ApiServer.start(settings.folders().socket(), settings.access().callers(), control);
+        roles = roleServer();
+    }
+
+    private Optional<RoleServer> roleServer() throws IOException {
         var asked = settings.access().roles();
-        roles = asked.isPresent()
-                ? Optional.of(RoleServer.start(asked.get(), control))
-                : Optional.empty();
+        return asked.isPresent() ? Optional.of(RoleServer.start(asked.get(), control)) : Optional.empty();
+    }
+
+    private AgreedLog log() {
+        return membership.log();
+    }
+
+    /** All who are told what each entry of the log did. */
+    private ReplicatedState.Story story() {
+        var narrator = new Narrator(Instant.now());
+        return (before, command, applied) -> {
+            narrator.applied(before, command, applied);
+            inquiries.heard(command);
+        };
     }
 
     /**
@@ -188,7 +208,7 @@ final class Daemon implements AutoCloseable {
     private HandsState.Self self() {
         var arbiter = settings.peers().get(settings.node());
         var kind = arbiter == null ? NodeStatus.Kind.NODE : Places.kind(arbiter.role());
-        return new HandsState.Self(settings.node(), UUID.randomUUID().toString(),
+        return new HandsState.Self(settings.node(), life,
                 new NodeStatus.Traits(kind, isolation(), Version.FEATURE_LEVEL, BootNames.read(),
                         watchdog.notice().orElse(java.time.Duration.ZERO)),
                 guardian.deadline().isPresent()

@@ -45,6 +45,7 @@ public final class LocalExecutor implements AutoCloseable {
     private final SystemdUnits units = SystemdUnits.ofThisMachine();
     private final ProcessAgentRunner runner;
     private final InstalledAgents catalog;
+    private final Validations validations;
     private final ProcessFenceRunner fencing;
     private final ResourceProcesses processes;
     private final ResourceTraces traces;
@@ -61,6 +62,7 @@ public final class LocalExecutor implements AutoCloseable {
         var turns = new Turns(settings.parallel());
         throttle = new Throttle(settings.parallel(), Throttle::loadOfThisMachine, turns::allow);
         catalog = new InstalledAgents(launcher);
+        validations = new Validations(launcher, catalog);
         var attempts = new FenceAttempts(launcher, catalog);
         var operations = new TimedOperations(InstantSource.system(),
                 Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
@@ -111,6 +113,10 @@ public final class LocalExecutor implements AutoCloseable {
 
     public AgentCatalog catalog() {
         return catalog;
+    }
+
+    public Validations validations() {
+        return validations;
     }
 
     public FenceRunner fencing() {

@@ -64,6 +64,8 @@ final class ResourceOptions {
             new Option("isolation", List.of(), new Choice(List.of("kill", "fence")), "kill",
                     "What makes it harmless on a lost node: ending its processes and addresses, or "
                             + "only fencing"),
+            new Option("data-loss", List.of(), new Choice(List.of("allow", "ask", "refuse")), "allow",
+                    "Clones: whether a node is promoted that lacks transactions which another one has"),
             new Option("globally-unique", List.of(), new Truth(), "",
                     "Clones: whether the instances differ"),
             new Option("clone-max", List.of(), new Whole(0, 100_000), "",

@@ -3,6 +3,7 @@ package org.quorate.rules;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.quorate.model.Constraint.Preference;
 import org.quorate.model.Expression;
 import org.quorate.model.Expression.Combined;
 import org.quorate.model.Expression.Compare;
@@ -56,6 +57,15 @@ public final class Rules {
         }
         return facts.attribute(rule.scoreAttribute()).map(text -> Score.parseLeading(text).orElse(Score.ZERO))
                 .orElse(Score.MINUS_INFINITY);
+    }
+
+    /** What a location is worth on a node. */
+    public static Score score(Preference preference, NodeFacts on, Instant now) {
+        return switch (preference) {
+            case Preference.OfNode(var node, var score) -> node.equals(on.node()) ? score : Score.ZERO;
+            case Preference.ByRules(var rules) -> rules.stream().filter(rule -> holds(rule, on, now))
+                    .map(rule -> score(rule, on)).reduce(Score.ZERO, Score::plus);
+        };
     }
 
     private static boolean holds(Compare test, Facts facts) {

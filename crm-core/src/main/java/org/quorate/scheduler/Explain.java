@@ -58,7 +58,12 @@ public final class Explain {
             var places = members(state, move.resource()).stream()
                     .flatMap(member -> decision.placement(member).stream())
                     .flatMap(placement -> moved(state, placement).stream()).distinct().toList();
-            if (!places.equals(List.of(move.to()))) {
+            // A replica under load lacks something at most moments; the move waits until it has caught up.
+            boolean isBehind = members(state, move.resource()).stream()
+                    .flatMap(member -> blocked(decision, member).stream())
+                    .anyMatch(reason -> reason.kind() == Reason.Kind.DATA_LOSS
+                            && move.to().value().equals(reason.facts().get("node")));
+            if (!places.equals(List.of(move.to())) && !isBehind) {
                 return why(asked.state(), now, move.resource()).map(e -> e.about(List.of(move.to())))
                         .orElse(List.of());
             }

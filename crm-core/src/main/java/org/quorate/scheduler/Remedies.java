@@ -38,6 +38,13 @@ final class Remedies {
             });
             case ASYMMETRIC -> Optional.of("crm configure location with a score for " + node);
             case HEALTH -> Optional.of("mend node " + node + ", or set allow-unhealthy-nodes for " + named);
+            case DATA_LOSS -> Optional.of((facts.containsKey("unknown")
+                    ? "let ocf:quorate:MysqlPosition run on " + facts.get("unknown")
+                    : "let " + node + " catch up, or bring " + facts.get("holder") + " back")
+                    + "; or accept the loss: crm resource "
+                    + (facts.containsKey("attribute")
+                            ? "promote " + named
+                            : "meta " + named + " set data-loss allow"));
             case TICKET -> Optional.of("grant ticket " + facts.getOrDefault("ticket", "?"));
             case CAPACITY -> Optional.of("free capacity on " + node);
             case SHUTDOWN_LOCK -> Optional.of("start node " + facts.getOrDefault("to", "?")

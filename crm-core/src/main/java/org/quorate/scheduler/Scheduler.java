@@ -51,10 +51,19 @@ public final class Scheduler {
         var id = state.progress().transition().id() + 1;
         var numbered = firstOf(Numbering.actions(planned.drafts(), planned.edges(), id), id);
         var actions = Lanes.limited(numbered, id, state.configuration()).stream()
-                .map(action -> explained(action, placements)).toList();
+                .map(action -> explained(action, placements))
+                .map(action -> withRisk(action, planned.risks())).toList();
         return new Decision(new Transition(id, state.position().index(), now, actions),
                 List.copyOf(placements.values()), Blockages.of(planned, placements),
                 Horizon.expired(situation), nextLook(planned, now));
+    }
+
+    /** What a promotion gives up matters more than why it is. */
+    private static Action withRisk(Action action, Map<ResourceId, Reason> risks) {
+        return action.work() instanceof Work.Run run && run.task() == Work.Task.PROMOTE
+                ? new Action(action.id(), run, action.after(),
+                        risks.getOrDefault(run.resource(), action.reason()))
+                : action;
     }
 
     /** Why it may run nowhere is said best by why it may not stay where it is. */

@@ -81,9 +81,18 @@ public final class Sentences {
             case SHUTDOWN_LOCK -> "it is kept for node " + of("to") + ", which was shut down (shutdown-lock)";
             case DISCOVERY -> "it is looked for on other nodes alone (resource-discovery=exclusive)";
             case INSTANCE_LIMIT -> "enough instances run already (" + of("limit") + ")";
+            case DATA_LOSS -> dataLoss() + " (data-loss=" + of("data-loss") + ")";
             case PROMOTION_SCORE -> promotion();
             case CONTAINER -> "it belongs to " + of("container");
         };
+    }
+
+    private String dataLoss() {
+        return "a promotion on " + of("node") + (facts.containsKey("unknown")
+                ? " may lose data: " + of("unknown") + " has not said which transactions it has"
+                : " loses at least " + of("lacks")
+                        + (of("lacks").equals("1") ? " transaction" : " transactions")
+                        + " that " + of("holder") + " has");
     }
 
     private String colocated() {

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.Objection;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ConfigurationEdit;
@@ -186,6 +188,25 @@ public sealed interface Command {
      * two clocks are compared for it.
      */
     record VotersSettled(long version, Instant at) implements Command {}
+
+    /**
+    * Asks one run of a daemon whether its node could make these calls. The log only carries it there: it
+    * changes no state. Nodes below {@link FeatureLevel#LOCKS_AND_INQUIRIES} do not read it.
+    */
+    record Inquiry(String id, String life, List<AgentCall> calls, Instant at) implements Command {
+
+        public Inquiry {
+            calls = List.copyOf(calls);
+        }
+    }
+
+    /** The answer to the {@link Inquiry} of that id; it changes no state either. */
+    record InquiryAnswered(String id, List<Objection> objections, Instant at) implements Command {
+
+        public InquiryAnswered {
+            objections = List.copyOf(objections);
+        }
+    }
 
     /** What is forgotten. */
     enum What {

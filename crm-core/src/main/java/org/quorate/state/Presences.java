@@ -2,9 +2,11 @@ package org.quorate.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
+import org.quorate.model.DataPosition;
 import org.quorate.model.Suggestion;
 import org.quorate.state.NodeStatus.Presence;
 
@@ -37,8 +39,19 @@ final class Presences {
         var index = state.position().index();
         var after = known == null ? state : over(state, known, joined);
         return Applied.relevant(after.with(joined.node(), new NodeStatus(joined.incarnation(), joined.life(),
-                Presence.MEMBER, joined.traits(), new TreeMap<>(), joined.at(), index,
+                Presence.MEMBER, joined.traits(), lasting(state, joined), joined.at(), index,
                 Owners.takeoverWait(state))));
+    }
+
+    /** What a node's disk holds is still there in its next life. */
+    private static SortedMap<String, String> lasting(ClusterState state, Command.NodeJoined joined) {
+        var lasting = new TreeMap<String, String>();
+        var known = state.nodes().get(joined.node());
+        if (known != null && FeatureLevel.of(state) >= FeatureLevel.LOCKS_AND_INQUIRIES) {
+            lasting.putAll(known.attributes());
+            lasting.keySet().removeIf(name -> !name.startsWith(DataPosition.ATTRIBUTE));
+        }
+        return lasting;
     }
 
     /** Of what the earlier lives had, nothing is left where the machine has been started anew since. */

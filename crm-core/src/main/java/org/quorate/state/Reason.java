@@ -85,6 +85,8 @@ public record Reason(Kind kind, Map<String, String> facts) {
         PROMOTION_SCORE,
         /** It lives in a guest or a container; fact {@code container}. */
         CONTAINER,
+        /** The {@code node} {@code lacks} transactions of a {@code holder}, or a position is unknown. */
+        DATA_LOSS,
         /** It is to have another role. */
         ROLE
     }

@@ -1,12 +1,13 @@
 package org.quorate.api;
 
-import java.util.Collection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -15,11 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentMetadata;
+import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.executor.PlainVault;
-import org.quorate.model.AgentName;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipView;
@@ -27,6 +29,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.membership.Urgency;
 import org.quorate.membership.Vitals;
+import org.quorate.model.AgentName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
 import org.quorate.state.Apply;
@@ -235,5 +238,10 @@ final class FakeControl implements ClusterControl {
     @Override
     public CompletionStage<Departure> leave(String why, Duration limit) {
         return CompletableFuture.completedFuture(new Departure.Leaving(List.of(why)));
+    }
+
+    @Override
+    public CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls) {
+        return CompletableFuture.completedFuture(Optional.of(List.of()));
     }
 }

@@ -232,7 +232,7 @@ class FailoverIT {
                     .containsExactlyInAnyOrder("web-vip", "mysql-drbd", "checked-web",
                             "crossed-addresses", "haresources", "mysql-azure-endpoint",
                             "mysql-azure-balancer", "alibaba-vpc", "haproxy", "two-routers",
-                            "lvs-pair");
+                            "lvs-pair", "mysql-replication");
         }
         assertThat(service.configuration()).contains("group service vip web");
     }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.Output;
 
 /** What operators do to resources that run: each wish is carried out once, and lasts. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -223,5 +224,26 @@ class OperatorIT {
 
         test.await("it has left and returned", ClusterUnderTest.RECOVERY,
                 () -> count("start_0", "banned") >= 3 && home.equals(test.view().places().get("banned")));
+    }
+
+    @Test
+    void verifyAsksEveryNodeThatCouldRunAResource() throws IOException {
+        assertThat(first.exec("ln", "-s", "/bin/sleep", "/run/only-here").succeeded()).isTrue();
+        var definition = "primitive lacking ocf:quorate:anything params binfile=/run/only-here"
+                + " cmdline_options=1000 op monitor interval=1s\nlocation not-n3 lacking -inf: n3\n";
+
+        var refused = typed(definition + "verify\nrefresh\n");
+
+        assertThat(refused.exit()).isOne();
+        assertThat(refused.text()).contains("on n2: ", "/run/only-here").doesNotContain("on n1", "on n3");
+        assertThat(test.crm(first, "configure", "show").text()).doesNotContain("lacking");
+        var taken = typed(definition + "location not-n2 lacking -inf: n2\nverify\n");
+        assertThat(taken.exit()).as(taken.text()).isZero();
+    }
+
+    private Output typed(String lines) throws IOException {
+        var file = first.disk().resolve("typed.crm");
+        Files.writeString(first.seenFromHere(file), "configure\n" + lines);
+        return test.cluster().crm(first, "-f", file.toString());
     }
 }

@@ -1,12 +1,14 @@
 package org.quorate.scheduler.cib;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.cib.Cib;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.cib.TicketCib;
+import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
@@ -27,8 +29,9 @@ public final class PlanCib {
     public static Cib of(Situation situation, Restraints restraints) {
         var configuration = ConfigurationCib
                 .element(WholeConfiguration.of(situation, restraints.frozen()));
-        var besides = Stream.concat(Wishes.locations(situation, restraints.stays()).stream(),
-                restraints.banned().stream().flatMap(id -> bans(situation, id).stream())).toList();
+        var besides = new ArrayList<>(Wishes.locations(situation, restraints.stays()));
+        restraints.banned().forEach(id -> besides.addAll(bans(situation, id, situation.nodes().keySet())));
+        restraints.stale().forEach((id, nodes) -> besides.addAll(bans(situation, id, nodes)));
         var sections = new ArrayList<Element>();
         for (var section : configuration.children()) {
             sections.add(switch (section.name()) {
@@ -46,10 +49,10 @@ public final class PlanCib {
                         Element.of("status").withChildren(states))));
     }
 
-    /** On all nodes: of a promotable clone only the promotion. */
-    private static List<Element> bans(Situation situation, ResourceId id) {
+    /** Of a promotable clone only the promotion. */
+    private static List<Element> bans(Situation situation, ResourceId id, Collection<NodeName> nodes) {
         var bans = new ArrayList<Element>();
-        for (var node : situation.nodes().keySet()) {
+        for (var node : nodes) {
             var ban = Element.of("rsc_location", "id", HOLD + id + "-" + node, "rsc",
                     claimed(situation, id).value(), "node", node.value(), "score",
                     Score.MINUS_INFINITY.toString());

@@ -9,11 +9,9 @@ import org.quorate.agent.FenceDevice.Cover;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
-import org.quorate.model.Constraint.Preference;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.model.Score;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
 import org.quorate.rules.Rules;
@@ -70,15 +68,7 @@ final class FenceDevices {
     boolean isBanned(ResourceId device, NodeFacts by) {
         return configuration.constraints().stream()
                 .anyMatch(constraint -> constraint instanceof Constraint.Location location
-                        && location.resource().equals(device) && score(location.preference(), by)
+                        && location.resource().equals(device) && Rules.score(location.preference(), by, now)
                                 .isMinusInfinite());
-    }
-
-    private Score score(Preference preference, NodeFacts by) {
-        return switch (preference) {
-            case Preference.OfNode(var node, var score) -> node.equals(by.node()) ? score : Score.ZERO;
-            case Preference.ByRules(var rules) -> rules.stream().filter(rule -> Rules.holds(rule, by, now))
-                    .map(rule -> Rules.score(rule, by)).reduce(Score.ZERO, Score::plus);
-        };
     }
 }

@@ -26,6 +26,7 @@ import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Reason;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 import org.quorate.transition.Readiness;
@@ -79,9 +80,10 @@ public final class Planner {
      * @param drafts what is to be done, the most urgent first
      * @param frozen what is left alone for the sake of what may not be claimed now
      * @param denials what may not be claimed now
+     * @param risks the data that promotions give up
      */
     public record Planned(Situation situation, Cluster cluster, List<Draft> drafts, List<Edge> edges,
-            Set<ResourceId> frozen, List<Denied> denials) {
+            Set<ResourceId> frozen, List<Denied> denials, Map<ResourceId, Reason> risks) {
 
         public Planned {
             drafts = List.copyOf(drafts);
@@ -96,7 +98,7 @@ public final class Planner {
     }
 
     /** A resource that should be started or promoted, and may not be. */
-    public record Denied(ResourceId resource, List<org.quorate.state.Reason> reasons, boolean isSoonOver) {
+    public record Denied(ResourceId resource, List<Reason> reasons, boolean isSoonOver) {
 
         public Denied {
             reasons = List.copyOf(reasons);
@@ -104,7 +106,7 @@ public final class Planner {
     }
 
     /** One look at the plan. */
-    private record Look(Situation situation, FencePlan fencing, Cluster cluster, Steps steps,
+    record Look(Situation situation, FencePlan fencing, Cluster cluster, Steps steps,
             ClaimCheck claims) {}
 
     public static Planned plan(ClusterState state, Instant now) {
@@ -113,23 +115,23 @@ public final class Planner {
 
     private Planned plan() {
         var denied = new ArrayList<Denied>();
-        var look = look();
+        var freshest = new Freshest(this::look, restraints);
         for (int round = 1; round < ROUNDS; round++) {
-            if (!countMore(look) && !restrain(look, denied) && !support(look)
-                    && !keep(look)) {
-                return planned(look, denied, List.of());
+            var look = freshest.look();
+            if (!countMore(look) && !restrain(look, denied) && !support(look) && !keep(look)) {
+                return planned(freshest, denied, List.of());
             }
-            look = look();
+            freshest = new Freshest(this::look, restraints);
         }
-        return planned(look, denied, look.claims().denials());
+        return planned(freshest, denied, freshest.look().claims().denials());
     }
 
-    private Look look() {
+    private Look look(Restraints told) {
         var done = inFlight.stream().filter(action -> counted.contains(action.id())).toList();
         var seen = Situation.of(state, now, inFlight, done);
         var fencing = FencePlan.of(seen);
         var situation = seen.condemning(fencing.condemned(seen));
-        var cluster = Policy.read(PlanCib.of(situation, restraints), now);
+        var cluster = Policy.read(PlanCib.of(situation, told), now);
         Plan plan = Policy.decide(cluster);
         var steps = Steps.of(situation, plan,
                 inFlight.stream().filter(action -> !counted.contains(action.id())).toList());
@@ -222,7 +224,9 @@ public final class Planner {
         return !restraints.equals(before);
     }
 
-    private Planned planned(Look look, List<Denied> denied, List<Denial> left) {
+    private Planned planned(Freshest freshest, List<Denied> denied, List<Denial> left) {
+        var look = freshest.look();
+        denied.addAll(freshest.denials());
         var drafts = new ArrayList<Draft>();
         inFlight.stream().filter(action -> !look.steps().has(action))
                 .forEach(action -> drafts.add(Draft.carried(action)));
@@ -232,13 +236,16 @@ public final class Planner {
         drafts.addAll(looks);
         drafts.addAll(look.steps().drafts());
         drafts.addAll(Recovery.leftovers(look.situation(), drafts));
+        var owed = OwedNotifications.of(look.situation(), drafts, look.steps());
+        drafts.addAll(owed.drafts());
         var edges = Order.of(look.situation(), ties, drafts, look.steps(), look.claims().fences());
+        edges.addAll(owed.edges());
         if (!left.isEmpty()) {
             left.forEach(denial -> denied.add(new Denied(denial.claim().resource(), denial.reasons(), true)));
             drafts.removeAll(ClaimCheck.without(left, edges));
         }
         return new Planned(look.situation(), look.cluster(), urgentFirst(drafts), edges,
-                restraints.frozen(), denied);
+                restraints.frozen(), denied, freshest.risks());
     }
 
     /** Where not all can be adopted at once, what recovers comes before what is new. */

@@ -40,6 +40,9 @@ final class Steps {
     private static final String PROMOTED = "8";
     private static final String NOTIFY = "notify_";
     private static final String MIGRATE = "migrate_";
+    /** The plan names a notification after the point that it follows; agents know the operation. */
+    private static final Map<String, String> OPERATIONS = Map.of("running", "start", "stopped", "stop",
+            "promoted", "promote", "demoted", "demote");
     private static final BitSet NOTHING = new BitSet();
 
     private final Situation situation;
@@ -63,12 +66,13 @@ final class Steps {
     static Steps of(Situation situation, Plan plan, List<Action> inFlight) {
         var steps = new Steps(situation, inFlight);
         var behind = new HashMap<Integer, SequencedSet<Draft>>();
+        var announced = steps.announced(plan);
         for (var step : plan.steps()) {
             var firsts = new LinkedHashSet<Draft>();
             for (var id : step.after()) {
                 firsts.addAll(behind.getOrDefault(id, new LinkedHashSet<>()));
             }
-            var draft = steps.draft(step);
+            var draft = steps.draft(step).filter(one -> !steps.announcesAgain(one, announced));
             if (draft.isEmpty()) {
                 behind.put(step.id(), firsts);
                 continue;
@@ -88,6 +92,33 @@ final class Steps {
             }
         }
         return steps;
+    }
+
+    /** What a clone is about to do. */
+    private record Occasion(ResourceId top, String operation) {}
+
+    /** What has begun wherever the plan has it: the instances were told before. */
+    private Set<Occasion> announced(Plan plan) {
+        var hasBegun = new HashMap<Occasion, Boolean>();
+        if (!inFlight.isEmpty()
+                && plan.steps().stream().anyMatch(step -> step.what().task().equals("notify"))) {
+            for (var step : plan.steps()) {
+                if (work(step).orElse(null) instanceof Run run && changes(run)) {
+                    hasBegun.merge(
+                            new Occasion(situation.configuration().topOf(run.resource()), run.task().word()),
+                            inFlight.containsKey(shape(run)), Boolean::logicalAnd);
+                }
+            }
+        }
+        hasBegun.values().removeIf(has -> !has);
+        return hasBegun.keySet();
+    }
+
+    private boolean announcesAgain(Draft draft, Set<Occasion> announced) {
+        return !draft.isCarried() && draft.work() instanceof Run run && run.task() == Task.NOTIFY
+                && "pre".equals(run.told().get("notify_type"))
+                && announced.contains(new Occasion(situation.configuration().topOf(run.resource()),
+                        run.told().getOrDefault("notify_operation", "")));
     }
 
     /** Each after what comes just before it; what comes before that follows. */
@@ -220,6 +251,12 @@ final class Steps {
     private static Map<String, String> told(Plan.Step step) {
         var told = new TreeMap<>(step.meta());
         told.keySet().removeIf(name -> !name.startsWith(NOTIFY) && !name.startsWith(MIGRATE));
+        var point = told.get("notify_operation");
+        if (point != null) {
+            told.put("notify_key_operation", point);
+            told.put("notify_key_type", told.getOrDefault("notify_type", ""));
+            told.put("notify_operation", OPERATIONS.getOrDefault(point, point));
+        }
         return told;
     }
 }

@@ -6,14 +6,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
-import org.quorate.model.Validation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Cib;
+import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.OldSchema;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.CodecException;
@@ -23,7 +20,6 @@ import org.quorate.codec.JsonAt;
 import org.quorate.codec.SavedFile;
 import org.quorate.crmsh.commands.Command.Arity;
 import org.quorate.crmsh.language.CrmLanguage;
-import org.quorate.model.Difference;
 import org.quorate.crmsh.language.Parsed;
 import org.quorate.crmsh.language.Places;
 import org.quorate.crmsh.language.Printer;
@@ -33,10 +29,14 @@ import org.quorate.crmsh.lint.Lint;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdit.Section;
+import org.quorate.model.ConfigurationEdits;
+import org.quorate.model.Difference;
+import org.quorate.model.EditResult;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
 import org.quorate.model.Suggestion;
+import org.quorate.model.Validation;
 
 /**
  * {@code crm configure}: changes are collected, and take effect with {@code commit}; a single command given
@@ -326,7 +326,7 @@ public final class ConfigureLevel implements Level {
     // ----- the end of a change
 
     void verify() {
-        var reply = examination();
+        var reply = session.ask("/v1/verify", changes().put("everywhere", true));
         var problems = problems(reply, "problems");
         session.warn(problems(reply, "warnings"));
         session.warn(Lint.findings(workspace().now(), LintCommand.MACHINE));
@@ -335,11 +335,11 @@ public final class ConfigureLevel implements Level {
         }
     }
 
-    private JsonAt examination() {
-        return session.ask("/v1/verify", workspace().isChanged()
+    private Json.Fields changes() {
+        return workspace().isChanged()
                 ? Json.object().put("edits", ConfigurationJson.editsJson(workspace().edits()))
                         .putUnlessEmpty("force", Json.of(session.options().has(Options.Flag.FORCE)))
-                : Json.object());
+                : Json.object();
     }
 
     private static List<Problem> problems(JsonAt reply, String field) {
@@ -356,7 +356,7 @@ public final class ConfigureLevel implements Level {
             return;
         }
         if (session.isAtPrompt() && arguments.size() == 0) {
-            var reply = examination();
+            var reply = session.ask("/v1/verify", changes());
             var problems = problems(reply, "problems");
             var warnings = new ArrayList<>(problems(reply, "warnings"));
             warnings.addAll(mistakes());

@@ -207,6 +207,9 @@ final class ResourceLevel implements Level {
                 .map(Resource.Clone.class::cast).or(() -> configuration.cloneOf(id))
                 .filter(Resource.Clone::isPromotable)
                 .orElseThrow(() -> Refusal.because(id + " is no promotable clone, nor in one"));
+        if (role.equals("Promoted")) {
+            DataLossConsent.ask(session, configuration, clone.id());
+        }
         session.edit(List.of(new ConfigurationEdit.SetMeta(clone.id(), TARGET_ROLE, role)));
         session.waitIfAsked();
     }

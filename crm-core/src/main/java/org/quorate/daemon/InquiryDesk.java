@@ -1,0 +1,73 @@
+package org.quorate.daemon;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.Objection;
+import org.quorate.codec.CommandCodec;
+import org.quorate.executor.Validations;
+import org.quorate.membership.AgreedLog;
+import org.quorate.membership.Submission;
+import org.quorate.state.Command;
+
+/** Asks other nodes through the log whether they could run resources, and answers when this one is asked. */
+final class InquiryDesk {
+
+    /** Longer than a node takes for its agents, shorter than the shell waits. */
+    private static final Duration LIMIT = Duration.ofSeconds(24);
+
+    private final String life;
+    private final Validations validations;
+    private final Supplier<AgreedLog> log;
+    private final Map<String, CompletableFuture<Optional<List<Objection>>>> awaited;
+
+    /** @param life names this run of the daemon: what the log repeats to a later one is not for that */
+    InquiryDesk(String life, Validations validations, Supplier<AgreedLog> log) {
+        this.life = life;
+        this.validations = validations;
+        this.log = log;
+        awaited = new ConcurrentHashMap<>();
+    }
+
+    /** What the daemon of that life objects to; empty where no answer comes within 24 s. */
+    CompletionStage<Optional<List<Objection>>> ask(String whom, List<AgentCall> calls) {
+        var id = UUID.randomUUID().toString();
+        var answer = new CompletableFuture<Optional<List<Objection>>>();
+        awaited.put(id, answer);
+        if (whom.equals(life)) {
+            Thread.startVirtualThread(() -> answer.complete(Optional.of(validations.of(calls))));
+        } else {
+            submit(new Command.Inquiry(id, whom, calls, Instant.now())).thenAccept(submission -> {
+                if (submission instanceof Submission.Refused) {
+                    answer.complete(Optional.empty());
+                }
+            });
+        }
+        return answer.completeOnTimeout(Optional.empty(), LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((_, _) -> awaited.remove(id));
+    }
+
+    /** An entry of the log was applied; does not wait. */
+    void heard(Command command) {
+        if (command instanceof Command.Inquiry(var id, var whom, var calls, _) && whom.equals(life)) {
+            Thread.startVirtualThread(
+                    () -> submit(new Command.InquiryAnswered(id, validations.of(calls), Instant.now())));
+        } else if (command instanceof Command.InquiryAnswered(var id, var objections, _)) {
+            Optional.ofNullable(awaited.get(id))
+                    .ifPresent(answer -> answer.complete(Optional.of(objections)));
+        }
+    }
+
+    private CompletionStage<Submission> submit(Command command) {
+        return log.get().submit(CommandCodec.encode(command), LIMIT);
+    }
+}
