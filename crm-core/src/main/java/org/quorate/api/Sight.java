@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.agent.ExitCode;
+import org.quorate.agent.NearTimeout;
 import org.quorate.codec.Json;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
@@ -16,6 +18,7 @@ import org.quorate.model.OptionKind;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Suggestion;
+import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Action;
 import org.quorate.state.Activity;
 import org.quorate.state.Attributes;
@@ -77,10 +80,21 @@ record Sight(LocalView view, ClusterState state, Decision decision, Optional<Alo
 
     List<Warning> warnings(ResourceId primitive) {
         return running(primitive).stream()
-                .flatMap(running -> running.known().operations().values().stream()
-                        .filter(OpRecord::isDegraded)
-                        .map(last -> new Warning(running.node(), last.exitReason())))
+                .flatMap(running -> running.known().operations().entrySet().stream()
+                        .flatMap(last -> warning(primitive, last.getKey(), last.getValue()).stream())
+                        .map(why -> new Warning(running.node(), why)))
                 .distinct().toList();
+    }
+
+    private Optional<String> warning(ResourceId id, String key, OpRecord last) {
+        if (last.isDegraded()) {
+            return Optional.of(last.exitReason());
+        }
+        var attributes = new EffectiveAttributes(state.configuration(), last.at());
+        return state.configuration().primitive(id).filter(_ -> ExitCode.of(last.exit()).isWell())
+                .flatMap(primitive -> NearTimeout.warning(key.substring(0, key.lastIndexOf('_')),
+                        last.took().minus(attributes.times(primitive, key).delay()),
+                        attributes.timeout(primitive, key)));
     }
 
     boolean isActive(ResourceId primitive, NodeName node) {

@@ -96,7 +96,7 @@ final class Chronicle {
     }
 
     /** One of several that were told together may have had no effect. */
-    private static boolean isEndedBy(Command.ActionResult result, ClusterState before, ClusterState after) {
+    static boolean isEndedBy(Command.ActionResult result, ClusterState before, ClusterState after) {
         return before.progress().ending(result.action()).isEmpty()
                 && after.progress().ending(result.action()).isPresent();
     }
@@ -184,7 +184,7 @@ final class Chronicle {
     }
 
     /** {@code exit 1 (error), address in use}. */
-    private static String result(OpRecord record) {
+    static String result(OpRecord record) {
         var why = record.exitReason();
         return switch (record.status()) {
             case DONE -> "exit " + record.exit() + " (" + ExitCode.of(record.exit()).text() + ")"

@@ -27,9 +27,14 @@ import org.quorate.membership.Timings;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.setup.ClusterKey;
+import org.quorate.model.Alert;
 import org.quorate.node.HandsEvent;
 import org.quorate.node.HandsState;
+import org.quorate.state.Applied;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Outcome;
 import org.quorate.state.Owners;
 import org.quorate.state.Roll;
 import org.quorate.state.Voters;
@@ -152,7 +157,19 @@ final class Daemon implements AutoCloseable {
         return (before, command, applied) -> {
             narrator.applied(before, command, applied);
             inquiries.heard(command);
+            alert(before, command, applied);
         };
+    }
+
+    /** From this daemon's joining on: what the log repeats was told by an earlier one. */
+    private void alert(ClusterState before, Command command, Applied applied) {
+        var self = applied.state().nodes().get(settings.node());
+        if (self != null && self.life().equals(life) && applied.outcome() instanceof Outcome.Accepted) {
+            for (var alert : Alert.of(before.configuration())) {
+                new AlertEvents(settings.node(), before, applied.state()).of(command).filter(alert::wants)
+                        .forEach(event -> executor.alerts().tell(alert, event, command.at()));
+            }
+        }
     }
 
     /**

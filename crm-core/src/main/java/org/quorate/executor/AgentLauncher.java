@@ -6,15 +6,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
-import org.quorate.model.AgentName;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.Vault;
+import org.quorate.model.AgentName;
+import org.quorate.model.Durations;
 
 /** Runs an agent on the caller's thread, which waits for its end. */
 final class AgentLauncher {
@@ -106,8 +109,14 @@ final class AgentLauncher {
 
     /** Runs a command that belongs to no resource. */
     Ended command(List<String> command, Duration timeout, AgentRun run) {
-        return launch(new AgentProcess.Spawn(command, environment.common(), ""), timeout, run,
-                AgentOutput.KEPT);
+        return command(command, Map.of(), timeout, run);
+    }
+
+    /** The same with more variables. */
+    Ended command(List<String> command, Map<String, String> variables, Duration timeout, AgentRun run) {
+        var all = new TreeMap<>(variables);
+        all.putAll(environment.common());
+        return launch(new AgentProcess.Spawn(command, all, ""), timeout, run, AgentOutput.KEPT);
     }
 
     /** What is left of a run. */
@@ -116,6 +125,20 @@ final class AgentLauncher {
         record Ran(AgentProcess.End end, String out, String error) implements Ended {}
 
         record NotStarted(String why) implements Ended {}
+
+        /** In words; empty where it ended with 0. */
+        default Optional<String> failure(Duration timeout) {
+            return switch (this) {
+                case Ran(AgentProcess.End.Exited(int status), var out, var error) -> {
+                    var last = AgentOutput.lastLine(error + out);
+                    yield status == 0
+                            ? Optional.empty()
+                            : Optional.of("it ended with " + status + (last.isEmpty() ? "" : ": " + last));
+                }
+                case Ran _ -> Optional.of("it did not end within " + Durations.text(timeout));
+                case NotStarted(var why) -> Optional.of(why);
+            };
+        }
     }
 
     /** Runs any command in the way of agents; keeps {@code kept} bytes of its output. */

@@ -22,7 +22,7 @@ import org.quorate.model.AgentName;
  */
 final class ExplainedOperations implements Operations {
 
-    private static final AgentName DRBD = AgentName.ocf("linbit", "drbd");
+    static final AgentName DRBD = AgentName.ocf("linbit", "drbd");
     private static final AgentName FILESYSTEM = AgentName.ocf("heartbeat", "Filesystem");
     /** For one question to this node, of at most three. */
     private static final Duration LIMIT = Duration.ofSeconds(5);

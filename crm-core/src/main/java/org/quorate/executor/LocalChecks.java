@@ -20,7 +20,6 @@ import org.quorate.agent.check.Standing;
 import org.quorate.agent.check.Standing.Verdict;
 import org.quorate.agent.check.Subject;
 import org.quorate.executor.check.Looks;
-import org.quorate.model.Durations;
 import org.quorate.model.Problem;
 
 /**
@@ -183,18 +182,8 @@ final class LocalChecks implements Operations {
             var command = script.user().isEmpty()
                     ? List.of("/bin/sh", "-c", script.command())
                     : List.of("/bin/sh", "-c", AS_USER, script.user(), script.command());
-            return switch (launcher.command(command, timeout, run)) {
-                case AgentLauncher.Ended.Ran(AgentProcess.End.Exited(int status), var out, var error) ->
-                    status == 0 ? new Finding.Passed() : new Finding.Failed(ending(status, error + out));
-                case AgentLauncher.Ended.Ran _ ->
-                    new Finding.Failed("it did not end within " + Durations.text(timeout));
-                case AgentLauncher.Ended.NotStarted(var why) -> new Finding.Failed(why);
-            };
+            return launcher.command(command, timeout, run).failure(timeout).<Finding>map(Finding.Failed::new)
+                    .orElseGet(Finding.Passed::new);
         };
-    }
-
-    private static String ending(int status, String output) {
-        var last = AgentOutput.lastLine(output);
-        return "it ended with " + status + (last.isEmpty() ? "" : ": " + last);
     }
 }

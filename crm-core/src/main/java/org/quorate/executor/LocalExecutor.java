@@ -46,6 +46,7 @@ public final class LocalExecutor implements AutoCloseable {
     private final ProcessAgentRunner runner;
     private final InstalledAgents catalog;
     private final Validations validations;
+    private final AlertRunner alerts;
     private final ProcessFenceRunner fencing;
     private final ResourceProcesses processes;
     private final ResourceTraces traces;
@@ -63,6 +64,7 @@ public final class LocalExecutor implements AutoCloseable {
         throttle = new Throttle(settings.parallel(), Throttle::loadOfThisMachine, turns::allow);
         catalog = new InstalledAgents(launcher);
         validations = new Validations(launcher, catalog);
+        alerts = new AlertRunner(launcher);
         var attempts = new FenceAttempts(launcher, catalog);
         var operations = new TimedOperations(InstantSource.system(),
                 Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
@@ -71,7 +73,11 @@ public final class LocalExecutor implements AutoCloseable {
                                 (attribute, value) -> bulletin.get().say(attribute, value))));
         traces = ResourceTraces.open(settings);
         processes = new ResourceProcesses(settings.nodeToken(), cgroups, traces);
-        monitors = new RecurringMonitors(operations, turns, timer, processes, reports.monitors());
+        monitors = new RecurringMonitors(operations, turns, timer,
+                call -> launcher.files().isUnit(call.agent())
+                        ? units.mainProcess(call)
+                        : processes.leaders(call.resource()),
+                reports.monitors());
         runner = new ProcessAgentRunner(new Reloads(operations, catalog), turns, monitors, traces,
                 reports.operations());
         fencing = new ProcessFenceRunner(attempts, reports.fencing());
@@ -113,6 +119,10 @@ public final class LocalExecutor implements AutoCloseable {
 
     public AgentCatalog catalog() {
         return catalog;
+    }
+
+    public AlertRunner alerts() {
+        return alerts;
     }
 
     public Validations validations() {
@@ -161,6 +171,7 @@ public final class LocalExecutor implements AutoCloseable {
         runner.cancelAll();
         fencing.cancelAll();
         units.close();
+        alerts.close();
         cgroups.removeEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.executor;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,6 +9,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
@@ -30,20 +33,21 @@ final class RecurringMonitors implements MonitorRunner {
     private final ScheduledExecutorService timer;
     private final Consumer<AgentResult> report;
     private final ServiceExits exits;
+    private final KernelEvents events = new KernelEvents(this::lookNow);
     private final Map<Long, Monitor> monitors = new ConcurrentHashMap<>();
 
     RecurringMonitors(TimedOperations operations, Turns turns, ScheduledExecutorService timer,
-            ResourceProcesses processes, Consumer<AgentResult> report) {
+            Function<AgentCall, List<Long>> processes, Consumer<AgentResult> report) {
         this.operations = operations;
         this.turns = turns;
         this.timer = timer;
         this.report = report;
-        exits = new ServiceExits(processes, this::lookNow);
+        exits = new ServiceExits(processes, resource -> lookNow(call -> call.resource().equals(resource)));
     }
 
-    /** What a resource has started is no more: its monitors do not wait until they are due. */
-    private void lookNow(String resource) {
-        monitors.values().stream().filter(monitor -> monitor.call.resource().equals(resource))
+    /** Something has happened to what these monitors watch: they do not wait until they are due. */
+    private void lookNow(Predicate<AgentCall> which) {
+        monitors.values().stream().filter(monitor -> which.test(monitor.call))
                 .forEach(Monitor::hurry);
     }
 
@@ -78,6 +82,7 @@ final class RecurringMonitors implements MonitorRunner {
     /** Ends all monitors of a resource, for an operation that changes what they would see. */
     void end(String resource) {
         exits.stops(resource);
+        events.stops(resource);
         monitors.forEach((ticket, monitor) -> {
             if (monitor.call.resource().equals(resource)) {
                 cancel(ticket);
@@ -87,6 +92,7 @@ final class RecurringMonitors implements MonitorRunner {
 
     void cancelAll() {
         exits.close();
+        events.close();
         monitors.keySet().forEach(this::cancel);
     }
 
@@ -145,7 +151,8 @@ final class RecurringMonitors implements MonitorRunner {
             var now = Posix.bootTime();
             if (ResourceTraces.isActive(outcome.code())) {
                 // Before it is told: whoever knows that it runs can rely on hearing of its end.
-                exits.runs(call.resource());
+                exits.runs(call);
+                events.runs(call);
             }
             finish(new AgentResult(ticket, outcome, started, now));
             scheduleNext(operations.rest(call));

@@ -102,7 +102,8 @@ final class ResourceAddresses {
         }
     }
 
-    private static Optional<InetAddress> address(AgentCall call) {
+    /** The address that the parameters name, where the agent is one of addresses. */
+    static Optional<InetAddress> address(AgentCall call) {
         var value = call.parameters().get(PARAMETERS.getOrDefault(call.agent().toString(), ""));
         try {
             return Optional.ofNullable(value).map(text -> InetAddress.ofLiteral(text.split("/", 2)[0]));

@@ -26,7 +26,7 @@ final class Rtnetlink {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rtnetlink.class);
 
-    private static final int AF_NETLINK = 16;
+    static final int AF_NETLINK = 16;
     private static final int SOCK_RAW_CLOEXEC = 3 | 0x80000;
     private static final int MSG_DONTWAIT = 0x40;
     private static final short NLMSG_ERROR = 2;
@@ -95,6 +95,24 @@ final class Rtnetlink {
         }
     }
 
+    /** A new socket to the kernel; below 0 where there is none. */
+    static int socket() {
+        try {
+            return (int) SOCKET.invokeExact(AF_NETLINK, SOCK_RAW_CLOEXEC, 0);
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Takes one message, as much of it as fits; its length, or below 0 where none waits. */
+    static long receive(int socket, MemorySegment buffer) {
+        try {
+            return (long) RECEIVE.invokeExact(socket, buffer, buffer.byteSize(), MSG_DONTWAIT);
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     private static final class Conversation implements AutoCloseable {
 
         private final Arena arena = Arena.ofConfined();
@@ -102,11 +120,7 @@ final class Rtnetlink {
         private final int socket;
 
         Conversation() throws IOException {
-            try {
-                socket = (int) SOCKET.invokeExact(AF_NETLINK, SOCK_RAW_CLOEXEC, 0);
-            } catch (Throwable e) {
-                throw new IllegalStateException(e);
-            }
+            socket = socket();
             if (socket < 0) {
                 arena.close();
                 throw new IOException("this node's addresses cannot be asked for: no netlink socket");
@@ -187,12 +201,7 @@ final class Rtnetlink {
         }
 
         private ByteBuffer receive() throws IOException {
-            long length;
-            try {
-                length = (long) RECEIVE.invokeExact(socket, buffer, (long) LONGEST, MSG_DONTWAIT);
-            } catch (Throwable e) {
-                throw new IllegalStateException(e);
-            }
+            long length = Rtnetlink.receive(socket, buffer);
             if (length < HEADER) {
                 throw new IOException("the kernel did not tell this node's addresses");
             }

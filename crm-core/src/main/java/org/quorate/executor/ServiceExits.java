@@ -2,11 +2,14 @@ package org.quorate.executor;
 
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.quorate.agent.AgentCall;
 
 /**
  * Notices that the processes of a resource end, so that its agent is asked at once and not when its monitor
@@ -22,7 +25,7 @@ final class ServiceExits implements AutoCloseable {
     private static final int MOST_OF_ONE = 8;
     private static final int MOST = 4096;
 
-    private final ResourceProcesses processes;
+    private final Function<AgentCall, List<Long>> processes;
     private final Consumer<String> ended;
     private final Optional<ProcessExits> exits = ProcessExits.open(this::processEnded);
     /** What is watched of each; nothing of one that has no processes. */
@@ -32,18 +35,19 @@ final class ServiceExits implements AutoCloseable {
     private final Map<String, Long> asked = new ConcurrentHashMap<>();
 
     /** @param ended is told the resource; must be brief */
-    ServiceExits(ResourceProcesses processes, Consumer<String> ended) {
+    ServiceExits(Function<AgentCall, List<Long>> processes, Consumer<String> ended) {
         this.processes = processes;
         this.ended = ended;
     }
 
     /** Its agent says that it runs. Called while no agent of it does. */
-    void runs(String resource) {
+    void runs(AgentCall monitor) {
+        var resource = monitor.resource();
         if (exits.isEmpty() || resources.containsKey(resource) || owners.size() >= MOST) {
             return;
         }
         var pids = new HashSet<Long>();
-        for (var pid : processes.leaders(resource).stream().limit(MOST_OF_ONE).toList()) {
+        for (var pid : processes.apply(monitor).stream().limit(MOST_OF_ONE).toList()) {
             owners.put(pid, resource);
             if (exits.get().watch(pid)) {
                 pids.add(pid);

@@ -8,7 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.agent.NearTimeout;
 import org.quorate.model.OperationTimes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Operations that keep their {@link OperationTimes}. Until the first run of a monitor is due, the start or
@@ -16,6 +19,10 @@ import org.quorate.model.OperationTimes;
  */
 final class TimedOperations implements Operations {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TimedOperations.class);
+
+    /** The longest run that was warned of, by resource and action. */
+    private final Map<String, Duration> longest = new ConcurrentHashMap<>();
     private final InstantSource clock;
     private final Operations operations;
     private final Map<String, BroughtUp> broughtUp = new ConcurrentHashMap<>();
@@ -34,13 +41,13 @@ final class TimedOperations implements Operations {
             var up = broughtUp.get(call.resource());
             return up != null && untilFirst(call).isPositive()
                     ? new AgentOutcome.Exited(up.state(), "", "")
-                    : operations.run(call, run);
+                    : measured(call, run);
         }
         var delay = OperationTimes.told(call.meta()).delay();
         if (delay.isPositive() && !run.pause(delay)) {
             return new AgentOutcome.CouldNotRun("cancelled");
         }
-        var outcome = operations.run(call, run);
+        var outcome = measured(call, run);
         switch (call.action()) {
             case START, MIGRATE_FROM, DEMOTE -> note(call, outcome, ExitCode.OK);
             case PROMOTE -> note(call, outcome, ExitCode.PROMOTED);
@@ -49,6 +56,21 @@ final class TimedOperations implements Operations {
                 // It is as it was.
             }
         }
+        return outcome;
+    }
+
+    /** Warns of each run near its timeout that is longer than all before it. */
+    private AgentOutcome measured(AgentCall call, AgentRun run) {
+        long began = System.nanoTime();
+        var outcome = operations.run(call, run);
+        var took = Duration.ofNanos(System.nanoTime() - began);
+        NearTimeout.warning(call.action().word(), took, call.timeout()).ifPresent(warning -> {
+            var key = call.resource() + " " + call.action();
+            if (outcome.code().isWell() && took.compareTo(longest.getOrDefault(key, Duration.ZERO)) > 0) {
+                longest.put(key, took);
+                LOG.warn("{}: {}", call.resource(), warning);
+            }
+        });
         return outcome;
     }
 

@@ -35,9 +35,10 @@ public final class LiveLimits {
         return limits.problems;
     }
 
-    /** What is kept and does nothing, such as rights and alerts. */
+    /** What is kept and does nothing, such as rights. */
     public static List<Problem> warnings(Configuration configuration) {
-        return configuration.extras().elements().stream().filter(kept -> !EFFECTIVE.contains(kept.name()))
+        return configuration.extras().elements().stream()
+                .filter(kept -> !EFFECTIVE.contains(kept.name()) && !kept.name().equals("alerts"))
                 .map(kept -> new Problem("xml " + kept.name(), "is kept as it is, and nothing acts on it"))
                 .toList();
     }

@@ -21,6 +21,7 @@ import org.quorate.scheduler.fencing.Admissions;
 import org.quorate.scheduler.situation.Digests;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
+import org.quorate.state.NodeStatus;
 import org.quorate.state.Reloadable;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
@@ -55,6 +56,7 @@ final class Calls {
             // What ends an owner, or finds one, is never put off.
             meta.putAll(effective.times(primitive, run.key()).meta());
         }
+        stopReason(state, run).ifPresent(why -> meta.put("stop_reason", why));
         meta.put("on_node", state.self().name().value());
         meta.put("on_node_uuid", state.self().name().value());
         meta.put("timeout", Long.toString(run.timeout().toMillis()));
@@ -71,6 +73,17 @@ final class Calls {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** For agents that tell others: the resource has left the configuration, or its node the cluster. */
+    private static Optional<String> stopReason(HandsState state, Run run) {
+        if (run.task() != Task.STOP) {
+            return Optional.empty();
+        }
+        return state.cluster().configuration().primitive(run.resource()).isEmpty()
+                ? Optional.of("deleted")
+                : Optional.ofNullable(state.cluster().nodes().get(run.node()))
+                        .filter(node -> node.presence() == NodeStatus.Presence.LEAVING).map(_ -> "shutdown");
     }
 
     private static Duration withinLimits(Duration timeout) {

@@ -101,6 +101,9 @@ class BalancerIT {
     @Test
     void theOtherDirectorGoesOn() throws IOException {
         var before = test.active("vip");
+        var other = test.node(before.name().equals("n1") ? "n2" : "n1");
+        test.await("the other director knows connections", BEARABLE,
+                () -> other.exec("head", "-n", "3", "/proc/net/ip_vs_conn_sync").text().contains("SYNC"));
 
         before.kill9();
 

@@ -131,4 +131,15 @@ class IPaddrTest {
         assertThat(node.agent("IPaddr", "stop", "ip=10.9.0.5", "nic=nix").status()).isZero();
         assertThat(node.agent("IPaddr", "monitor", "ip=10.9.0.5", "nic=nix").status()).isEqualTo(7);
     }
+
+    @Test
+    void aMonitorAnnouncesItAgain() throws IOException {
+        node.agent("IPaddr", "start", "ip=10.8.0.5", "nic=v0", "announce_count=0", "scope=link");
+        assertThat(addresses()).contains("10.8.0.5/32 scope link");
+        listen();
+
+        node.agent("IPaddr", "monitor", "ip=10.8.0.5", "announce_refresh=60", "CRM_meta_interval=1000");
+
+        await().atMost(Duration.ofSeconds(10)).until(() -> heard().contains("0a080005ffffffffffff0a080005"));
+    }
 }

@@ -137,4 +137,12 @@ final class Namespace implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
     }
+
+    /** From now on agents find a fake attrd_updater, which keeps each attribute in a file of this folder. */
+    Path fakeAttributes() throws IOException {
+        var folder = Files.createDirectories(state().resolve("attributes"));
+        run("export FAKE_ATTRIBUTES='" + folder + "' PATH='" + MODULE.resolve("src/test/fakes")
+                + "':\"$PATH\"");
+        return folder;
+    }
 }

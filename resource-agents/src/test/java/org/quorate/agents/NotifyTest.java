@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scripts of keepalived are called as it calls them. */
 class NotifyTest {
@@ -73,5 +75,19 @@ class NotifyTest {
         assertThat(node.agent("Notify", "start", "kind=ROUTER").text())
                 .contains("neither INSTANCE nor GROUP");
         assertThat(node.agent("Notify", "start", "priorities=n1").text()).contains("'n1' in priorities");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"faults=web,FAULT", "faults=other,BACKUP", "CRM_meta_stop_reason=shutdown,STOP",
+            "CRM_meta_stop_reason=deleted,DELETED"})
+    void thePipeHearsWhyItStops(String parameter, String state) throws IOException {
+        Files.writeString(node.fakeAttributes().resolve("web"), "0");
+        var fifo = node.state().resolve("fifo");
+        node.agent("Notify", "start");
+
+        node.agent("Notify", "stop", "fifo=" + fifo, "name=VI_1", parameter);
+
+        assertThat(node.run("timeout 10 cat " + fifo).text())
+                .isEqualTo("INSTANCE \"VI_1\" " + state + " 100\n");
     }
 }

@@ -148,4 +148,27 @@ class VirtualServerTest {
         assertThat(agent("start", "ipvsadm=/no/such").status()).isEqualTo(5);
         assertThat(agent("monitor", "ipvsadm=/no/such").status()).isEqualTo(7);
     }
+
+    @Test
+    void attributesDecideAndTheQuorumHasAMargin() throws IOException {
+        var attributes = node.fakeAttributes();
+        var told = node.state().resolve("told");
+        var limited = TWO + " -x 9 -y 5";
+        Files.writeString(attributes.resolve("a"), "1");
+        Files.writeString(attributes.resolve("b"), "1");
+        agent("start", "check=none", "attributes=127.0.0.1:8001=a 127.0.0.1:8002=b", "quorum=3",
+                "hysteresis=1",
+                "thresholds=127.0.0.1:8002=9,5", "quorum_up=echo up >>" + told,
+                "quorum_down=echo down >>" + told);
+        awaitTable(SERVICE, ONE, limited);
+
+        Files.writeString(attributes.resolve("a"), "0");
+        awaitTable(SERVICE, limited);
+        Files.writeString(attributes.resolve("b"), "0");
+        awaitTable(SERVICE);
+        Files.writeString(attributes.resolve("b"), "1");
+        awaitTable(SERVICE, limited);
+
+        await().untilAsserted(() -> assertThat(told).hasContent("up\ndown"));
+    }
 }

@@ -61,8 +61,17 @@ final class Bus implements AutoCloseable {
 
     /** A property of a unit as text, such as its ActiveState. */
     String property(String unit, String name) throws DBusException {
+        return read(UNIT, unit, name);
+    }
+
+    /** One of those that only services have. */
+    String serviceProperty(String unit, String name) throws DBusException {
+        return read(SYSTEMD + ".Service", unit, name);
+    }
+
+    private String read(String kind, String unit, String name) throws DBusException {
         var path = manager.loadUnit(unit).getPath();
-        Object value = connection.getRemoteObject(SYSTEMD, path, Properties.class).Get(UNIT, name);
+        Object value = connection.getRemoteObject(SYSTEMD, path, Properties.class).Get(kind, name);
         return String.valueOf(value);
     }
 

@@ -94,6 +94,20 @@ public final class SystemdUnits implements AutoCloseable {
         }
     }
 
+    /** The process with whose end a service ends; none for other units, or where systemd does not say. */
+    public List<Long> mainProcess(AgentCall call) {
+        var unit = unit(call.agent().type());
+        try {
+            long pid = unit.endsWith(".service")
+                    ? Long.parseLong(open().serviceProperty(unit, "MainPID"))
+                    : 0;
+            return pid == 0 ? List.of() : List.of(pid);
+        } catch (DBusException | DBusExecutionException | IOException | NumberFormatException e) {
+            LOG.debug("systemd names no process of {}: {}", unit, e.getMessage());
+            return List.of();
+        }
+    }
+
     private synchronized Bus open() throws IOException {
         if (bus == null || !bus.isOpen()) {
             bus = Bus.open(address);

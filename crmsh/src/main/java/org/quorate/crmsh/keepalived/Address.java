@@ -1,9 +1,9 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.model.IpAddress;
 
 /**
@@ -11,7 +11,8 @@ import org.quorate.model.IpAddress;
  *
  * @param device where it is put; empty for the interface of the instance
  */
-record Address(Word word, String ip, String length, String device, String label, String broadcast) {
+record Address(Word word, String ip, String length, String device, String label, String broadcast,
+        String scope) {
 
     private static final Map<String, String> NEEDLESS = Map.of("scope", "", "use_vmac", "", "no_track", "");
 
@@ -48,7 +49,8 @@ record Address(Word word, String ip, String length, String device, String label,
         return Optional.of(new Address(line.keyword(), parts[0],
                 parts.length > 1 ? parts[1] : Integer.toString(width), said.getOrDefault("dev", ""),
                 said.getOrDefault("label", ""),
-                said.getOrDefault("brd", said.getOrDefault("broadcast", ""))));
+                said.getOrDefault("brd", said.getOrDefault("broadcast", "")),
+                said.getOrDefault("scope", "")));
     }
 
     /** @param nic the interface on all nodes; empty where that differs: then the network tells */

@@ -1,16 +1,19 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.agent.check.CheckSettings;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.crmsh.keepalived.Tracked.Kind;
 import org.quorate.crmsh.keepalived.Tracked.Sense;
+import org.quorate.model.AgentName;
 import org.quorate.model.Durations;
+import org.quorate.model.IpAddress;
 import org.quorate.model.ResourceId;
 
 /** Makes a check, on all nodes, of each thing that is tracked; once, however many routers track it. */
@@ -30,6 +33,8 @@ final class Checks {
     private final Findings findings;
     /** By kind, name, and for a file its weight. */
     private final Map<String, ResourceId> made = new LinkedHashMap<>();
+    /** The {@code bfd_instance} of each node attribute. */
+    private final Map<ResourceId, Statement> neighbours = new LinkedHashMap<>();
 
     Checks(List<Machine> machines, Drafts drafts, Findings findings) {
         this.machines = machines;
@@ -46,7 +51,39 @@ final class Checks {
                 _ -> make(tracked));
     }
 
+    /** The check of what is defined by that name; empty where nothing is, which is told. */
+    Optional<ResourceId> named(Kind kind, Word name) {
+        if (machines.stream().allMatch(machine -> machine.named(kind.definition(), name.text()).isEmpty())) {
+            findings.refuse(name, "there is no " + kind.definition() + " '" + name + "'");
+            return Optional.empty();
+        }
+        return Optional.of(of(new Tracked(kind, name, 0, Sense.PLAIN)));
+    }
+
+    /** One resource for all neighbours that were asked for, with the times of the first. */
+    void addNeighbours() {
+        if (neighbours.isEmpty()) {
+            return;
+        }
+        var parameters = new TreeMap<String, String>();
+        neighbours.forEach((id, block) -> {
+            var address = block.value("neighbor_ip").map(Word::text).orElse("");
+            IpAddress.problem(address)
+                    .ifPresent(why -> findings.refuse(block.keyword(), "neighbor_ip: " + why));
+            parameters.merge("neighbors", id + "=" + address, (some, more) -> some + " " + more);
+            Stream.of("min_rx", "min_tx", "multiplier").filter(block::has).forEach(name -> parameters
+                    .putIfAbsent(name, Integer.toString(findings.whole(block, name, 10, 1, 60_000))));
+        });
+        drafts.cloned(drafts.primitive(drafts.id("bfd"), AgentName.ocf("quorate", "Bfd"), parameters, "500ms")
+                .id());
+    }
+
     private ResourceId make(Tracked tracked) {
+        if (tracked.kind() == Kind.BFD) {
+            var attribute = drafts.id(tracked.name().text());
+            neighbours.put(attribute, definition(tracked));
+            return attribute;
+        }
         var parameters = new TreeMap<String, String>();
         var interval = AT_ONCE;
         var name = tracked.name().text();
@@ -61,7 +98,7 @@ final class Checks {
                 }
                 case PROCESS -> process(definition, parameters);
                 case FILE -> file(definition, tracked, parameters);
-                case INTERFACE -> throw new IllegalStateException("has no definition");
+                case INTERFACE, BFD -> throw new IllegalStateException("was made above");
             }
         }
         var id = drafts.id(tracked.kind() == Kind.INTERFACE ? "link-" + name : name);
@@ -98,8 +135,7 @@ final class Checks {
 
     /** What only asks for a process or a port is asked without one. */
     private void script(Statement definition, String interval, Map<String, String> parameters) {
-        var command = definition.last("script").map(line -> String.join(" ",
-                line.arguments().stream().map(Word::text).toList())).orElse("").strip();
+        var command = definition.last("script").map(Statement::text).orElse("").strip();
         if (command.isEmpty()) {
             findings.refuse(definition.keyword(), "'" + definition.argument(0).orElse(definition.keyword())
                     + "' has no script");

@@ -1,6 +1,5 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
 import org.quorate.model.ResourceId;
@@ -20,7 +20,9 @@ final class Companions {
     private static final AgentName ROUTE = AgentName.ocf("heartbeat", "Route");
     private static final AgentName MAIL = AgentName.ocf("heartbeat", "MailTo");
     private static final AgentName NOTIFY = AgentName.ocf("quorate", "Notify");
-    private static final List<String> CALLS = List.of("notify_master", "notify_backup", "notify");
+    private static final List<String> CALLS = List.of("notify_master", "notify_backup", "notify_fault",
+            "notify_stop", "notify_deleted", "notify");
+    private static final AgentName RULE = AgentName.ocf("quorate", "IPrule");
     private static final String RARELY = "10s";
     /** Words of a route that its agent knows too. */
     private static final Map<String, String> ROUTE_WORDS = Map.of("via", "gateway", "gw", "gateway", "dev",
@@ -39,8 +41,15 @@ final class Companions {
 
     boolean areThere(Unit unit) {
         return blocks(unit).anyMatch(
-                block -> block.has("virtual_routes") || CALLS.stream().anyMatch(block::has))
-                || isMailed(unit);
+                block -> block.has("virtual_routes") || block.has("virtual_rules")
+                        || CALLS.stream().anyMatch(block::has))
+                || isMailed(unit) || fifo().isPresent();
+    }
+
+    private Optional<Word> fifo() {
+        var first = machines.getFirst();
+        return first.global("vrrp_notify_fifo").or(() -> first.global("notify_fifo"))
+                .flatMap(line -> line.argument(0));
     }
 
     private static Stream<Statement> blocks(Unit unit) {
@@ -48,14 +57,18 @@ final class Companions {
                 unit.routers().stream().flatMap(router -> router.onNodes().values().stream()));
     }
 
-    List<ResourceId> of(Unit unit) {
+    /** @param faults the checks without which a node is in FAULT */
+    List<ResourceId> of(Unit unit, List<ResourceId> faults) {
         var made = new ArrayList<ResourceId>();
         for (var router : unit.routers()) {
             router.first().all("virtual_routes").flatMap(list -> list.block().stream())
                     .forEach(line -> route(line).ifPresent(made::add));
-            calls(new Called("INSTANCE", router.name(), router.onNodes()), unit).ifPresent(made::add);
+            router.first().all("virtual_rules").flatMap(list -> list.block().stream())
+                    .forEach(line -> made.add(drafts.primitive(drafts.id(router.name() + "-rule"), RULE,
+                            Map.of("rule", line.keyword() + " " + line.text()), RARELY).id()));
+            calls(new Called("INSTANCE", router.name(), router.onNodes()), unit, faults).ifPresent(made::add);
         }
-        calls(new Called("GROUP", unit.name(), unit.groups()), unit).ifPresent(made::add);
+        calls(new Called("GROUP", unit.name(), unit.groups()), unit, faults).ifPresent(made::add);
         if (isMailed(unit)) {
             mail(unit).ifPresent(made::add);
         }
@@ -88,7 +101,7 @@ final class Companions {
     /** Something whose changes are told to scripts. */
     private record Called(String kind, String name, SequencedMap<NodeName, Statement> blocks) {}
 
-    private Optional<ResourceId> calls(Called called, Unit unit) {
+    private Optional<ResourceId> calls(Called called, Unit unit, List<ResourceId> faults) {
         var parameters = new TreeMap<String, String>();
         for (var keyword : CALLS) {
             var lines = called.blocks().values().stream().flatMap(block -> block.last(keyword).stream())
@@ -106,12 +119,16 @@ final class Companions {
                     .filter(user -> !user.equals("root") && !lines.isEmpty())
                     .ifPresent(user -> parameters.put("user", user));
         }
+        fifo().filter(_ -> !called.blocks().isEmpty()).ifPresent(path -> parameters.put("fifo", path.text()));
         if (parameters.isEmpty()) {
             return Optional.empty();
         }
+        if (!faults.isEmpty()) {
+            parameters.put("faults", faults.stream().map(ResourceId::value).collect(Collectors.joining(" ")));
+        }
         parameters.put("name", called.name());
         parameters.put("kind", called.kind());
-        if (parameters.containsKey("notify")) {
+        if (parameters.containsKey("notify") || parameters.containsKey("fifo")) {
             parameters.put("priorities", unit.nodes().entrySet().stream()
                     .map(node -> node.getKey() + "="
                             + findings.whole(node.getValue(), "priority", 100, 1, 255))

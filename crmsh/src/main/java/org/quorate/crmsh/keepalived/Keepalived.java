@@ -1,6 +1,5 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -9,9 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.crmsh.imported.AddressAgent;
 import org.quorate.crmsh.imported.Imported;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Durations;
@@ -37,10 +39,12 @@ public final class Keepalived {
     private final Findings findings = new Findings();
     private final Drafts drafts = new Drafts();
     private final Preferences preferences;
+    private final Checks checks;
 
     private Keepalived(List<Machine> machines) {
         this.machines = machines;
-        this.preferences = new Preferences(drafts, new Checks(machines, drafts, findings));
+        checks = new Checks(machines, drafts, findings);
+        preferences = new Preferences(drafts, checks);
     }
 
     /** The configuration that does what the files say. */
@@ -73,7 +77,8 @@ public final class Keepalived {
             }
         }
         rest.forEach(router -> take(new Unit(router.name(), List.of(router), new LinkedHashMap<>())));
-        VirtualServers.take(machines, drafts, findings);
+        VirtualServers.take(machines, drafts, findings, checks);
+        checks.addNeighbours();
         machines.forEach(machine -> LeftOut.tell(machine, findings));
     }
 
@@ -164,18 +169,45 @@ public final class Keepalived {
         var id = drafts.id(unit.name());
         var companions = new Companions(machines, drafts, findings);
         if (addresses.size() == 1 && !companions.areThere(unit)) {
-            return address(addresses.getFirst(), id);
+            return address(unit, addresses.getFirst(), id);
         }
         var members = new ArrayList<ResourceId>();
-        addresses.forEach(each -> members.add(address(each, drafts.id("ip-" + each.address().ip()))));
-        members.addAll(companions.of(unit));
+        addresses.forEach(each -> members.add(address(unit, each, drafts.id("ip-" + each.address().ip()))));
+        members.addAll(companions.of(unit, tracked(unit).values().stream().flatMap(List::stream)
+                .filter(one -> one.weight() == 0 && one.sense() == Tracked.Sense.PLAIN).map(checks::of)
+                .distinct().toList()));
         drafts.add(new Group(id, members, List.of(), List.of()));
         return id;
     }
 
-    private ResourceId address(Placed placed, ResourceId id) {
+    private ResourceId address(Unit unit, Placed placed, ResourceId id) {
         var parameters = placed.address().parameters(placed.nic());
-        return drafts.primitive(id, AddressAgent.of(parameters), parameters, SOON).id();
+        var agent = AddressAgent.of(parameters);
+        var ours = announcements(unit.routers().getFirst().first());
+        if (!Set.of("", "global").contains(placed.address().scope())) {
+            ours.put("scope", placed.address().scope());
+        }
+        if (agent.provider().equals("quorate")) {
+            parameters.putAll(ours);
+        } else if (!ours.isEmpty()) {
+            findings.leaveOut(placed.address().word(),
+                    "its scope and garp_master lines are left out: with a label"
+                            + " or a broadcast address it is " + agent + ", which has parameters of its own");
+        }
+        return drafts.primitive(id, agent, parameters, SOON).id();
+    }
+
+    private Map<String, String> announcements(Statement instance) {
+        var parameters = new TreeMap<String, String>();
+        for (var what : List.of("delay", "repeat", "refresh")) {
+            var keyword = (instance.has("garp_master_" + what) ? "" : "vrrp_") + "garp_master_" + what;
+            Stream.concat(Stream.of(instance), machines.getFirst().all("global_defs"))
+                    .filter(block -> block.has(keyword))
+                    .findFirst()
+                    .ifPresent(block -> parameters.put("announce_" + what.replace("repeat", "count"),
+                            Integer.toString(findings.whole(block, keyword, 0, 0, 3600))));
+        }
+        return parameters;
     }
 
     /** As keepalived does, which heeds nopreempt only where the instance begins as a backup. */

@@ -1,12 +1,12 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.model.Suggestion;
 
 /** Names each line that becomes nothing here, with what does its work: once a file for each keyword. */
@@ -29,7 +29,12 @@ final class LeftOut {
             "virtual_ipaddress_excluded", "track_interface", "track_script", "dont_track_primary", "group",
             "script_user", "notify", "notify_master", "notify_backup", "smtp_alert", "smtp_alert_vrrp",
             "notification_email", "virtual_routes", "preempt_delay", "native_ipv6", "version", "debug",
-            "global_tracking", "virtual_server");
+            "global_tracking", "virtual_server", "virtual_rules", "lvs_sync_daemon",
+            "lvs_sync_daemon_interface",
+            "garp_master_delay", "garp_master_repeat", "garp_master_refresh", "vrrp_garp_master_delay",
+            "vrrp_garp_master_repeat", "vrrp_garp_master_refresh", "notify_fault", "notify_stop",
+            "notify_deleted",
+            "notify_fifo", "vrrp_notify_fifo", "track_bfd", "bfd_instance");
 
     private static final Map<String, String> INSTEAD = instead();
 
@@ -37,31 +42,25 @@ final class LeftOut {
 
     private static Map<String, String> instead() {
         var all = new TreeMap<String, String>();
-        put(all, LVS, "virtual_server_group", "SSL", "lvs_sync_daemon",
-                "lvs_sync_daemon_interface", "lvs_sync_daemon_inteface", "lvs_timeouts", "lvs_flush");
+        put(all, LVS, "virtual_server_group", "SSL", "lvs_sync_daemon_inteface", "lvs_timeouts", "lvs_flush");
         put(all, NETWORK, "static_ipaddress", "static_routes", "static_rules", "default_interface");
-        put(all, "call ip rule in a script of ocf:quorate:Notify",
-                "virtual_rules");
         put(all, MESSAGES, "authentication", "auth_hmac", "unicast_peer", "unicast_src_ip", "mcast_src_ip",
                 "mcast_dst_ip", "vrrp_mcast_group4", "vrrp_mcast_group6", "vrrp_strict", "vrrp_version",
                 "vrrp_skip_check_adv_addr", "check_unicast_src", "router_id", "lvs_id", "unicast_ttl");
         put(all, "how soon a lost node is noticed is said by: crm configure property failure-detection=500ms",
                 "advert_int", "down_timer_adverts");
-        put(all, ANNOUNCED, "garp_master_delay", "garp_master_repeat", "garp_master_refresh",
-                "garp_master_refresh_repeat", "garp_lower_prio_delay", "garp_lower_prio_repeat", "garp_group",
-                "garp_extra_if", "vrrp_garp_interval", "vrrp_gna_interval", "vrrp_garp_master_delay",
-                "vrrp_garp_master_repeat", "vrrp_garp_master_refresh", "vrrp_garp_master_refresh_repeat",
+        put(all, ANNOUNCED, "garp_master_refresh_repeat", "garp_lower_prio_delay", "garp_lower_prio_repeat",
+                "garp_group", "garp_extra_if", "vrrp_garp_interval", "vrrp_gna_interval",
+                "vrrp_garp_master_refresh_repeat",
                 "vrrp_garp_lower_prio_delay", "vrrp_garp_lower_prio_repeat");
         put(all, "the address has the MAC address of its interface, and the neighbours are told of it",
                 "use_vmac",
                 "use_vmac_addr", "vmac_xmit_base", "use_ipvlan");
-        put(all, "whatever the reason, notify_backup is called when the addresses leave the node",
-                "notify_fault",
-                "notify_stop", "notify_deleted", "notify_master_rx_lower_pri");
-        put(all, "programs can follow the cluster's API: GET /v1/status, see docs/api.md", "notify_fifo",
-                "notify_fifo_script", "vrrp_notify_fifo", "vrrp_notify_fifo_script");
+        put(all, "two nodes never have the addresses at once", "notify_master_rx_lower_pri");
+        put(all, "run the program that reads the pipe as a clone of ocf:quorate:anything",
+                "notify_fifo_script",
+                "vrrp_notify_fifo_script");
         put(all, MAIL, "notification_email_from", "smtp_server", "smtp_connect_timeout", "smtp_helo_name");
-        put(all, "make a check of kind ping of the neighbour", "track_bfd", "bfd_instance");
         put(all, NEEDLESS, "enable_script_security", "vrrp_priority", "checker_priority", "vrrp_no_swap",
                 "checker_no_swap", "vrrp_rt_priority", "checker_rt_priority", "process_names",
                 "max_auto_priority",

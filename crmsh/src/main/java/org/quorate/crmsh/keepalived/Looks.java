@@ -1,56 +1,61 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.crmsh.imported.Word;
 
-/** How the real servers of one virtual server are looked at: all in one way, that of the first. */
+/** The check that a balancer makes by itself: a connection or one page, the same of all real servers. */
 record Looks(Findings findings) {
 
-    /** Checks that the agent has no words for; each connects first. */
-    static final List<String> OTHERS = List.of("SSL_GET", "SMTP_CHECK", "MISC_CHECK", "PING_CHECK",
-            "UDP_CHECK", "DNS_CHECK", "BFD_CHECK", "FILE_CHECK");
     private static final int LONGEST = 60;
 
-    void read(List<Statement> servers, Map<String, String> parameters) {
-        var kinds = new LinkedHashSet<String>();
-        for (var server : servers) {
-            kinds.add(kind(server));
-        }
+    /** As parameters of the balancer; empty where it takes more than that. */
+    Optional<Map<String, String>> of(Statement service) {
+        var servers = service.all("real_server").toList();
         var first = servers.getFirst();
-        if (kinds.size() > 1) {
-            findings.leaveOut(first.keyword(), "the real servers are checked in several ways ("
-                    + String.join(", ", kinds) + "); the first counts for all");
+        if (service.has("virtualhost") || !servers.stream().allMatch(server -> isPlain(server)
+                && kind(server).equals(kind(first)) && otherPort(server).equals(otherPort(first)))) {
+            return Optional.empty();
         }
-        parameters.put("check", kinds.getFirst());
-        check(first).ifPresent(check -> {
-            check.last("connect_port").ifPresent(_ -> parameters.put("check_port",
+        var parameters = new TreeMap<>(Map.of("check", kind(first)));
+        for (var check : ServerChecks.checkers(first)) {
+            otherPort(first).ifPresent(_ -> parameters.put("check_port",
                     Integer.toString(findings.whole(check, "connect_port", 80, 1, 65_535))));
             check.last("connect_timeout").ifPresent(_ -> parameters.put("check_timeout",
                     Integer.toString(findings.whole(check, "connect_timeout", 5, 1, LONGEST))));
-            var retries = check.has("nb_get_retry") ? "nb_get_retry" : "retry";
-            // So many looks more after the first that failed.
-            check.last(retries).ifPresent(_ -> parameters.put("fall",
-                    Integer.toString(findings.whole(check, retries, 1, 0, 999) + 1)));
-        });
-    }
-
-    private static Optional<Statement> check(Statement server) {
-        return server.last("HTTP_GET").or(() -> server.last("TCP_CHECK"));
-    }
-
-    private String kind(Statement server) {
-        var page = server.last("HTTP_GET");
-        if (page.isPresent()) {
-            return page.get().all("url").findFirst().flatMap(url -> url.last("path"))
-                    .flatMap(path -> path.argument(0)).map(Word::text).filter(path -> path.startsWith("/"))
-                    .orElse("/");
+            fall(check, findings).ifPresent(fall -> parameters.put("fall", fall));
         }
-        var other = OTHERS.stream().flatMap(server::all).findFirst();
-        other.ifPresent(check -> findings.leaveOut(check.keyword(), "'" + check.keyword()
-                + "' is left out: it is looked whether the server takes connections"));
-        return other.isPresent() || server.has("TCP_CHECK") ? "tcp" : "none";
+        return Optional.of(parameters);
+    }
+
+    /** The first look that failed, and the retries. */
+    static Optional<String> fall(Statement check, Findings findings) {
+        var retries = check.has("nb_get_retry") ? "nb_get_retry" : "retry";
+        return check.last(retries).map(_ -> Integer.toString(findings.whole(check, retries, 1, 0, 999) + 1));
+    }
+
+    private static Optional<String> otherPort(Statement server) {
+        return ServerChecks.checkers(server).stream().flatMap(check -> check.value("connect_port").stream())
+                .map(Word::text).filter(port -> !server.text().endsWith(" " + port)).findFirst();
+    }
+
+    private static boolean isPlain(Statement server) {
+        var checks = ServerChecks.checkers(server);
+        return checks.size() <= 1 && !server.has("virtualhost")
+                && (checks.isEmpty() || server.arguments().size() > 1 || otherPort(server).isPresent())
+                && checks.stream().allMatch(check -> (check.is("TCP_CHECK") || check.is("HTTP_GET"))
+                        && !check.has("connect_ip") && !check.has("virtualhost")
+                        && check.all("url").count() <= 1
+                        && check.all("url").flatMap(url -> url.block().stream())
+                                .allMatch(line -> line.is("path")
+                                        || (line.is("status_code") && line.text().equals("200"))));
+    }
+
+    private static String kind(Statement server) {
+        return server.last("HTTP_GET")
+                .map(page -> page.last("url").flatMap(url -> url.value("path")).map(Word::text)
+                        .filter(path -> path.startsWith("/")).orElse("/"))
+                .orElse(server.has("TCP_CHECK") ? "tcp" : "none");
     }
 }

@@ -1,9 +1,9 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.crmsh.imported.Word;
 
 /** A line of a configuration: a keyword, its arguments, and the lines of its block where it has one. */
 record Statement(Word keyword, List<Word> arguments, List<Statement> block) {
@@ -34,6 +34,11 @@ record Statement(Word keyword, List<Word> arguments, List<Statement> block) {
     /** What follows that keyword. */
     Optional<Word> value(String word) {
         return last(word).flatMap(line -> line.argument(0));
+    }
+
+    /** Its arguments as one text. */
+    String text() {
+        return String.join(" ", arguments.stream().map(Word::text).toList());
     }
 
     boolean has(String word) {

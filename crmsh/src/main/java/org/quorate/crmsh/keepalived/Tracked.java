@@ -1,8 +1,8 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.crmsh.imported.Word;
 
 /**
  * Something that a virtual router heeds.
@@ -21,7 +21,8 @@ record Tracked(Kind kind, Word name, int weight, Sense sense) {
     enum Kind {
 
         INTERFACE("track_interface", ""), SCRIPT("track_script", "vrrp_script"), PROCESS("track_process",
-                "vrrp_track_process"), FILE("track_file", "vrrp_track_file");
+                "vrrp_track_process"), FILE("track_file",
+                        "vrrp_track_file"), BFD("track_bfd", "bfd_instance");
 
         private final String list;
         private final String definition;

@@ -1,6 +1,5 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,6 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.model.AgentName;
 import org.quorate.model.IpAddress;
 
@@ -29,24 +32,26 @@ final class VirtualServers {
     /** Lines of the blocks that are read; others are told. */
     private static final Set<String> READ = Set.of("delay_loop", "lb_algo", "lvs_sched", "lb_kind",
             "lvs_method", "persistence_timeout", "protocol", "real_server", "sorry_server", "quorum",
-            "weight",
-            "inhibit_on_failure", "TCP_CHECK", "HTTP_GET", "connect_port", "connect_timeout", "retry",
-            "nb_get_retry", "url", "path", "status_code");
+            "weight", "inhibit_on_failure", "alpha", "omega", "hysteresis", "quorum_up", "quorum_down",
+            "nat_mask",
+            "persistence_granularity", "uthreshold", "lthreshold");
 
     private final Drafts drafts;
     private final Findings findings;
+    private final Checks checks;
 
-    private VirtualServers(Drafts drafts, Findings findings) {
+    private VirtualServers(Drafts drafts, Findings findings, Checks checks) {
+        this.checks = checks;
         this.drafts = drafts;
         this.findings = findings;
     }
 
-    static void take(List<Machine> machines, Drafts drafts, Findings findings) {
-        var reader = new VirtualServers(drafts, findings);
+    static void take(List<Machine> machines, Drafts drafts, Findings findings, Checks checks) {
+        var reader = new VirtualServers(drafts, findings, checks);
         var byService = new LinkedHashMap<String, Statement>();
         for (var machine : machines) {
             machine.all("virtual_server").forEach(block -> {
-                var service = String.join(" ", block.arguments().stream().map(Word::text).toList());
+                var service = block.text();
                 var first = byService.putIfAbsent(service, block);
                 if (first != null && !said(first).equals(said(block))) {
                     findings.leaveOut(block.keyword(), "virtual_server " + service + " is not as in "
@@ -56,6 +61,20 @@ final class VirtualServers {
             });
         }
         byService.values().forEach(reader::take);
+        machines.stream().flatMap(machine -> Stream.concat(machine.global("lvs_sync_daemon").stream(),
+                machine.all("vrrp_instance").flatMap(instance -> instance.all("lvs_sync_daemon_interface"))))
+                .findFirst().ifPresent(reader::synchronize);
+    }
+
+    /** {@code lvs_sync_daemon INTERFACE [INSTANCE] [id NUMBER]}. */
+    private void synchronize(Statement line) {
+        var parameters = new TreeMap<>(Map.of("nic", line.argument(0).map(Word::text).orElse("")));
+        int id = line.arguments().stream().map(Word::text).toList().indexOf("id");
+        line.argument(id + 1).filter(_ -> id > 0)
+                .ifPresent(number -> parameters.put("syncid", number.text()));
+        drafts.cloned(
+                drafts.primitive(drafts.id("connections"), AgentName.ocf("quorate", "IpvsSync"), parameters,
+                        INTERVAL).id());
     }
 
     /** The words of a block without their places. */
@@ -82,9 +101,9 @@ final class VirtualServers {
         if (block.has("delay_loop")) {
             parameters.put("check_interval", number(block, "delay_loop", 3600));
         }
-        if (block.has("quorum")) {
-            parameters.put("quorum", number(block, "quorum", 1_000_000));
-        }
+        word(block, "nat_mask", "persistence_granularity").filter(_ -> block.has("persistence_timeout"))
+                .ifPresent(mask -> parameters.put("persistence_mask", mask));
+        quorum(block, parameters);
         block.last("sorry_server").flatMap(line -> place(line, line.arguments()))
                 .ifPresent(server -> parameters.put("sorry_server", server));
         var servers = block.all("real_server").toList();
@@ -99,14 +118,43 @@ final class VirtualServers {
         if (servers.stream().anyMatch(one -> one.has("inhibit_on_failure"))) {
             parameters.put("when_failed", "inhibit");
         }
-        new Looks(findings).read(servers, parameters);
-        if (servers.getFirst().arguments().size() == 1 && !parameters.containsKey("check_port")) {
-            parameters.put("check", "none");
-        }
+        new Looks(findings).of(block).ifPresentOrElse(parameters::putAll, () -> parameters.putAll(Map.of(
+                "check", "none",
+                "attributes", ofEach(servers, marked,
+                        server -> new ServerChecks(drafts, findings, checks, block, server).attributes()))));
+        parameters.put("thresholds", ofEach(servers, marked, this::thresholds));
+        parameters.values().removeIf(String::isEmpty);
         tellRest(block, new LinkedHashSet<>());
         var name = parameters.getOrDefault("ip", "fwmark") + "-"
                 + parameters.getOrDefault("port", parameters.getOrDefault("fwmark", ""));
         drafts.cloned(drafts.primitive(drafts.id("balancer-" + name), AGENT, parameters, INTERVAL).id());
+    }
+
+    private void quorum(Statement block, Map<String, String> parameters) {
+        if (block.has("quorum")) {
+            parameters.put("quorum", number(block, "quorum", 1_000_000));
+        }
+        if (block.has("hysteresis")) {
+            parameters.put("hysteresis",
+                    Integer.toString(findings.whole(block, "hysteresis", 0, 0, 1_000_000)));
+        }
+        for (var keyword : List.of("quorum_up", "quorum_down")) {
+            block.value(keyword).ifPresent(command -> parameters.put(keyword, command.text()));
+        }
+        block.last("omega").ifPresent(_ -> parameters.put("omega", "true"));
+    }
+
+    private List<String> thresholds(Statement server) {
+        return Stream.of("uthreshold", "lthreshold").takeWhile(server::has)
+                .map(keyword -> Integer.toString(findings.whole(server, keyword, 0, 0, 100_000_000)))
+                .toList();
+    }
+
+    /** {@code SERVER=VALUE,VALUE} for each server that has values. */
+    private String ofEach(List<Statement> servers, Marked marked, Function<Statement, List<String>> values) {
+        return servers.stream().flatMap(one -> name(one, marked)
+                .map(name -> name + "=" + String.join(",", values.apply(one))).stream())
+                .filter(pair -> !pair.endsWith("=")).collect(Collectors.joining(" "));
     }
 
     private boolean service(Statement block, Map<String, String> parameters) {
@@ -152,11 +200,15 @@ final class VirtualServers {
 
     private Optional<String> server(Statement block, Marked fwmark) {
         int weight = findings.whole(block, "weight", 1, 0, PORTS);
+        return name(block, fwmark).map(place -> weight == 1 ? place : place + "=" + weight);
+    }
+
+    private Optional<String> name(Statement block, Marked fwmark) {
         boolean isAlone = fwmark == Marked.YES && block.arguments().size() == 1
                 && IpAddress.parse(block.arguments().getFirst().text()).isPresent();
-        return (isAlone
+        return isAlone
                 ? block.argument(0).map(Word::text).map(ip -> ip.contains(":") ? "[" + ip + "]" : ip)
-                : place(block, block.arguments())).map(place -> weight == 1 ? place : place + "=" + weight);
+                : place(block, block.arguments());
     }
 
     private String number(Statement block, String keyword, int most) {
@@ -172,9 +224,10 @@ final class VirtualServers {
     private void tellRest(Statement block, Set<String> told) {
         for (var line : block.block()) {
             var keyword = line.keyword().text();
-            if (READ.contains(keyword)) {
+            if (READ.contains(keyword) || ServerChecks.KINDS.contains(keyword)
+                    || ServerChecks.READ.contains(keyword)) {
                 tellRest(line, told);
-            } else if (!Looks.OTHERS.contains(keyword) && told.add(keyword)) {
+            } else if (told.add(keyword)) {
                 findings.leaveOut(line.keyword(), "'" + keyword + "' is left out: " + AGENT
                         + " has no such thing");
             }

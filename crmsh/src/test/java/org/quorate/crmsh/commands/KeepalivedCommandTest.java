@@ -253,4 +253,34 @@ class KeepalivedCommandTest {
         assertThat(String.join("\n", screen.out).replace("\"", ""))
                 .contains("chk ocf:quorate:Check").contains(expected.replace("\"", ""));
     }
+
+    @Test
+    void rulesAnnouncementsFaultsAndNeighboursAreTakenOver() throws IOException {
+        var common = """
+                global_defs {
+                    notify_fifo /run/told
+                    vrrp_garp_master_refresh 60
+                }
+                bfd_instance uplink {
+                    neighbor_ip 10.0.0.1
+                }
+                """;
+        var more = """
+                garp_master_delay 10
+                notify_fault /bin/true
+                track_bfd {
+                    uplink
+                }
+                virtual_rules {
+                    from 10.0.0.9 table 7
+                }""";
+
+        take(common + instance("MASTER", 150, more), common + instance("BACKUP", 100, more));
+
+        assertThat(String.join("\n", screen.out)).contains("announce_delay=10", "announce_refresh=60",
+                "faults=\"link-eth0 uplink\"", "fifo=\"/run/told\"", "notify_fault=",
+                "from 10.0.0.9 table 7");
+        played("n1 uplink=0", "n2 uplink=1");
+        assertThat(isAt("ip-10.0.0.9", "n2")).isTrue();
+    }
 }

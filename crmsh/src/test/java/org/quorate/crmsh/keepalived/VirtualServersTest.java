@@ -65,7 +65,7 @@ class VirtualServersTest {
         assertThat(imported.problems()).isEmpty();
         assertThat(text(imported)).contains("""
                 primitive balancer-192.168.182.100-80 ocf:quorate:VirtualServer params check=tcp \
-                check_interval=6 check_port=80 check_timeout=3 fall=4 ip=192.168.182.100 method=dr \
+                check_interval=6 check_timeout=3 fall=4 ip=192.168.182.100 method=dr \
                 persistence=50 port=80 scheduler=rr servers="192.168.182.141:80 192.168.182.142:80=2" \
                 sorry_server="192.168.182.9:80" op monitor interval=5s
                 clone balancer-192.168.182.100-80-clone balancer-192.168.182.100-80
@@ -103,7 +103,8 @@ class VirtualServersTest {
         var block = "virtual_server fwmark 7 {\nreal_server 10.0.0.2 {\nPING_CHECK {\n}\n}\n}\n";
 
         assertThat(text(read(block)))
-                .contains("check=none fwmark=7 method=nat scheduler=wlc servers=10.0.0.2 ");
+                .contains("check=none fwmark=7 method=nat scheduler=wlc servers=10.0.0.2 ",
+                        "kind=ping target=10.0.0.2");
         assertThat(text(read(block.replace("PING_CHECK {", "TCP_CHECK {\nconnect_port 443"))))
                 .contains("check=tcp check_port=443 fwmark=7");
     }
@@ -121,5 +122,47 @@ class VirtualServersTest {
                 line -> assertThat(line).startsWith("n1.conf, line 7: '' is no port"),
                 line -> assertThat(line).startsWith("n1.conf, line 8: '192.168.182.1410' is no address"),
                 line -> assertThat(line).startsWith("n1.conf, line 18: 'two' is no weight"));
+    }
+
+    @Test
+    void everyOtherCheckerBecomesACheckThatItsServerNeeds() {
+        var imported = read("""
+                global_defs {
+                    lvs_sync_daemon eth1 VI_1 id 7
+                }
+                bfd_instance next {
+                    neighbor_ip 10.0.0.3
+                }
+                virtual_server 10.0.0.9 443 {
+                    virtualhost shop.example
+                    hysteresis 2
+                    quorum_down "/bin/page me"
+                    real_server 10.0.0.2 443 {
+                        uthreshold 100
+                        SSL_GET {
+                            url {
+                                path /a
+                                digest ff20ad2481f97b1754ef3e12ecd3a9cc
+                            }
+                        }
+                        MISC_CHECK {
+                            misc_path "/bin/look 2"
+                        }
+                    }
+                    real_server 10.0.0.3 443 {
+                        BFD_CHECK {
+                            name next
+                        }
+                    }
+                }
+                """);
+
+        assertThat(imported.problems()).isEmpty();
+        assertThat(imported.leftOut()).isEmpty();
+        assertThat(text(imported)).contains(
+                "10.0.0.2:443=http-10.0.0.2-443,script-10.0.0.2-443 10.0.0.3:443=next",
+                "digest=ff20", "server_name=shop.example", "https://10.0.0.2:443/a", "/bin/look 2",
+                "next=10.0.0.3",
+                "hysteresis=2", "/bin/page me", "thresholds=\"10.0.0.2:443=100\"", "nic=eth1 syncid=7");
     }
 }

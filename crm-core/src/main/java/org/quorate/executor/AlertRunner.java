@@ -1,0 +1,71 @@
+package org.quorate.executor;
+
+import java.time.Instant;
+import java.time.temporal.ChronoField;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.quorate.model.Alert;
+import org.quorate.model.Printable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs alert agents, each for one event after the other. Nothing waits for them, and one that hangs holds up
+ * no other. Safe on any thread.
+ */
+public final class AlertRunner implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AlertRunner.class);
+    private static final String PREFIX = "CRM_alert_";
+    private static final int AT_ONCE = 16;
+    /** Agents run with this version of Pacemaker's variables, and refuse to without one. */
+    private static final String VERSION = "2.1.5";
+    /** The format of the time is that of date(1). */
+    private static final String STAMPED = "CRM_alert_timestamp=$(date -d \"$1\" \"+$2\");"
+            + " export CRM_alert_timestamp; exec \"$0\"";
+
+    private final AgentLauncher launcher;
+    private final Turns turns = new Turns(AT_ONCE);
+    private final AtomicLong sequence = new AtomicLong();
+    private final Set<AgentRun> open = ConcurrentHashMap.newKeySet();
+
+    AlertRunner(AgentLauncher launcher) {
+        this.launcher = launcher;
+    }
+
+    /** Returns at once; an event is dropped while 4,096 others wait. */
+    public void tell(Alert alert, Map<String, String> event, Instant at) {
+        var variables = new TreeMap<>(alert.parameters());
+        variables.keySet().removeIf(name -> !name.matches("\\w+"));
+        event.forEach((name, value) -> variables.put(PREFIX + name, Printable.line(value)));
+        variables.put(PREFIX + "version", VERSION);
+        variables.put(PREFIX + "recipient", alert.recipient());
+        variables.put(PREFIX + "node_sequence", Long.toString(sequence.incrementAndGet()));
+        variables.put(PREFIX + "timestamp_epoch", Long.toString(at.getEpochSecond()));
+        variables.put(PREFIX + "timestamp_usec", Integer.toString(at.get(ChronoField.MICRO_OF_SECOND)));
+        var run = new AgentRun();
+        open.add(run);
+        if (!turns.submit(Turns.Kind.OPERATION, alert.id() + " " + alert.recipient(),
+                () -> run(alert, variables, at, run))) {
+            open.remove(run);
+            LOG.warn("alert {} is not told: {} events wait already", alert.id(), Turns.LONGEST);
+        }
+    }
+
+    private void run(Alert alert, Map<String, String> variables, Instant at, AgentRun run) {
+        var command = List.of("/bin/sh", "-c", STAMPED, alert.path(), at.toString(),
+                alert.meta().getOrDefault("timestamp-format", "%H:%M:%S.%06N"));
+        launcher.command(command, variables, alert.timeout(), run).failure(alert.timeout())
+                .ifPresent(why -> LOG.warn("alert {} failed: {}", alert.id(), Printable.line(why)));
+        open.remove(run);
+    }
+
+    @Override
+    public void close() {
+        open.forEach(AgentRun::cancel);
+    }
+}

@@ -1,0 +1,87 @@
+package org.quorate.executor;
+
+import java.io.IOException;
+import java.net.NetworkInterface;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.check.CheckSettings;
+import org.quorate.agent.diagnosis.DrbdFacts;
+
+/**
+ * Has monitors run out of turn when the kernel tells of what they watch: an address, a link, a DRBD disk. It
+ * listens from the first such monitor on. Safe on any thread.
+ */
+final class KernelEvents implements AutoCloseable {
+
+    private final Consumer<Predicate<AgentCall>> hurry;
+    private @Nullable NetworkEvents network;
+    /** It holds the kernel's module, so it ends with the last of {@link #disks}. */
+    private @Nullable DrbdEvents drbd;
+    private final Set<String> disks = new HashSet<>();
+    /** Whether each link was up when the kernel last told; of the listening thread. */
+    private final Map<String, Boolean> links = new HashMap<>();
+
+    /** @param hurry runs the monitors that it is told; must be brief */
+    KernelEvents(Consumer<Predicate<AgentCall>> hurry) {
+        this.hurry = hurry;
+    }
+
+    /** That monitor has found its resource running. */
+    synchronized void runs(AgentCall monitor) {
+        if (network == null && (watchesLink(monitor) || ResourceAddresses.address(monitor).isPresent())) {
+            network = new NetworkEvents(this::networkChanged);
+        }
+        if (monitor.agent().equals(ExplainedOperations.DRBD) && disks.add(monitor.resource())
+                && drbd == null) {
+            drbd = new DrbdEvents(DrbdEvents.COMMAND,
+                    name -> hurry.accept(call -> DrbdFacts.name(call).equals(name)));
+        }
+    }
+
+    /** The monitors of that resource have ended. */
+    synchronized void stops(String resource) {
+        if (disks.remove(resource) && disks.isEmpty() && drbd != null) {
+            drbd.close();
+            drbd = null;
+        }
+    }
+
+    private static boolean watchesLink(AgentCall call) {
+        return call.agent().equals(CheckSettings.AGENT) && "interface".equals(call.parameters().get("kind"));
+    }
+
+    private void networkChanged() {
+        var addresses = PresentAddresses.now();
+        hurry.accept(call -> watchesLink(call)
+                ? hasLinkChanged(call)
+                : ResourceAddresses.address(call).isPresent() && !addresses.has(call));
+    }
+
+    /** Looks in a row are counted, so news of another interface must bring none. */
+    private boolean hasLinkChanged(AgentCall check) {
+        boolean isUp;
+        try {
+            var link = NetworkInterface.getByName(check.parameters().getOrDefault("target", ""));
+            isUp = link != null && link.isUp();
+        } catch (IOException e) {
+            isUp = false;
+        }
+        return Objects.requireNonNullElse(links.put(check.resource(), isUp), true) != isUp;
+    }
+
+    @Override
+    public synchronized void close() {
+        List.copyOf(disks).forEach(this::stops);
+        if (network != null) {
+            network.close();
+        }
+    }
+}

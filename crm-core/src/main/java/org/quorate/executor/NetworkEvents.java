@@ -1,0 +1,70 @@
+package org.quorate.executor;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells when an address or a link of this node changes, by the kernel's word (rtnetlink(7)). */
+final class NetworkEvents implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkEvents.class);
+    /** RTMGRP_LINK, RTMGRP_IPV4_IFADDR and RTMGRP_IPV6_IFADDR. */
+    private static final int GROUPS = 0x1 | 0x10 | 0x100;
+    private static final short POLLIN = 1;
+    /** How long the thread may go on after {@link #close}. */
+    private static final int LONGEST_WAIT_MS = 5000;
+    /** What happens within this time after a change is told as one. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int MOST_AT_ONCE = 4096;
+    private static final MethodHandle BIND = Posix.find("bind", FunctionDescriptor.of(ValueLayout.JAVA_INT,
+            ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
+    private static final MethodHandle POLL = Posix.find("poll", FunctionDescriptor.of(ValueLayout.JAVA_INT,
+            ValueLayout.ADDRESS, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT));
+
+    private volatile boolean isClosed;
+
+    /** @param changed called on a thread of its own, first when it listens; must be brief */
+    NetworkEvents(Runnable changed) {
+        Thread.ofPlatform().name("network-events").daemon().start(() -> listen(changed));
+    }
+
+    private void listen(Runnable changed) {
+        int socket = Rtnetlink.socket();
+        try (var arena = Arena.ofConfined()) {
+            var address = arena.allocate(12, Integer.BYTES);
+            address.set(ValueLayout.JAVA_SHORT, 0, (short) Rtnetlink.AF_NETLINK);
+            address.set(ValueLayout.JAVA_INT, 8, GROUPS);
+            if ((int) BIND.invokeExact(socket, address, (int) address.byteSize()) != 0) {
+                LOG.warn("the kernel tells of no changes of addresses; monitors find them when they are due");
+                return;
+            }
+            var wanted = arena.allocate(8, Integer.BYTES);
+            wanted.set(ValueLayout.JAVA_INT, 0, socket);
+            wanted.set(ValueLayout.JAVA_SHORT, 4, POLLIN);
+            var ignored = arena.allocate(1);
+            changed.run();
+            while (!isClosed) {
+                if ((int) POLL.invokeExact(wanted, 1L, LONGEST_WAIT_MS) > 0) {
+                    for (int i = 0; i < MOST_AT_ONCE && Rtnetlink.receive(socket, ignored) > 0; i++) {
+                        // Who is told looks at how things are now.
+                    }
+                    changed.run();
+                    Thread.sleep(PAUSE);
+                }
+            }
+        } catch (Throwable e) {
+            LOG.error("changes of addresses are not told any more", e);
+        } finally {
+            Posix.close(socket);
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.model;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A program that is told of events, for one of its recipients (Pacemaker Explained, "Alerts").
+ *
+ * @param recipient empty where the alert has none
+ * @param select the kinds of events that it wants, as elements such as {@code select_nodes}
+ */
+public record Alert(String id, String path, String recipient, Map<String, String> parameters,
+        Map<String, String> meta, List<Foreign> select) {
+
+    /** Those that are enabled. What a recipient says hides what its alert does. */
+    public static List<Alert> of(Configuration configuration) {
+        return configuration.extras().elements().stream().filter(kept -> kept.name().equals("alerts"))
+                .flatMap(section -> children(section, "alert")).flatMap(alert -> {
+                    var recipients = children(alert, "recipient").toList();
+                    return (recipients.isEmpty() ? Stream.of(Foreign.of("recipient")) : recipients.stream())
+                            .map(recipient -> read(alert, recipient));
+                }).filter(alert -> OptionKind.isTrue(alert.meta.getOrDefault("enabled", "true"))).toList();
+    }
+
+    private static Alert read(Foreign alert, Foreign recipient) {
+        return new Alert(alert.attribute("id").orElse(""), alert.attribute("path").orElse(""),
+                recipient.attribute("value").orElse(""), values("instance_attributes", alert, recipient),
+                values("meta_attributes", alert, recipient),
+                children(alert, "select").flatMap(select -> select.children().stream()).toList());
+    }
+
+    private static Stream<Foreign> children(Foreign parent, String name) {
+        return parent.children().stream().filter(child -> child.name().equals(name));
+    }
+
+    private static Map<String, String> values(String kind, Foreign... owners) {
+        var values = new TreeMap<String, String>();
+        Stream.of(owners).flatMap(owner -> children(owner, kind)).flatMap(set -> children(set, "nvpair"))
+                .forEach(pair -> pair.attribute("name")
+                        .ifPresent(name -> values.put(name, pair.attribute("value").orElse(""))));
+        return values;
+    }
+
+    /** Without a selection it wants all but attributes. An event has the variables of alert agents. */
+    public boolean wants(Map<String, String> event) {
+        var kind = event.getOrDefault("kind", "");
+        return select.isEmpty()
+                ? !kind.equals("attribute")
+                : select.stream().filter(one -> one.name().startsWith("select_" + kind))
+                        .anyMatch(one -> one.children().isEmpty() || one.children().stream()
+                                .anyMatch(named -> named.attribute("name").orElse("")
+                                        .equals(event.get("attribute_name"))));
+    }
+
+    /** After this its program is killed; in (0 s, 1 h], 30 s unless it says otherwise. */
+    public Duration timeout() {
+        return Durations.parse(meta.getOrDefault("timeout", ""))
+                .filter(time -> time.isPositive() && time.compareTo(Duration.ofHours(1)) <= 0)
+                .orElse(Duration.ofSeconds(30));
+    }
+}

@@ -1,0 +1,94 @@
+package org.quorate.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.quorate.crmsh.lab.LabNode;
+
+/** What the daemon notices without a monitor that is due, and whom it tells. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class EventsIT {
+
+    @AutoClose
+    private ClusterUnderTest test;
+    private LabNode node;
+
+    @BeforeAll
+    void start() throws IOException {
+        test = ClusterUnderTest.start(List.of("n1"), List.of());
+        node = test.node("n1");
+    }
+
+    private void configure(String line) throws IOException {
+        test.crm(node, ("-w configure " + line).split(" ", -1));
+        test.awaitSettled();
+    }
+
+    private void run(String script) throws IOException {
+        var output = node.exec("sh", "-c", script);
+        assertThat(output.exit()).as(output.text()).isZero();
+    }
+
+    private void awaitOutput(String script, String text) {
+        await().atMost(ClusterUnderTest.RECOVERY)
+                .untilAsserted(() -> assertThat(node.exec("sh", "-c", script).text()).contains(text));
+    }
+
+    @Test
+    void anAddressThatSomebodyRemovesComesBack() throws IOException {
+        configure("primitive vip ocf:quorate:IPaddr params ip=10.77.0.100 op monitor interval=1h");
+
+        run("ip addr del 10.77.0.100/24 dev eth0");
+
+        awaitOutput("ip addr", "10.77.0.100/24");
+    }
+
+    @Test
+    void aLinkThatGoesDownFailsItsCheck() throws IOException {
+        run("ip link add va type veth peer name vb && ip link set va up && ip link set vb up"
+                + " && ip addr add 10.78.0.1/24 dev va");
+        awaitOutput("ip link show va", "state UP");
+        configure("primitive link ocf:quorate:Check params kind=interface target=va op monitor interval=1h");
+        var attribute = ClusterUnderTest.HOME + "/lib/helpers/attrd_updater -Q -n link";
+        awaitOutput(attribute, "value=\"1\"");
+
+        run("ip link set vb down");
+
+        awaitOutput(attribute, "value=\"0\"");
+    }
+
+    @Test
+    void aStartThatTookMostOfItsTimeoutIsWarnedOf() throws IOException {
+        configure("primitive slow ocf:quorate:Dummy params op_sleep_start=1 op start timeout=60s");
+        assertThat(test.crm(node, "status").text()).doesNotContain("its start took");
+
+        run("echo 'primitive slow ocf:quorate:Dummy params op_sleep_start=1"
+                + " op start timeout=1100ms' >/run/slow");
+        configure("load update /run/slow");
+
+        assertThat(test.crm(node, "status").text()).contains("its start took", "timeout=");
+    }
+
+    @Test
+    void anAlertAgentHearsOfAStartThoughAnotherHangs() throws IOException {
+        run("""
+                printf '#!/bin/sh\\nenv >>"$CRM_alert_recipient"\\n' >/run/told
+                printf '#!/bin/sh\\nexec sleep 1000\\n' >/run/hangs
+                chmod +x /run/told /run/hangs""");
+        configure("xml <alerts><alert id='a1' path='/run/hangs'/><alert id='a2' path='/run/told'>"
+                + "<recipient id='r' value='/run/heard'/></alert></alerts>");
+
+        configure("primitive noted ocf:quorate:Dummy");
+
+        for (var variable : List.of("kind=resource", "rsc=noted", "task=start", "rc=0", "node=n1")) {
+            awaitOutput("cat /run/heard", "CRM_alert_" + variable + "\n");
+        }
+        assertThat(node.exec("cat", "/run/heard").text()).containsPattern("_timestamp=[\\d:]{8}\\.\\d{6}\n");
+    }
+}
