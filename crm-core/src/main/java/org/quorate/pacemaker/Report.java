@@ -66,10 +66,12 @@ record Report(Cluster cluster) {
         return places;
     }
 
+    /** Not promoted before its promotion has ended: the agent that promotes asks whether any instance is. */
     static Role role(Primitive primitive) {
-        return primitive.role() == Role.STARTED && isInPromotable(primitive)
-                ? Role.UNPROMOTED
-                : primitive.role();
+        return (primitive.role() == Role.STARTED || primitive.pendingTask().equals("promote"))
+                && isInPromotable(primitive)
+                        ? Role.UNPROMOTED
+                        : primitive.role();
     }
 
     private static boolean isInPromotable(Resource resource) {

@@ -142,4 +142,15 @@ class FreshestReplicaTest {
         positions(25, 25);
         assertThat(promotions()).containsExactly("n2");
     }
+
+    @Test
+    void whatIsRestartedIsNotPromotedByAScoreFromBeforeItsStop() {
+        running("allow");
+        story.apply(new Command.RestartResource("again", r("c"), Story.NOON));
+
+        assertThat(Scheduler.schedule(story.state(), Story.NOON).transition().actions())
+                .map(action -> action.work() instanceof Work.Run run ? run.task().word() : "")
+                .contains("demote", "stop", "start").doesNotContain("promote");
+        assertThat(promotions()).containsExactly("n1");
+    }
 }

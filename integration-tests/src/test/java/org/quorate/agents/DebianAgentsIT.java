@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
@@ -47,7 +49,7 @@ class DebianAgentsIT {
         test.close();
     }
 
-    private static String text(String name) throws IOException {
+    static String text(String name) throws IOException {
         try (InputStream in = DebianAgentsIT.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -55,7 +57,7 @@ class DebianAgentsIT {
 
     private void run(String... words) throws IOException {
         var output = node.exec(List.of(words), LIMIT);
-        assertThat(output.exit()).as(output.text()).isZero();
+        assertThat(output.exit()).as("%s%s", output.text(), test.log(node)).isZero();
     }
 
     private Tried tried(String agent, List<String> parameters) throws IOException {
@@ -65,8 +67,33 @@ class DebianAgentsIT {
         return Tried.of(node.exec(words, LIMIT).text());
     }
 
+    /** Fails unless the cluster starts it, promotes it if it can be, recovers it and stops it. */
+    private void runAsClone(Trying trying) throws IOException {
+        var words = String.join(" ", trying.parameters()).split("meta ", 2);
+        boolean isPromotable = words[1].contains("promotable=true");
+        var file = node.disk().resolve("clone.crm");
+        Files.writeString(node.seenFromHere(file), """
+                op_defaults timeout=120s
+                primitive one %s %s op monitor interval=3s %s
+                clone all one meta isolation=kill %s
+                """.formatted(trying.agent(), words[0],
+                isPromotable ? "op monitor role=Promoted interval=2s" : "", words[1]));
+        test.crm(node, "configure", "load", "update", file.toString());
+        Predicate<View> serves = view -> view.isSettled()
+                && (isPromotable ? view.promoted() : view.places()).containsKey("one");
+        test.awaitView(trying.agent() + " serves", LIMIT, serves);
+        var pid = node.exec("cat", trying.pidFile()).text().strip();
+        run("sh", "-c", "kill -9 $0", pid);
+        test.await(trying.agent() + " serves again", LIMIT, () -> node.exec("sh", "-c",
+                "pid=$(cat $0) && [ $pid != $1 ] && kill -0 $pid", trying.pidFile(), pid).succeeded()
+                && serves.test(test.view()));
+        test.crm(node, "configure", "delete", "all", "one");
+        test.awaitView(trying.agent() + " has stopped", LIMIT,
+                view -> view.isSettled() && view.places().isEmpty());
+    }
+
     private boolean isThere(String program) throws IOException {
-        return program.isEmpty() || node.exec("sh", "-c", "command -v " + program).succeeded();
+        return program.isEmpty() || node.exec("sh", "-c", "command -v $0 || test -e $0", program).succeeded();
     }
 
     @Test
@@ -83,10 +110,16 @@ class DebianAgentsIT {
                 rows.add(row(trying, "not tried: no " + trying.program(), "", ""));
                 continue;
             }
-            var right = tried(trying.agent(), trying.parameters());
-            rows.add(row(trying, right.life(), right.death(), trying.wrong().isEmpty()
+            var notice = trying.wrong().isEmpty()
                     ? ""
-                    : tried(trying.agent(), trying.wrongParameters()).notice()));
+                    : tried(trying.agent(), trying.wrongParameters()).notice();
+            if (trying.pidFile().isEmpty()) {
+                var right = tried(trying.agent(), trying.parameters());
+                rows.add(row(trying, right.life(), right.death(), notice));
+            } else {
+                runAsClone(trying);
+                rows.add(row(trying, "right, as a clone", "recovered", notice));
+            }
         }
         if (table.isEmpty()) {
             assertThat(rows).hasSize(FEW.size()).allMatch(row -> row.contains("| right |"));

@@ -10,13 +10,15 @@ import java.util.List;
  * @param parameters as {@code crm ra test} takes them
  * @param wrong      those that are wrong, in place of the right ones of these names; may be empty
  * @param program    what it needs on the machine beside itself; may be empty
+ * @param pidFile    of its service, where the cluster is to run it as a clone; else empty
  */
-record Trying(String agent, List<String> parameters, List<String> wrong, String program) {
+record Trying(String agent, List<String> parameters, List<String> wrong, String program, String pidFile) {
 
     /** A line of agents.txt. */
     static Trying of(String line) {
         var fields = Arrays.stream(line.split("\\|", -1)).map(String::strip).toList();
-        return new Trying(fields.getFirst(), words(fields.get(1)), words(fields.get(2)), fields.get(3));
+        return new Trying(fields.getFirst(), words(fields.get(1)), words(fields.get(2)), fields.get(3),
+                fields.size() > 4 ? fields.get(4) : "");
     }
 
     private static List<String> words(String field) {

@@ -61,8 +61,9 @@ class StubbornStopIT {
 
         test.await("it runs elsewhere", ClusterUnderTest.RECOVERY, () -> !elsewhere(isolated).isEmpty());
         assertThat(ran(isolated)).isNotEmpty().last(LONG).isLessThan(elsewhere(isolated).getFirst());
+        // The agent that still waits for the service may be among them.
         assertThat(test.crm(isolated, "resource", "why", "stubborn").text()).contains("has no quorum",
-                "killed, as its stop had not succeeded after", "1 processes ended");
+                "killed, as its stop had not succeeded after").containsPattern(": [1-9] processes ended");
         test.awaitLog(isolated, "WARN .*without quorum stubborn was killed, as its stop");
 
         isolated.healLink();

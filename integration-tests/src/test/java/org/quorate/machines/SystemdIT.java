@@ -55,7 +55,7 @@ class SystemdIT {
         awaitWhole();
         test.crm(test.node("arb"), "configure", "property", "failure-detection=5s");
         test.crm(test.node("n1"), "configure", "primitive", "web", "systemd:web", "op", "monitor",
-                "interval=2s");
+                "interval=1h");
     }
 
     @AfterAll

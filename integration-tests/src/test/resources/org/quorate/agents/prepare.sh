@@ -55,3 +55,25 @@ if command -v mariadb-install-db >/dev/null; then
     mariadb-install-db --defaults-file=/run/try/my.cnf --datadir=/run/try/mysql --user=root \
         --auth-root-authentication-method=normal --skip-test-db >/run/try/install.log
 fi
+{ cat my.cnf && echo 'init-file = /run/try/accounts.sql'; } >elected.cnf
+echo "grant all on *.* to r@localhost identified by 'r';" >accounts.sql
+cat my.cnf - >galera.cnf <<END
+user = root
+binlog_format = ROW
+wsrep_on = ON
+wsrep_cluster_address = gcomm://
+wsrep_provider = /usr/lib/galera/libgalera_smm.so
+wsrep_provider_options = gcache.size=8M
+wsrep_node_address = 10.77.0.1
+END
+printf '127.0.0.1 localhost\n10.77.0.1 n1\n' >hosts
+mount --bind hosts /etc/hosts
+if id rabbitmq >/dev/null 2>&1; then
+    for folder in /var/lib/rabbitmq /var/log/rabbitmq; do
+        mount -t tmpfs -o "uid=$(id -u rabbitmq)" none "$folder"
+    done
+fi
+# machine-info counts the lines that machinectl prints; there is no systemd here to ask.
+mount -t tmpfs none /usr/local/sbin
+printf '#!/bin/sh\necho "0 machines listed."\n' >/usr/local/sbin/machinectl
+chmod +x /usr/local/sbin/machinectl

@@ -31,7 +31,8 @@ public final class PlanCib {
                 .element(WholeConfiguration.of(situation, restraints.frozen()));
         var besides = new ArrayList<>(Wishes.locations(situation, restraints.stays()));
         restraints.banned().forEach(id -> besides.addAll(bans(situation, id, situation.nodes().keySet())));
-        restraints.stale().forEach((id, nodes) -> besides.addAll(bans(situation, id, nodes)));
+        restraints.stale().forEach((id, nodes) -> bans(situation, id, nodes)
+                .forEach(ban -> besides.add(ban.with("role", "Promoted"))));
         var sections = new ArrayList<Element>();
         for (var section : configuration.children()) {
             sections.add(switch (section.name()) {

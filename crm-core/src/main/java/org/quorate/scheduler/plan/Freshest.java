@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.scheduler.actions.Draft;
 import org.quorate.scheduler.cib.Restraints;
 import org.quorate.scheduler.plan.Planner.Denied;
 import org.quorate.scheduler.plan.Planner.Look;
@@ -61,9 +60,7 @@ final class Freshest {
     }
 
     private Stream<Work.Run> planned(Work.Task task) {
-        return look.steps().drafts().stream().filter(draft -> !draft.isCarried()).map(Draft::work)
-                .filter(Work.Run.class::isInstance).map(Work.Run.class::cast)
-                .filter(run -> run.task() == task);
+        return Restarts.runs(look.steps().drafts().stream().filter(draft -> !draft.isCarried()), task);
     }
 
     private Stream<Work.Run> promotions() {

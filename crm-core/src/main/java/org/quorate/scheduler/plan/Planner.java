@@ -118,7 +118,8 @@ public final class Planner {
         var freshest = new Freshest(this::look, restraints);
         for (int round = 1; round < ROUNDS; round++) {
             var look = freshest.look();
-            if (!countMore(look) && !restrain(look, denied) && !support(look) && !keep(look)) {
+            if (!countMore(look) && !restrain(look, denied) && !awaitStops(look, denied) && !support(look)
+                    && !keep(look)) {
                 return planned(freshest, denied, List.of());
             }
             freshest = new Freshest(this::look, restraints);
@@ -197,6 +198,19 @@ public final class Planner {
         }
         look.claims().besides().stream()
                 .filter(draft -> draft.work() instanceof Run run && run.isProbe()).forEach(looks::add);
+        return !restraints.equals(before);
+    }
+
+    /** What is restarted is promoted by a later plan. */
+    private boolean awaitStops(Look look, List<Denied> denied) {
+        var before = restraints;
+        for (var promotion : Restarts.promotedTooEarly(look.situation(), look.steps().drafts())) {
+            var id = promotion.resource();
+            var nodes = new TreeSet<>(Restarts.waiting(look.situation(), promotion));
+            nodes.addAll(restraints.stale().getOrDefault(id, List.of()));
+            restraints = restraints.notPromoting(id, nodes);
+            denied.add(new Denied(id, List.of(), true));
+        }
         return !restraints.equals(before);
     }
 

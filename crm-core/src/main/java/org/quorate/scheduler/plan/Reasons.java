@@ -50,7 +50,9 @@ final class Reasons {
                     .orElse(planned);
             case BETTER_NODE -> resource.flatMap(Reasons::move).orElse(only(planned, "from", "to"));
             case LOCATION -> resource.flatMap(Reasons::move).orElse(planned);
-            case NOT_RUNNING -> resource.flatMap(Reasons::lostOwner).orElse(only(planned, "resource"));
+            case NOT_RUNNING -> resource.flatMap(Reasons::lostOwner).orElse(run.task() == Work.Task.PROMOTE
+                    ? Reason.of(Reason.Kind.ROLE, "resource", run.resource().value())
+                    : only(planned, "resource"));
             case WATCH -> Reason.of(Reason.Kind.WATCH, "resource", run.resource().value(), "operation",
                     run.key());
             default -> planned;

@@ -1,0 +1,61 @@
+package org.quorate.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.crmsh.lab.LabNode;
+
+/**
+ * Agents of Debian's package for AWS and Alibaba Cloud, run by a cluster. They ask a metadata address by
+ * curl: on their node that is a fake, like the commands of the clouds.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PackagedCloudAgentsIT {
+
+    private static final String FAKES = """
+            set -e
+            mount -t tmpfs none /usr/local/sbin
+            cd /usr/local/sbin
+            printf '%s' "$0" | tee aws aliyun >curl
+            chmod +x aws aliyun curl
+            [ ! -e /usr/bin/curl ] || mount --bind curl /usr/bin/curl
+            """;
+    private static final String AWS = " awscli=/usr/local/sbin/aws";
+
+    @AutoClose
+    private ClusterUnderTest test;
+    private LabNode node;
+
+    @BeforeAll
+    void start() throws IOException {
+        test = ClusterUnderTest.start(List.of("n1"), List.of());
+        node = test.node("n1");
+        var output = node.exec("sh", "-c", FAKES, DebianAgentsIT.text("cloud.sh"));
+        assertThat(output.exit()).as(output.text()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"awsvip secondary_private_ip=10.77.0.160 api_delay=0" + AWS,
+            "awseip elastic_ip=10.77.0.160 allocation_id=e-1 api_delay=0" + AWS,
+            "aws-vpc-move-ip ip=10.77.0.160 routing_table=r-1 interface=eth0" + AWS,
+            "aliyun-vpc-move-ip address=10.77.0.160 routing_table=r-1 interface=eth0"
+                    + " aliyuncli=/usr/local/sbin/aliyun"})
+    void movesTheAddressToItsNode(String definition) throws IOException {
+        node.exec("rm", "-f", "/run/moved");
+
+        test.crm(node, ("-w configure primitive address ocf:heartbeat:" + definition).split(" ", -1));
+
+        assertThat(test.active("address")).isEqualTo(node);
+        assertThat(node.exec("test", "-e", "/run/moved").succeeded()).isTrue();
+        test.crm(node, "-w", "configure", "delete", "address");
+        test.awaitView("it has stopped", ClusterUnderTest.RECOVERY,
+                view -> view.isSettled() && view.places().isEmpty());
+    }
+}
