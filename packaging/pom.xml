@@ -27,7 +27,7 @@
               <includeScope>runtime</includeScope>
               <excludeArtifactIds>resource-agents</excludeArtifactIds>
               <pathSeparator>:</pathSeparator>
-              <outputFile>${project.build.directory}/class-path</outputFile>
+              <outputFile>${project.build.directory}/libraries-path</outputFile>
             </configuration>
           </execution>
         </executions>
@@ -45,7 +45,7 @@
               <arguments>
                 <argument>${project.basedir}/assemble.sh</argument>
                 <argument>${project.basedir}/..</argument>
-                <argument>${project.build.directory}/class-path</argument>
+                <argument>${project.build.directory}/libraries-path</argument>
               </arguments>
             </configuration>
           </execution>
