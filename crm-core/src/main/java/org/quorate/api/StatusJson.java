@@ -169,6 +169,9 @@ final class StatusJson {
         if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
             unsafe.add("no-quorum-policy=ignore: a partition without quorum goes on");
         }
+        if (OptionCatalog.isOn(configuration, "enable-acl")) {
+            unsafe.add("enable-acl=true protects nothing: whoever may call the daemon may change everything");
+        }
         return unsafe;
     }
 }

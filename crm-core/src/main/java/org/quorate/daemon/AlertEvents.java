@@ -60,16 +60,9 @@ record AlertEvents(NodeName self, ClusterState before, ClusterState after) {
                         ActionWords.line(fence) + ": " + Chronicle.result(result)));
             case Work.Run run when run.node().equals(self)
                     && !(run.isProbe() && ExitCode.of(result.exit()) == ExitCode.NOT_RUNNING) ->
-                resource(run.resource(), run.key(), result, expected(run));
+                resource(run.resource(), run.key(), result, run.expected());
             case Work.Run _,Work.Cancel _ -> Stream.empty();
         };
-    }
-
-    private static ExitCode expected(Work.Run run) {
-        if (run.isProbe()) {
-            return ExitCode.NOT_RUNNING;
-        }
-        return run.isRecurring() && run.role() == Role.PROMOTED ? ExitCode.PROMOTED : ExitCode.OK;
     }
 
     private Stream<Map<String, String>> resource(ResourceId id, String key, OpRecord result,

@@ -36,4 +36,10 @@ public record Foreign(String name, SortedMap<String, String> attributes, List<Fo
     public Foreign withChildren(List<Foreign> changed) {
         return new Foreign(name, attributes, changed, text);
     }
+
+    public Foreign with(String key, String value) {
+        var changed = new TreeMap<>(attributes);
+        changed.put(key, value);
+        return new Foreign(name, changed, children, text);
+    }
 }

@@ -3,6 +3,7 @@ package org.quorate.state;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.agent.ExitCode;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Operation;
@@ -75,6 +76,14 @@ public sealed interface Work {
 
         public boolean isProbe() {
             return task == Task.MONITOR && interval.isZero();
+        }
+
+        /** What its agent ends with when all is as planned. */
+        public ExitCode expected() {
+            if (isProbe()) {
+                return ExitCode.NOT_RUNNING;
+            }
+            return isRecurring() && role == Role.PROMOTED ? ExitCode.PROMOTED : ExitCode.OK;
         }
 
         public boolean isRecurring() {

@@ -37,7 +37,7 @@ class ReactionTrial {
             var node = test.node("n1");
             node.exec(List.of("sh", "-c", DebianAgentsIT.text("prepare.sh")), Duration.ofMinutes(2));
             node.exec("sh", "-c", "printf '%s' \"$0\" >/run/note; chmod +x /run/note", NOTE);
-            test.crm(node, "configure", "xml", "<alerts><alert id='note' path='/run/note'/></alerts>");
+            test.crm(node, "configure", "alert", "note", "/run/note");
             test.crm(node, "-w", "configure", "primitive", "web", "nginx", "configfile=/run/try/nginx.conf",
                     "op", "monitor",
                     "interval=1h");

@@ -81,8 +81,8 @@ class EventsIT {
                 printf '#!/bin/sh\\nenv >>"$CRM_alert_recipient"\\n' >/run/told
                 printf '#!/bin/sh\\nexec sleep 1000\\n' >/run/hangs
                 chmod +x /run/told /run/hangs""");
-        configure("xml <alerts><alert id='a1' path='/run/hangs'/><alert id='a2' path='/run/told'>"
-                + "<recipient id='r' value='/run/heard'/></alert></alerts>");
+        configure("alert a1 /run/hangs");
+        configure("alert a2 /run/told to /run/heard");
 
         configure("primitive noted ocf:quorate:Dummy");
 

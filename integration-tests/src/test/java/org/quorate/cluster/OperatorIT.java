@@ -1,11 +1,15 @@
 package org.quorate.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -245,5 +249,28 @@ class OperatorIT {
         var file = first.disk().resolve("typed.crm");
         Files.writeString(first.seenFromHere(file), "configure\n" + lines);
         return test.cluster().crm(first, "-f", file.toString());
+    }
+
+    @Test
+    void whatThePlanOfACommitSaysIsWhatHappens() throws IOException {
+        dummy("base", "params", "op_sleep_start=1");
+        dummy("upper");
+        test.crm(first, "-w", "configure", "order", "base-first", "base", "upper");
+        test.awaitLog(first, "start upper on \\w+ is done");
+        long logged = test.log(first).lines().count();
+
+        var plan = test.crm(first, "-w", "configure", "location", "away", "base", "-inf:",
+                test.active("base").name()).text();
+
+        for (var resource : List.of("base", "upper")) {
+            var done = Pattern.compile("Cluster: (\\w+) " + resource + " (on \\w+) is done");
+            await().untilAsserted(
+                    () -> assertThat(plan).contains(test.log(first).lines().skip(logged).map(done::matcher)
+                            .filter(Matcher::find).map(step -> step.group(1) + " " + step.group(2))
+                            .collect(Collectors.joining(", ", "plan: " + resource + ": ",
+                                    "; interrupted for at least "))));
+        }
+        assertThat(test.crm(first, "configure", "delete", "base").text())
+                .contains("plan: deleted with it: base-first, away", "plan: base: stop on");
     }
 }

@@ -18,6 +18,7 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.SavedFile;
+import org.quorate.crmsh.client.Reply;
 import org.quorate.crmsh.commands.Command.Arity;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.crmsh.language.Parsed;
@@ -52,7 +53,8 @@ public final class ConfigureLevel implements Level {
 
     private static final List<String> STATEMENTS = List.of("node", "primitive", "rsc_template", "group",
             "clone", "ms", "bundle", "tag", "location", "colocation", "order", "rsc_ticket",
-            "fencing_topology", "property", "rsc_defaults", "op_defaults", "xml");
+            "fencing_topology", "property", "rsc_defaults", "op_defaults", "xml", "monitor", "alert", "role",
+            "user", "acl_target", "acl_group");
 
     private final Session session;
     private final List<Command> commands;
@@ -66,9 +68,6 @@ public final class ConfigureLevel implements Level {
         for (var statement : STATEMENTS) {
             all.add(Command.of(statement, "...", Arity.atLeast(1), this::statement)
                     .alias(aliases(statement)));
-        }
-        for (var later : CrmLanguage.LATER) {
-            all.add(Command.of(later, "...", Arity.ANY, this::statement));
         }
         all.addAll(List.of(
                 Command.of("show",
@@ -133,9 +132,12 @@ public final class ConfigureLevel implements Level {
         var keyword = arguments.command();
         words.set(0, new org.quorate.crmsh.language.Token(statementName(keyword.text()), keyword.line(),
                 keyword.column()));
-        var parsed = checked(withAgentProblems(CrmLanguage.parseTyped(words, session.agents())),
+        var parsed = checked(
+                withAgentProblems(CrmLanguage.parseTyped(words, session.agents(), () -> workspace().now())),
                 ExitStatus.USAGE);
-        refuseExisting(parsed);
+        if (!words.getFirst().text().equals("monitor")) {
+            refuseExisting(parsed);
+        }
         stage(parsed.edits());
     }
 
@@ -228,7 +230,8 @@ public final class ConfigureLevel implements Level {
         var text = saved.text();
         var parsed = isXml || saved.kind() == SavedFile.Kind.XML
                 ? xml(file, saved)
-                : CrmLanguage.parse(text, session.agents());
+                : CrmLanguage.parse(text, session.agents(),
+                        () -> method.equals("update") ? workspace().now() : Configuration.EMPTY);
         var base = workspace().now();
         var wanted = method.equals("update")
                 ? parsed.edits()
@@ -326,7 +329,11 @@ public final class ConfigureLevel implements Level {
     // ----- the end of a change
 
     void verify() {
-        var reply = session.ask("/v1/verify", changes().put("everywhere", true));
+        var asked = session.tryAsk("/v1/verify", changes().put("everywhere", true));
+        // A daemon of the first release knows no such field.
+        var reply = asked instanceof Reply.Refused
+                ? session.ask("/v1/verify", changes())
+                : session.accept(asked);
         var problems = problems(reply, "problems");
         session.warn(problems(reply, "warnings"));
         session.warn(Lint.findings(workspace().now(), LintCommand.MACHINE));
@@ -364,11 +371,13 @@ public final class ConfigureLevel implements Level {
                 throw Refusal.of(problems);
             }
             session.warn(warnings);
-            if (!warnings.isEmpty() && !session.confirms("Do you still want to commit?")) {
+            boolean isNoticed = CommitPlan.tell(session, workspace());
+            if ((isNoticed || !warnings.isEmpty()) && !session.confirms("Do you still want to commit?")) {
                 throw Refusal.because("not committed");
             }
         } else {
             session.warn(mistakes());
+            CommitPlan.tell(session, workspace());
         }
         commitNow(arguments.size() > 0);
     }
@@ -407,6 +416,7 @@ public final class ConfigureLevel implements Level {
         try {
             if (workspace.filter(Workspace::isChanged).isPresent()) {
                 session.warn(mistakes());
+                CommitPlan.tell(session, workspace());
                 commitNow(false);
             }
         } finally {
@@ -416,6 +426,7 @@ public final class ConfigureLevel implements Level {
 
     private boolean leaveAttended() {
         diff();
+        CommitPlan.tell(session, workspace());
         for (int i = 0; i < QUESTIONS; i++) {
             var answer = session.screen()
                     .ask("These changes are not committed. Commit them? (yes/no/cancel) ")

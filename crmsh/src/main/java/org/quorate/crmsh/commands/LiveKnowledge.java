@@ -42,9 +42,6 @@ public final class LiveKnowledge implements Knowledge {
         var names = new TreeMap<String, String>();
         var sections = new Manual().sections(level);
         for (var command : (level.isEmpty() ? shell.root() : shell.level(level)).commands()) {
-            if (org.quorate.crmsh.language.CrmLanguage.LATER.contains(command.name())) {
-                continue;
-            }
             names.put(command.name(),
                     sections.stream().filter(section -> section.name().equals(command.name()))
                             .findFirst().map(Manual.Section::summary).orElse(""));

@@ -47,7 +47,7 @@ final class Selection {
             return isRelated(term.substring(RELATED.length()), entry);
         }
         var keyword = term.startsWith("type:") ? term.substring(5) : term;
-        if (KEYWORDS.contains(keyword)) {
+        if (KEYWORDS.contains(keyword) || term.startsWith("type:")) {
             return entry.keyword().equals(keyword);
         }
         return isGlob(term, 0, entry.id(), 0);

@@ -203,7 +203,16 @@ public final class Session implements AutoCloseable {
 
     /** A call that changes nothing. */
     JsonAt ask(String path, Json.Fields fields) {
-        return done(client.post(path, fields.done(), ANSWER_LIMIT));
+        return done(tryAsk(path, fields));
+    }
+
+    /** The same, whatever the daemon answers; who gives up waiting gives the command up. */
+    Reply tryAsk(String path, Json.Fields fields) {
+        var reply = client.post(path, fields.done(), ANSWER_LIMIT);
+        if (reply instanceof Reply.Interrupted) {
+            throw Refusal.because("given up; nothing changed");
+        }
+        return reply;
     }
 
     JsonAt post(String path, Json.Fields fields) {

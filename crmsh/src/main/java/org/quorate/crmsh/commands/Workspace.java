@@ -8,10 +8,10 @@ import java.util.TreeSet;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.Reply;
-import org.quorate.model.Difference;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdits;
+import org.quorate.model.Difference;
 import org.quorate.model.EditResult;
 import org.quorate.model.Extras;
 import org.quorate.model.NodeEntry;
@@ -120,7 +120,8 @@ final class Workspace {
         if (!both.isEmpty()) {
             throw Refusal.of(both.stream()
                     .map(what -> new Problem(what, "was changed by another meanwhile (version "
-                            + current.version() + "); look at it with: configure refresh, configure show"))
+                            + current.version() + "); keep your work with 'save FILE', see theirs with"
+                            + " 'refresh' and 'show', then 'load update FILE' and 'diff'"))
                     .toList());
         }
     }

@@ -3,13 +3,14 @@ package org.quorate.crmsh.language;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Configuration;
+import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Extras;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
@@ -28,11 +29,7 @@ public final class CrmLanguage {
     public static final Set<String> STATEMENTS = Set.copyOf(List.of("node", "primitive", "rsc_template",
             "group", "clone", "ms", "master", "bundle", "tag", "location", "colocation", "collocation",
             "order", "rsc_ticket", "fencing_topology", "property", "rsc_defaults", "op_defaults", "xml",
-            "delete"));
-
-    /** Statements of the language that are recognized and refused. */
-    public static final Set<String> LATER = Set.copyOf(List.of("user", "role", "acl_target", "acl_group",
-            "alert", "monitor"));
+            "delete", "user", "role", "acl_target", "acl_group", "alert", "monitor"));
 
     /** Where a text comes from. */
     public enum Source {
@@ -52,14 +49,22 @@ public final class CrmLanguage {
     private final List<Problem> problems = new ArrayList<>();
     private final Set<ResourceId> defined = new HashSet<>();
 
-    private CrmLanguage(Source source, AgentKnowledge agents) {
+    private final Additions additions;
+
+    private CrmLanguage(Source source, AgentKnowledge agents, Supplier<Configuration> base) {
+        additions = new Additions(base, edits);
         this.source = source;
         this.agents = agents;
     }
 
     /** Reads a whole text of statements. */
     public static Parsed parse(String text, AgentKnowledge agents) {
-        var language = new CrmLanguage(Source.TEXT, agents);
+        return parse(text, agents, () -> Configuration.EMPTY);
+    }
+
+    /** The same for a text that updates a configuration, which is asked for where a statement needs it. */
+    public static Parsed parse(String text, AgentKnowledge agents, Supplier<Configuration> base) {
+        var language = new CrmLanguage(Source.TEXT, agents, base);
         var lexed = Lexer.lex(text);
         language.problems.addAll(lexed.problems());
         Script.definitions(lexed.lines()).forEach(language::statement);
@@ -67,8 +72,9 @@ public final class CrmLanguage {
     }
 
     /** Reads one statement, of at least one word, that someone typed. */
-    public static Parsed parseTyped(List<Token> statement, AgentKnowledge agents) {
-        var language = new CrmLanguage(Source.TYPED, agents);
+    public static Parsed parseTyped(List<Token> statement, AgentKnowledge agents,
+            Supplier<Configuration> base) {
+        var language = new CrmLanguage(Source.TYPED, agents, base);
         language.statement(statement);
         return language.parsed();
     }
@@ -100,7 +106,10 @@ public final class CrmLanguage {
             case "rsc_defaults" -> options(cursor, ConfigurationEdit.Section.RSC_DEFAULTS);
             case "op_defaults" -> options(cursor, ConfigurationEdit.Section.OP_DEFAULTS);
             case "delete" -> delete(cursor);
-            case String word when LATER.contains(word) -> cursor.notSupported(keyword, "'" + word + "' is");
+            case "monitor" -> additions.monitor(cursor);
+            case "alert" -> AlertSyntax.read(cursor).ifPresent(additions::keep);
+            case "role", "user", "acl_target", "acl_group" ->
+                RightsSyntax.read(cursor).ifPresent(additions::keep);
             case String word -> cursor.problem(keyword, "unknown statement '" + word + "'"
                     + Suggestion.hint(word, STATEMENTS));
         }
@@ -123,7 +132,8 @@ public final class CrmLanguage {
         said.resources().forEach(resource -> define(keyword, resource.id()));
         said.constraints().forEach(constraint -> define(keyword, constraint.id()));
         nodes.addAll(said.nodes());
-        edits.addAll(XmlStatement.edits(said));
+        edits.addAll(XmlStatement.edits(said.withExtras(Extras.NONE)));
+        said.extras().elements().forEach(additions::keep);
     }
 
     private Optional<Resource.Tag> tag(Cursor cursor) {
@@ -223,7 +233,8 @@ public final class CrmLanguage {
         cursor.takeIf("--force");
         var ids = new ArrayList<ResourceId>();
         do {
-            cursor.takeId("the id of a resource or constraint").ifPresent(ids::add);
+            cursor.takeId("the id of a resource or constraint").filter(id -> !additions.delete(id))
+                    .ifPresent(ids::add);
         } while (!cursor.atEnd());
         if (!ids.isEmpty()) {
             edits.add(new ConfigurationEdit.Delete(ids));

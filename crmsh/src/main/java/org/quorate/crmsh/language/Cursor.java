@@ -115,7 +115,12 @@ final class Cursor {
         }
     }
 
-    void notSupported(Token at, String what) {
-        problem(at, what + " not supported yet");
+    /** Takes any word; an empty text, with a problem, where none is left. */
+    String takeWord(String what) {
+        if (atEnd()) {
+            expected(what);
+            return "";
+        }
+        return take().text();
     }
 }

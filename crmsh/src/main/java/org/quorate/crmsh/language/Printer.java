@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.quorate.cib.ConfigurationCib;
@@ -82,7 +83,7 @@ public final class Printer {
         configuration.properties().forEach(set -> entries.add(section(Section.PROPERTIES, set)));
         configuration.rscDefaults().forEach(set -> entries.add(section(Section.RSC_DEFAULTS, set)));
         configuration.opDefaults().forEach(set -> entries.add(section(Section.OP_DEFAULTS, set)));
-        configuration.extras().elements().forEach(element -> entries.add(kept(element)));
+        configuration.extras().elements().forEach(element -> entries.addAll(objects(element)));
         return entries;
     }
 
@@ -202,6 +203,21 @@ public final class Printer {
             case RSC_DEFAULTS -> "rsc_defaults";
             case OP_DEFAULTS -> "op_defaults";
         };
+    }
+
+    /** Each alert and right by itself. */
+    private static List<Entry> objects(Foreign section) {
+        boolean hasObjects = KeptObjects.SECTIONS.contains(section.name()) && section.attributes().isEmpty()
+                && section.children().stream()
+                        .allMatch(one -> KeptObjects.section(one).equals(Optional.of(section.name())));
+        return !hasObjects
+                ? List.of(kept(section))
+                : section.children().stream()
+                        .map(one -> checked(entry(KeptObjects.id(one), KeptObjects.lines(one)),
+                                parsed -> parsed.configuration().extras().elements()
+                                        .equals(List.of(section.withChildren(List.of(one)))),
+                                () -> ForeignCib.element(one)))
+                        .toList();
     }
 
     private static Entry kept(Foreign element) {

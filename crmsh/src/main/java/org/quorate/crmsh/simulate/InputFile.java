@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.cib.Cib;
-import org.quorate.cib.Element;
-import org.quorate.codec.CibXml;
-import org.quorate.codec.CodecException;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.ConfigurationReader;
+import org.quorate.cib.Element;
 import org.quorate.cib.OldSchema;
 import org.quorate.cib.OptionNames;
+import org.quorate.codec.CibXml;
+import org.quorate.codec.CodecException;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -32,9 +32,6 @@ import org.quorate.model.Validation;
  * has no status; then all its nodes are members and run nothing.
  */
 public final class InputFile {
-
-    private static final List<String> WITHOUT_EFFECT = List.of("role", "user", "acl_target", "acl_group",
-            "alert");
 
     private InputFile() {}
 
@@ -94,7 +91,6 @@ public final class InputFile {
     private static Configuration crm(String text) {
         var parsed = CrmLanguage.parse(text, AgentKnowledge.NONE);
         var problems = new ArrayList<>(parsed.problems());
-        problems.removeIf(InputFile::decidesNothing);
         if (problems.isEmpty()) {
             var places = Places.of(text);
             Validation.problems(parsed.configuration()).forEach(one -> problems.add(places.locate(one)));
@@ -103,12 +99,6 @@ public final class InputFile {
             throw new Unreadable(Places.inOrder(problems));
         }
         return parsed.configuration();
-    }
-
-    /** Rights and alerts have no words here yet, and a scheduler does not look at them. */
-    private static boolean decidesNothing(Problem problem) {
-        return WITHOUT_EFFECT.stream()
-                .anyMatch(word -> problem.message().equals("'" + word + "' is not supported yet"));
     }
 
     private static Configuration json(byte[] bytes) {

@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.language.CrmLanguage;
 
 class ManualTest {
 
@@ -29,7 +28,7 @@ class ManualTest {
     void describesEveryCommandAndNoOther(String level) {
         var commands = new TreeSet<String>();
         (level.isEmpty() ? shell.root() : shell.level(level)).commands().stream().map(Command::name)
-                .filter(name -> !CrmLanguage.LATER.contains(name)).forEach(commands::add);
+                .forEach(commands::add);
         if (level.isEmpty()) {
             commands.addAll(CONTROLS);
         }

@@ -129,7 +129,8 @@ class ShellTest {
             "node attribute n1 sett x y|2|error: attribute: expected show, set or delete, got "
                     + "'sett'; did you mean 'set'?",
             "status --jsn|2|error: status: unknown option '--jsn'; did you mean '--json'?",
-            "configure alert c /x|2|error: line 1, column 11: 'alert' is not supported yet",
+            "configure monitor c|2|error: line 1, column 11: monitor: expected RESOURCE[:ROLE]"
+                    + " INTERVAL[:TIMEOUT]",
             "configure clone c a b|2|error: line 1, column 11: clone: a clone is of one primitive or one "
                     + "group, not of 2",
             "configure modgroup h add a|1|error: modgroup: there is no group 'h'; did you mean 'g'?",
@@ -240,7 +241,7 @@ class ShellTest {
 
         assertThat(screen.err).containsExactly("warning: odd", "warning: primitive a: has no monitor, so its "
                 + "failure is never noticed; add: op monitor interval=10s", "error: primitive a: bad");
-        assertThat(daemon.posted("/v1/verify")).containsExactly("{}");
+        assertThat(daemon.posted("/v1/verify")).containsExactly("{\"everywhere\":true}");
     }
 
     @Test

@@ -388,7 +388,7 @@ class SimulateTest {
 
         assertThat(simulate("--input", file("alert.crm").toString())).isEqualTo(ExitStatus.DONE);
 
-        Files.writeString(file("alert.crm"), CONFIGURATION + "monitor web 20s\n");
+        Files.writeString(file("alert.crm"), CONFIGURATION + "monitor none 20s\n");
         assertThat(simulate("--input", file("alert.crm").toString())).isEqualTo(ExitStatus.REFUSED);
     }
 }

@@ -12,14 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
-import org.quorate.model.Problem;
+import org.quorate.model.Configuration;
 
 /** Reads lines recorded from crmsh, and XML; see {@link Corpus}. */
 class CorpusTest {
 
     private static final Set<String> KINDS = Set.of("node", "primitive", "group", "location", "colocation",
             "collocation", "order", "property", "rsc_defaults", "op_defaults", "clone", "ms", "rsc_ticket",
-            "fencing_topology", "tag", "bundle", "rsc_template");
+            "fencing_topology", "tag", "bundle", "rsc_template", "alert", "role", "user", "acl_target",
+            "acl_group");
     /**
      * What crmsh takes and we refuse on purpose (a group without members, a class of agents that does not
      * exist, actions such as monitor_Slave), what our model does not keep (whether a default role, action or
@@ -31,9 +32,7 @@ class CorpusTest {
             "p044", "p099", "p130", "p315", "p429", "p146", "p287", "p454", "p056", "p231");
 
     private static boolean isLater(Parsed parsed) {
-        return parsed.problems().stream().map(Problem::message)
-                .anyMatch(text -> text.endsWith("not supported yet"))
-                || parsed.problems().stream().anyMatch(p -> p.message().contains("NAME=VALUE, got"));
+        return parsed.problems().stream().anyMatch(p -> p.message().contains("NAME=VALUE, got"));
     }
 
     @Test
@@ -93,12 +92,9 @@ class CorpusTest {
     private static final Set<String> OTHER_XML = Set.of("p421", "p559");
 
     /**
-     * Pairs without a value, empty sets, comments, a class of agents that does not exist, and what is kept
-     * as XML: rights and alerts.
-     */
+     * Pairs without a value, empty sets, comments, a class of agents that does not exist. */
     private static final Set<String> OTHER_WORDS = Set.of("x001", "x012", "x031", "x032", "x042", "x043",
-            "x045", "x053",
-            "x055", "x056", "x057", "x058", "x059");
+            "x045");
 
     @Test
     void meansTheXmlThatCrmshMeans() throws java.io.IOException {
@@ -154,8 +150,10 @@ class CorpusTest {
             if (OTHER_WORDS.contains(pair.get("id").asString())) {
                 continue;
             }
-            var section = XmlStatement.read(new Cursor(List.of(new Token("xml", 1, 1),
-                    new Token(pair.get("xml").asString(), 1, 5)), new ArrayList<>()));
+            var section = CrmLanguage
+                    .parseTyped(List.of(new Token("xml", 1, 1), new Token(pair.get("xml").asString(), 1, 5)),
+                            AgentKnowledge.NONE, () -> Configuration.EMPTY)
+                    .configuration();
             var ours = new Printer(AgentKnowledge.NONE).entries(section, Printer.Arrangement.SORTED);
             var wanted = words(pair.get("show").asString().replace(" symmetrical=true", ""));
             if (ours.stream().anyMatch(entry -> words(entry.text()).equals(wanted))) {

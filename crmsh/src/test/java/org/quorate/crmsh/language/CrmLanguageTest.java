@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.Problem;
@@ -97,7 +98,9 @@ class CrmLanguageTest {
         var text = "primitive id=a ocf:quorate:Dummy op monitor interval=5";
         var agents = KnownAgents.of("ocf:quorate:Dummy");
 
-        var typed = CrmLanguage.parseTyped(Lexer.lex(text).lines().getFirst(), agents).configuration()
+        var typed = CrmLanguage
+                .parseTyped(Lexer.lex(text).lines().getFirst(), agents, () -> Configuration.EMPTY)
+                .configuration()
                 .primitives().getFirst();
         var read = CrmLanguage.parse(text.replace("id=", ""), agents).configuration().primitives().getFirst();
 
@@ -213,10 +216,37 @@ class CrmLanguageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"role r read xpath:/cib", "alert a /bin/x", "acl_target t r", "monitor a 10s",
-            "user u role:r"})
-    void saysWhatIsNotSupportedYet(String text) {
-        assertThat(problems(text)).isNotEmpty().allMatch(line -> line.endsWith("not supported yet"));
+    @ValueSource(strings = {"role r read cib write mine: meta:db:is-managed deny attr:id type:node",
+            "alert a prog select nodes attributes { standby } to { ops meta timeout=5s } meta enabled=no",
+            "acl_target t r s", "user u role:r"})
+    void printsAlertsAndRightsAsTheyWereTyped(String text) {
+        assertThat(printed(CrmLanguage.parse(text, AgentKnowledge.NONE).configuration()))
+                .isEqualTo(text + "\n");
+    }
+
+    private static String printed(Configuration configuration) {
+        return new Printer(AgentKnowledge.NONE).print(configuration, Printer.Arrangement.SORTED)
+                .replace("\\\n\t", "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"role r look cib", "role r read", "role r read all", "alert a",
+            "alert a x to { y",
+            "alert a x select", "monitor none 10s"})
+    void refusesWhatIsNotWhole(String text) {
+        assertThat(problems(text)).hasSize(1);
+    }
+
+    @Test
+    void addsToWhatIsThere() {
+        var base = CrmLanguage.parse("primitive p lsb:p\nalert a one\nalert b two", AgentKnowledge.NONE)
+                .configuration();
+
+        var parsed = CrmLanguage.parse("monitor p 30s:20s\nalert c three\ndelete a", AgentKnowledge.NONE,
+                () -> base);
+
+        assertThat(printed(parsed.configuration()).lines()).containsExactly(
+                "primitive p lsb:p op monitor interval=30s timeout=20s", "alert b two", "alert c three");
     }
 
     @Test

@@ -1,0 +1,49 @@
+package org.quorate.api;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.UUID;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
+import org.quorate.model.ConfigurationEdits;
+import org.quorate.model.Durations;
+import org.quorate.model.EditResult;
+import org.quorate.scheduler.Forecast;
+import org.quorate.state.Command;
+import org.quorate.state.ConfigurationChange.Origin;
+
+/** Tells what edits would do to the resources that run; changes nothing. */
+record PlanCall(ClusterControl control, InstantSource clock) {
+
+    /** The transitions of more take longer to play than anybody would wait before a commit. */
+    private static final int MOST_RESOURCES = 500;
+
+    Reply answer(Call call) {
+        var edits = ConfigurationJson.edits(call.body("v", "edits").field("edits"));
+        var state = control.state();
+        int after = ConfigurationEdits.apply(state.configuration(),
+                edits) instanceof EditResult.Edited(var edited)
+                        ? edited.instances().size()
+                        : 0;
+        if (Math.max(after, state.resources().size()) > MOST_RESOURCES) {
+            return Reply.ok(
+                    Reply.fields().put("unforeseen", "there are more than " + MOST_RESOURCES + " resources"));
+        }
+        var command = new Command.EditConfiguration(UUID.randomUUID().toString(), clock.instant(),
+                new Origin(call.caller().user(), control.view().node().value(), ""), "",
+                state.cib().version(), edits);
+        return Reply
+                .ok(Reply.fields().put("effects", Json.list(Forecast.of(state, command), PlanCall::json)));
+    }
+
+    private static Json json(Forecast.Effect effect) {
+        var fields = Json.object().put("resource", effect.resource().value())
+                .put("noticed", effect.isNoticed())
+                .put("steps", Json.list(effect.steps(),
+                        step -> Json.object().put("does", step.task().word()).put("node", step.node().value())
+                                .done()));
+        effect.interruption().ifPresent(
+                time -> fields.put("interruption", Durations.text(Duration.ofMillis(time.toMillis()))));
+        return fields.done();
+    }
+}

@@ -1,0 +1,139 @@
+package org.quorate.crmsh.language;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.model.Foreign;
+import org.quorate.model.ResourceId;
+
+/** The statement {@code alert}, to its element and back. */
+final class AlertSyntax {
+
+    private static final Map<String, String> SETS = Map.of("attributes", "instance_attributes", "meta",
+            "meta_attributes");
+    private static final Set<String> KEYWORDS = Set.of("attributes", "meta", "select", "to", "}");
+    private static final Set<String> EVENTS = Set.of("nodes", "fencing", "resources");
+
+    private final Cursor cursor;
+    private final String id;
+
+    private AlertSyntax(Cursor cursor, String id) {
+        this.cursor = cursor;
+        this.id = id;
+    }
+
+    static Optional<Foreign> read(Cursor cursor) {
+        return cursor.takeId("an id").map(id -> new AlertSyntax(cursor, id.value()).alert());
+    }
+
+    private Foreign alert() {
+        var alert = KeptObjects.described(cursor,
+                Foreign.of("alert", "id", id, "path", cursor.takeWord("the path of a program")));
+        var children = new ArrayList<Foreign>();
+        int recipients = 0;
+        while (cursor.peekIsOneOf(KEYWORDS) && !cursor.peekIs("}")) {
+            if (cursor.takeIf("to")) {
+                children.add(recipient(id + "-recipient-" + ++recipients));
+            } else {
+                children.add(cursor.takeIf("select") ? selection() : set(id, children));
+            }
+        }
+        cursor.expectEnd(KEYWORDS);
+        return alert.withChildren(children);
+    }
+
+    private Foreign recipient(String name) {
+        boolean isBraced = cursor.takeIf("{");
+        var recipient = KeptObjects.described(cursor,
+                Foreign.of("recipient", "id", name, "value", cursor.takeWord("a recipient")));
+        var sets = new ArrayList<Foreign>();
+        while (cursor.peekIsOneOf(SETS.keySet())) {
+            sets.add(set(name, sets));
+        }
+        if (isBraced) {
+            closeBrace();
+        }
+        return recipient.withChildren(sets);
+    }
+
+    private void closeBrace() {
+        if (!cursor.takeIf("}")) {
+            cursor.expected("'}'");
+        }
+    }
+
+    private Foreign set(String owner, List<Foreign> before) {
+        var kind = SETS.getOrDefault(cursor.take().text().toLowerCase(Locale.ROOT), "");
+        long same = before.stream().filter(one -> one.name().equals(kind)).count();
+        var name = owner + "-" + kind + (same == 0 ? "" : "-" + (same - 1));
+        var pairs = new ArrayList<Foreign>();
+        while (!cursor.atEnd() && !cursor.peekIsOneOf(KEYWORDS)) {
+            var word = cursor.take();
+            var parts = word.text().split("=", 2);
+            if (!ResourceId.isValid(parts[0]) || word.is("rule")) {
+                cursor.problem(word, "alert: expected NAME=VALUE, got '" + word + "'");
+            }
+            var pair = Foreign.of("nvpair", "id", name + "-" + parts[0], "name", parts[0]);
+            pairs.add(parts.length == 1 ? pair : pair.with("value", parts[1]));
+        }
+        return Foreign.of(kind, "id", name).withChildren(pairs);
+    }
+
+    /** Without a brace behind it, {@code attributes} begins the parameters. */
+    private Foreign selection() {
+        var kinds = new ArrayList<Foreign>();
+        while (cursor.peekIsOneOf(EVENTS) || (cursor.peekIs("attributes") && cursor.rest().size() > 1
+                && cursor.rest().get(1).is("{"))) {
+            var kind = cursor.take().text().toLowerCase(Locale.ROOT);
+            var names = new ArrayList<Foreign>();
+            if (!EVENTS.contains(kind) && cursor.takeIf("{")) {
+                while (!cursor.atEnd() && !cursor.peekIs("}")) {
+                    names.add(Foreign.of("attribute", "id", id + "-" + names.size(), "name",
+                            cursor.take().text()));
+                }
+                closeBrace();
+            }
+            kinds.add(Foreign.of("select_" + kind).withChildren(names));
+        }
+        if (kinds.isEmpty()) {
+            cursor.expected("nodes, fencing, resources or attributes { NAME ... }");
+        }
+        return Foreign.of("select").withChildren(kinds);
+    }
+
+    /** The head line, then one for each part. A recipient is in braces where sets of the alert follow. */
+    static List<String> lines(Foreign alert) {
+        var lines = new ArrayList<>(List.of("alert " + KeptObjects.id(alert) + " " + word(alert, "path")));
+        var parts = alert.children();
+        for (int i = 0; i < parts.size(); i++) {
+            boolean isFollowed = i + 1 < parts.size() && SETS.containsValue(parts.get(i + 1).name());
+            var text = text(parts.get(i));
+            lines.add(parts.get(i).name().equals("recipient")
+                    ? "to " + (isFollowed ? "{ " + text + " }" : text)
+                    : text);
+        }
+        return lines;
+    }
+
+    private static String word(Foreign element, String attribute) {
+        return Words.value(element.attribute(attribute).orElse("")) + KeptObjects.description(element);
+    }
+
+    private static String text(Foreign part) {
+        var inside = part.children().stream().map(child -> " " + text(child)).collect(Collectors.joining());
+        return switch (part.name()) {
+            case "recipient" -> word(part, "value") + inside;
+            case "instance_attributes" -> "attributes" + inside;
+            case "meta_attributes" -> "meta" + inside;
+            case "select_attributes" -> "attributes {" + inside + " }";
+            case "nvpair", "attribute" ->
+                word(part, "name")
+                        + part.attribute("value").map(value -> "=" + Words.value(value)).orElse("");
+            default -> part.name().replace("select_", "") + inside;
+        };
+    }
+}

@@ -1,0 +1,52 @@
+package org.quorate.crmsh.language;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.model.Extras;
+import org.quorate.model.Foreign;
+
+/** Alerts and rights: objects to the shell, and children of a section that the configuration keeps whole. */
+final class KeptObjects {
+
+    static final List<String> SECTIONS = List.of("acls", "alerts");
+
+    private KeptObjects() {}
+
+    static String id(Foreign object) {
+        return object.attribute("id").orElse("");
+    }
+
+    /** Empty for an element that is no such object. */
+    static Optional<String> section(Foreign object) {
+        return object.name().equals("alert")
+                ? Optional.of("alerts")
+                : Optional.of("acls").filter(_ -> object.name().startsWith("acl_"));
+    }
+
+    /** The section with that object, in the place of one of its kind and id. */
+    static Foreign with(Foreign section, Foreign object) {
+        var children = new ArrayList<>(section.children());
+        children.replaceAll(
+                one -> one.name().equals(object.name()) && id(one).equals(id(object)) ? object : one);
+        if (!children.contains(object)) {
+            children.add(object);
+        }
+        return section.withChildren(children);
+    }
+
+    static List<String> lines(Foreign object) {
+        return object.name().equals("alert") ? AlertSyntax.lines(object) : RightsSyntax.lines(object);
+    }
+
+    /** With {@code description="..."}, where that is next. */
+    static Foreign described(Cursor cursor, Foreign element) {
+        return CrmLanguage.description(cursor, Extras.NONE).attribute("description")
+                .map(text -> element.with("description", text)).orElse(element);
+    }
+
+    /** With a blank before it; nothing where there is none. */
+    static String description(Foreign element) {
+        return element.attribute("description").map(text -> " description=" + Words.value(text)).orElse("");
+    }
+}
