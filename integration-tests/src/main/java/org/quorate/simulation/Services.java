@@ -65,8 +65,10 @@ final class Services {
         return promoted.contains(resource);
     }
 
+    /** A start tells nobody of a promotion whose end an agent has lied about. */
     void activate(ResourceId resource) {
-        active.put(resource, Truth.HONEST);
+        active.merge(resource, Truth.HONEST,
+                (before, honest) -> promoted.contains(resource) ? before : honest);
         died.remove(resource);
         changed();
     }

@@ -111,7 +111,8 @@ class PlantedBugsTest {
     /** Those that only agents which behave badly bring about, while somebody moves what is promoted. */
     static Stream<Arguments> bugsOfPromotionWithBadAgents() {
         return Stream.of(
-                Arguments.of(new Planted("a monitor ends claims", PlantedInClaims.MonitorEndsClaims::new, 40),
+                Arguments.of(
+                        new Planted("a monitor ends claims", PlantedInClaims.MonitorEndsClaims::new, 400),
                         Vice.RANDOM_CODE),
                 Arguments.of(
                         new Planted("failed demotion counts", PlantedInClaims.FailedDemotionCounts::new, 40),
