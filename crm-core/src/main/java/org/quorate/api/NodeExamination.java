@@ -2,6 +2,7 @@ package org.quorate.api;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.scheduler.Inquiries;
+import org.quorate.state.Activity;
 import org.quorate.state.FeatureLevel;
 
 /** Judges a configuration by what the agents say on every node that could run them. */
@@ -27,6 +29,9 @@ final class NodeExamination {
     private final Inquiries inquiries;
     private final Set<Problem> problems = new LinkedHashSet<>();
     private final Set<Problem> warnings = new LinkedHashSet<>();
+
+    /** Their agents object where they run well as they are: what they say elsewhere proves nothing. */
+    private final Set<String> doubted = new HashSet<>();
 
     private record Asked(NodeName node, CompletionStage<Optional<List<Objection>>> answer) {}
 
@@ -46,6 +51,7 @@ final class NodeExamination {
                 .filter(primitive -> !before.primitive(primitive.id()).equals(Optional.of(primitive)))
                 .toList())
                 .forEach((node, calls) -> asked.addAll(examination.ask(node, calls)));
+        asked.forEach(one -> examination.doubt(one, after));
         asked.forEach(examination::hear);
         return new Examination.Findings(List.copyOf(examination.problems), List.copyOf(examination.warnings));
     }
@@ -69,6 +75,15 @@ final class NodeExamination {
         warnings.add(new Problem("node " + node, "its agents are not verified: " + why));
     }
 
+    private void doubt(Asked asked, Configuration after) {
+        var state = control.state();
+        asked.answer().toCompletableFuture().join().orElse(List.of()).stream()
+                .map(objection -> new ResourceId(objection.resource()))
+                .filter(id -> state.resource(id).on(asked.node()).activity() instanceof Activity.Active
+                        && state.configuration().primitive(id).equals(after.primitive(id)))
+                .forEach(id -> doubted.add(id.value()));
+    }
+
     private void hear(Asked asked) {
         asked.answer().toCompletableFuture().join().ifPresentOrElse(
                 objections -> objections.forEach(objection -> note(asked.node(), objection)),
@@ -83,7 +98,9 @@ final class NodeExamination {
             case NO_AGENT -> problems.add(new Problem(path, what + "; install it there" + keepOff));
             case UNANSWERED -> warnings.add(new Problem(path, "not verified " + what));
             case INVALID -> {
-                if (inquiries.restsOnOthers(new ResourceId(objection.resource()))) {
+                if (doubted.contains(objection.resource())) {
+                    warnings.add(new Problem(path, what + "; it runs all the same"));
+                } else if (inquiries.restsOnOthers(new ResourceId(objection.resource()))) {
                     warnings.add(
                             new Problem(path, what + "; mend that, unless what starts before it brings it"));
                 } else {

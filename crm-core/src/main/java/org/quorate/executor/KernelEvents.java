@@ -23,7 +23,7 @@ final class KernelEvents implements AutoCloseable {
 
     private final Consumer<Predicate<AgentCall>> hurry;
     private @Nullable NetworkEvents network;
-    /** It holds the kernel's module, so it ends with the last of {@link #disks}. */
+    /** A process, which ends with the last of {@link #disks}. */
     private @Nullable DrbdEvents drbd;
     private final Set<String> disks = new HashSet<>();
     /** Whether each link was up when the kernel last told; of the listening thread. */

@@ -234,7 +234,7 @@ class OperatorIT {
     void verifyAsksEveryNodeThatCouldRunAResource() throws IOException {
         assertThat(first.exec("ln", "-s", "/bin/sleep", "/run/only-here").succeeded()).isTrue();
         var definition = "primitive lacking ocf:quorate:anything params binfile=/run/only-here"
-                + " cmdline_options=1000 op monitor interval=1s\nlocation not-n3 lacking -inf: n3\n";
+                + " cmdline_options=1000 op monitor interval=1h\nlocation not-n3 lacking -inf: n3\n";
 
         var refused = typed(definition + "verify\nrefresh\n");
 
@@ -243,6 +243,9 @@ class OperatorIT {
         assertThat(test.crm(first, "configure", "show").text()).doesNotContain("lacking");
         var taken = typed(definition + "location not-n2 lacking -inf: n2\nverify\n");
         assertThat(taken.exit()).as(taken.text()).isZero();
+        awaitRunning("lacking");
+        first.exec("rm", "/run/only-here");
+        assertThat(test.crm(first, "verify").text()).contains("warning: ", "it runs all the same");
     }
 
     private Output typed(String lines) throws IOException {

@@ -92,6 +92,7 @@ class ReplicationIT {
     @Test
     void theFreshestReplicaIsPromotedOnceTheOperatorAcceptsTheLoss() throws IOException {
         var source = writer();
+        test.crm(source, "verify");
         var stale = test.another(source);
         var fresher = test.another(source, stale);
         assertThat(sql(source, "set global rpl_semi_sync_master_enabled = 0; create database shop;"

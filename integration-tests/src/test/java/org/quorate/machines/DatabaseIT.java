@@ -103,6 +103,7 @@ class DatabaseIT {
 
     @Test
     void anOperatorMovesItToTheOtherMachine() throws IOException {
+        test.crm(test.lab().nodes().getLast(), "verify");
         var serves = test.active("database");
         var begun = System.nanoTime();
 
