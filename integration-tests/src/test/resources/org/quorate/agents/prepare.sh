@@ -68,7 +68,7 @@ wsrep_node_address = 10.77.0.1
 END
 printf '127.0.0.1 localhost\n10.77.0.1 n1\n' >hosts
 mount --bind hosts /etc/hosts
-if id rabbitmq >/dev/null 2>&1; then
+if [ -d /var/lib/rabbitmq ] && [ -d /var/log/rabbitmq ]; then
     for folder in /var/lib/rabbitmq /var/log/rabbitmq; do
         mount -t tmpfs -o "uid=$(id -u rabbitmq)" none "$folder"
     done
