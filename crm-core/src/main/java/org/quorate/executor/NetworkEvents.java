@@ -20,8 +20,6 @@ final class NetworkEvents implements AutoCloseable {
     /** What happens within this time after a change is told as one. */
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MOST_AT_ONCE = 4096;
-    private static final MethodHandle BIND = Posix.find("bind", FunctionDescriptor.of(ValueLayout.JAVA_INT,
-            ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
     private static final MethodHandle POLL = Posix.find("poll", FunctionDescriptor.of(ValueLayout.JAVA_INT,
             ValueLayout.ADDRESS, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT));
 
@@ -33,12 +31,12 @@ final class NetworkEvents implements AutoCloseable {
     }
 
     private void listen(Runnable changed) {
-        int socket = Rtnetlink.socket();
+        int socket = Sockets.open(Rtnetlink.AF_NETLINK);
         try (var arena = Arena.ofConfined()) {
             var address = arena.allocate(12, Integer.BYTES);
             address.set(ValueLayout.JAVA_SHORT, 0, (short) Rtnetlink.AF_NETLINK);
             address.set(ValueLayout.JAVA_INT, 8, GROUPS);
-            if ((int) BIND.invokeExact(socket, address, (int) address.byteSize()) != 0) {
+            if (!Sockets.bind(socket, address)) {
                 LOG.warn("the kernel tells of no changes of addresses; monitors find them when they are due");
                 return;
             }
@@ -49,7 +47,7 @@ final class NetworkEvents implements AutoCloseable {
             changed.run();
             while (!isClosed) {
                 if ((int) POLL.invokeExact(wanted, 1L, LONGEST_WAIT_MS) > 0) {
-                    for (int i = 0; i < MOST_AT_ONCE && Rtnetlink.receive(socket, ignored) > 0; i++) {
+                    for (int i = 0; i < MOST_AT_ONCE && Sockets.receive(socket, ignored) > 0; i++) {
                         // Who is told looks at how things are now.
                     }
                     changed.run();

@@ -2,15 +2,14 @@ package org.quorate.executor;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.agent.AgentCall;
-import org.quorate.agent.AgentOutcome;
-import org.quorate.agent.ExitCode;
-import org.quorate.model.AgentName;
 
 /** The addresses that this node has at one moment, for monitors that need no process to see theirs. */
 record PresentAddresses(List<NodeAddress> all) {
-
-    private static final AgentName OURS = AgentName.ocf("quorate", "IPaddr");
 
     /** None where the kernel does not say: then the agents look. */
     static PresentAddresses now() {
@@ -21,19 +20,21 @@ record PresentAddresses(List<NodeAddress> all) {
         }
     }
 
-    /** Answers the recurring monitors of our own agent while all is well. */
-    static Operations before(Operations agents) {
-        return (call, run) -> call.isRecurring() && call.agent().equals(OURS)
-                && !call.parameters().containsKey("announce_refresh") && now().has(call)
-                        ? new AgentOutcome.Exited(ExitCode.OK, "", "")
-                        : agents.run(call, run);
-    }
-
     /** Whether the address of that resource is there, on its interface. */
     boolean has(AgentCall call) {
+        return !of(call).isEmpty();
+    }
+
+    /** The address of that resource, as the kernel has it. */
+    Set<NodeAddress> of(AgentCall call) {
+        var wanted = ResourceAddresses.address(call);
+        return onInterface(call).filter(one -> wanted.equals(Optional.of(one.address())))
+                .collect(Collectors.toSet());
+    }
+
+    /** Those on the interface that the resource names; all where it names none. */
+    Stream<NodeAddress> onInterface(AgentCall call) {
         var nic = call.parameters().getOrDefault("nic", "");
-        return ResourceAddresses.address(call).filter(wanted -> all.stream()
-                .anyMatch(one -> one.address().equals(wanted) && (nic.isEmpty() || nic.equals(one.nic()))))
-                .isPresent();
+        return all.stream().filter(one -> nic.isEmpty() || nic.equals(one.nic()));
     }
 }

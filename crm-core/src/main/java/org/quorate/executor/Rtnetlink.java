@@ -27,8 +27,6 @@ final class Rtnetlink {
     private static final Logger LOG = LoggerFactory.getLogger(Rtnetlink.class);
 
     static final int AF_NETLINK = 16;
-    private static final int SOCK_RAW_CLOEXEC = 3 | 0x80000;
-    private static final int MSG_DONTWAIT = 0x40;
     private static final short NLMSG_ERROR = 2;
     private static final short RTM_NEWADDR = 20;
     private static final short RTM_DELADDR = 21;
@@ -38,20 +36,15 @@ final class Rtnetlink {
     private static final short DUMP = 0x300;
     private static final short IFA_ADDRESS = 1;
     private static final short IFA_LOCAL = 2;
+    private static final short IFA_BROADCAST = 4;
+    private static final short CREATE_EXCLUSIVELY = 0x600;
+    private static final byte AF_INET = 2;
     private static final int IFA_F_PERMANENT = 0x80;
     private static final int HEADER = 16;
     /** No longer than the kernel's own pieces of an answer. */
     private static final int LONGEST = 64 * 1024;
     private static final int LONGEST_NAME = 16;
 
-    private static final MethodHandle SOCKET = Posix.find("socket", FunctionDescriptor.of(
-            ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-    private static final MethodHandle SEND = Posix.find("send",
-            FunctionDescriptor.of(ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT, ValueLayout.ADDRESS,
-                    ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT));
-    private static final MethodHandle RECEIVE = Posix.find("recv",
-            FunctionDescriptor.of(ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT, ValueLayout.ADDRESS,
-                    ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT));
     private static final MethodHandle NAME = Posix.find("if_indextoname",
             FunctionDescriptor.of(ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
 
@@ -79,7 +72,7 @@ final class Rtnetlink {
             for (var told : kernel.addresses()) {
                 if (meant.contains(told.address())) {
                     keepSecondaries(told.address().nic());
-                    removed += kernel.remove(told) ? 1 : 0;
+                    removed += kernel.does(RTM_DELADDR, 0, told.told()) ? 1 : 0;
                 }
             }
             return removed;
@@ -95,21 +88,19 @@ final class Rtnetlink {
         }
     }
 
-    /** A new socket to the kernel; below 0 where there is none. */
-    static int socket() {
-        try {
-            return (int) SOCKET.invokeExact(AF_NETLINK, SOCK_RAW_CLOEXEC, 0);
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
+    /** Puts an IPv4 address on the interface of that index; false where the kernel refuses. */
+    static boolean add(NodeAddress address, int link) throws IOException {
+        var ip = address.address().getAddress();
+        var broadcast = ByteBuffer.allocate(4).putInt(ByteBuffer.wrap(ip).getInt() | -1 >>> address.prefix())
+                .array();
+        var body = ByteBuffer.allocate(32).order(ByteOrder.nativeOrder()).put(AF_INET)
+                .put((byte) address.prefix())
+                .putShort((short) 0).putInt(link);
+        for (short type : new short[]{IFA_LOCAL, IFA_ADDRESS, IFA_BROADCAST}) {
+            body.putShort((short) 8).putShort(type).put(type == IFA_BROADCAST ? broadcast : ip);
         }
-    }
-
-    /** Takes one message, as much of it as fits; its length, or below 0 where none waits. */
-    static long receive(int socket, MemorySegment buffer) {
-        try {
-            return (long) RECEIVE.invokeExact(socket, buffer, buffer.byteSize(), MSG_DONTWAIT);
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
+        try (var kernel = new Conversation()) {
+            return kernel.does(RTM_NEWADDR, CREATE_EXCLUSIVELY, body.flip());
         }
     }
 
@@ -120,7 +111,7 @@ final class Rtnetlink {
         private final int socket;
 
         Conversation() throws IOException {
-            socket = socket();
+            socket = Sockets.open(AF_NETLINK);
             if (socket < 0) {
                 arena.close();
                 throw new IOException("this node's addresses cannot be asked for: no netlink socket");
@@ -146,8 +137,8 @@ final class Rtnetlink {
             }
         }
 
-        boolean remove(Told address) throws IOException {
-            send(RTM_DELADDR, (short) (REQUEST | ACKNOWLEDGE), address.told());
+        boolean does(short type, int flags, ByteBuffer body) throws IOException {
+            send(type, (short) (REQUEST | ACKNOWLEDGE | flags), body);
             var answer = receive();
             return answer.getShort(4) == NLMSG_ERROR && answer.getInt(HEADER) == 0;
         }
@@ -189,19 +180,13 @@ final class Rtnetlink {
             int length = HEADER + body.remaining();
             buffer.asByteBuffer().order(ByteOrder.nativeOrder()).putInt(length).putShort(type).putShort(flags)
                     .putInt(1).putInt(0).put(body.duplicate());
-            try {
-                if ((long) SEND.invokeExact(socket, buffer, (long) length, 0) != length) {
-                    throw new IOException("the kernel took no question about addresses");
-                }
-            } catch (IOException e) {
-                throw e;
-            } catch (Throwable e) {
-                throw new IllegalStateException(e);
+            if (!Sockets.send(socket, buffer.asSlice(0, length))) {
+                throw new IOException("the kernel took no question about addresses");
             }
         }
 
         private ByteBuffer receive() throws IOException {
-            long length = Rtnetlink.receive(socket, buffer);
+            long length = Sockets.receive(socket, buffer);
             if (length < HEADER) {
                 throw new IOException("the kernel did not tell this node's addresses");
             }

@@ -13,7 +13,7 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * Agents of Debian's package for AWS and Alibaba Cloud, run by a cluster. They ask a metadata address by
+ * Agents of Debian's package for clouds, run by a cluster. They ask a metadata address by
  * curl: on their node that is a fake, like the commands of the clouds.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -23,8 +23,11 @@ class PackagedCloudAgentsIT {
             set -e
             mount -t tmpfs none /usr/local/sbin
             cd /usr/local/sbin
-            printf '%s' "$0" | tee aws aliyun >curl
-            chmod +x aws aliyun curl
+            printf '%s' "$0" | tee aws aliyun gcloud oci openstack dig jq >curl
+            chmod +x ./*
+            # ocivip takes the interface of the default route; this one leads nowhere.
+            ip route replace default dev lo
+            : >/run/openrc
             [ ! -e /usr/bin/curl ] || mount --bind curl /usr/bin/curl
             """;
     private static final String AWS = " awscli=/usr/local/sbin/aws";
@@ -39,12 +42,18 @@ class PackagedCloudAgentsIT {
         node = test.node("n1");
         var output = node.exec("sh", "-c", FAKES, DebianAgentsIT.text("cloud.sh"));
         assertThat(output.exit()).as(output.text()).isZero();
+        test.crm(node, "node", "status-attr", "n1", "set", "openstack_ports", "net-1:port-1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"awsvip secondary_private_ip=10.77.0.160 api_delay=0" + AWS,
             "awseip elastic_ip=10.77.0.160 allocation_id=e-1 api_delay=0" + AWS,
             "aws-vpc-move-ip ip=10.77.0.160 routing_table=r-1 interface=eth0" + AWS,
+            "aws-vpc-route53 ip=10.77.0.160 hostedzoneid=z-1 fullname=db." + AWS,
+            "gcp-vpc-move-ip ip=10.77.0.160 gcloud=/usr/local/sbin/gcloud",
+            "ocivip secondary_private_ip=10.77.0.160 cidr_netmask=32 api_delay=0 ocicli=/usr/local/sbin/oci",
+            "openstack-floating-ip ip_id=eni-1 subnet_id=net-1 openrc=/run/openrc"
+                    + " openstackcli=/usr/local/sbin/openstack",
             "aliyun-vpc-move-ip address=10.77.0.160 routing_table=r-1 interface=eth0"
                     + " aliyuncli=/usr/local/sbin/aliyun"})
     void movesTheAddressToItsNode(String definition) throws IOException {

@@ -61,12 +61,13 @@ final class LeftOut {
                 "notify_fifo_script",
                 "vrrp_notify_fifo_script");
         put(all, MAIL, "notification_email_from", "smtp_server", "smtp_connect_timeout", "smtp_helo_name");
+        put(all, "run quorated in that namespace: NetworkNamespacePath= in its unit", "net_namespace");
         put(all, NEEDLESS, "enable_script_security", "vrrp_priority", "checker_priority", "vrrp_no_swap",
                 "checker_no_swap", "vrrp_rt_priority", "checker_rt_priority", "process_names",
                 "max_auto_priority",
                 "dynamic_interfaces", "accept", "no_accept", "promote_secondaries", "track_src_ip",
                 "log_unknown_vrids",
-                "net_namespace", "use_pid_dir", "linkbeat_use_polling", "skip_check_adv_addr", "strict_mode",
+                "use_pid_dir", "linkbeat_use_polling", "skip_check_adv_addr", "strict_mode",
                 "higher_prio_send_advert", "lower_prio_no_advert", "vrrp_higher_prio_send_advert",
                 "vrrp_lower_prio_no_advert", "old_unicast_checksum", "kernel_rx_buf_size");
         return all;

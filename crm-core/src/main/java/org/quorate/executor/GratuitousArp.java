@@ -1,0 +1,61 @@
+package org.quorate.executor;
+
+import java.lang.foreign.Arena;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the neighbours who has an IPv4 address (RFC 5227), as often as the agent does by default. */
+final class GratuitousArp {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GratuitousArp.class);
+    private static final int TIMES = 5;
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final short AF_PACKET = 17;
+    private static final short ETH_P_ARP = 0x0806;
+    private static final short ETH_P_IP = 0x0800;
+    private static final short ETHERNET = 1;
+    private static final short REQUEST = 1;
+    private static final short REPLY = 2;
+    private static final int FRAME = 42;
+
+    private GratuitousArp() {}
+
+    /** Takes a second. It ends when the address has gone: else it would take it from its next owner. */
+    static void announce(NodeAddress address, int link, byte[] mac) {
+        int socket = Sockets.open(AF_PACKET);
+        try (var arena = Arena.ofConfined()) {
+            var place = arena.allocate(20, Integer.BYTES);
+            place.asByteBuffer().putShort(2, ETH_P_ARP).order(ByteOrder.nativeOrder()).putShort(0, AF_PACKET)
+                    .putInt(4, link);
+            var frame = arena.allocate(FRAME);
+            boolean isTold = Sockets.bind(socket, place);
+            for (int turn = 0; turn < TIMES && PresentAddresses.now().all().contains(address); turn++) {
+                // Some devices heed only one of the two.
+                for (short operation : new short[]{REQUEST, REPLY}) {
+                    write(frame.asByteBuffer(), operation, mac, address.address());
+                    isTold &= Sockets.send(socket, frame);
+                }
+                Thread.sleep(PAUSE);
+            }
+            if (!isTold) {
+                LOG.warn("not every announcement of {} went out: neighbours may find out late", address);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            Posix.close(socket);
+        }
+    }
+
+    private static void write(ByteBuffer frame, short operation, byte[] mac, InetAddress address) {
+        byte[] all = {-1, -1, -1, -1, -1, -1};
+        var ip = address.getAddress();
+        frame.put(all).put(mac).putShort(ETH_P_ARP).putShort(ETHERNET).putShort(ETH_P_IP)
+                .put((byte) mac.length)
+                .put((byte) ip.length).putShort(operation).put(mac).put(ip).put(all).put(ip);
+    }
+}
