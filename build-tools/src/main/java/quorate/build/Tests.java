@@ -59,7 +59,7 @@ final class Tests {
     }
 
     static boolean isIntegration(String asked) {
-        return type(asked).endsWith("IT");
+        return type(asked).endsWith("IT") || type(asked).endsWith("Trial");
     }
 
     /** Tests that are known here, a JVM for each module. */
