@@ -1,7 +1,7 @@
 # Branches taken by tests, per package, from jacoco.csv of one or more modules; the packages that decide.
 BEGIN {
     FS = ","
-    split("controller node state transition scheduler membership membership.lease", wanted, " ")
+    split("dc node state transition decision membership membership.lease", wanted, " ")
 }
 
 FNR > 1 {

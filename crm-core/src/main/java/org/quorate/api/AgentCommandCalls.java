@@ -16,7 +16,7 @@ import org.quorate.pacemaker.LocalCluster;
 import org.quorate.pacemaker.Step;
 import org.quorate.pacemaker.Tools;
 import org.quorate.pacemaker.Xml;
-import org.quorate.scheduler.fencing.Unclean;
+import org.quorate.decision.fencing.Unclean;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;

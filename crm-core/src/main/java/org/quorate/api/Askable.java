@@ -8,21 +8,21 @@ final class Askable {
 
     private Askable() {}
 
-    static void toMove(Sight sight, ResourceId id) {
-        sight.state().configuration().resource(id).filter(Resource.Clone.class::isInstance)
+    static void toMove(ClusterSnapshot snapshot, ResourceId id) {
+        snapshot.state().configuration().resource(id).filter(Resource.Clone.class::isInstance)
                 .map(Resource.Clone.class::cast).filter(clone -> !clone.isPromotable()).ifPresent(_ -> {
                     throw refused(id, "it runs on several nodes at once, so there is nothing to move; to keep"
                             + " it from a node: crm configure location ID " + id + " -inf: NODE");
                 });
     }
 
-    static void toRestart(Sight sight, ResourceId id) {
-        var primitives = sight.primitives(id);
-        if (primitives.stream().allMatch(one -> sight.running(one).isEmpty())) {
+    static void toRestart(ClusterSnapshot snapshot, ResourceId id) {
+        var primitives = snapshot.primitives(id);
+        if (primitives.stream().allMatch(one -> snapshot.running(one).isEmpty())) {
             throw refused(id, "it does not run, so there is nothing to restart; to start it: crm resource"
                     + " start " + id);
         }
-        primitives.stream().filter(one -> !sight.isManaged(one)).findFirst().ifPresent(one -> {
+        primitives.stream().filter(one -> !snapshot.isManaged(one)).findFirst().ifPresent(one -> {
             throw refused(id, (one.equals(id) ? "it" : one.toString()) + " is not managed now, so the cluster"
                     + " neither stops nor starts it; end that first: crm resource manage " + id
                     + ", or crm resource maintenance " + id + " off");

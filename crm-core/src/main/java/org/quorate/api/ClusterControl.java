@@ -47,7 +47,7 @@ public interface ClusterControl {
     List<Voter> votersAtSetUp();
 
     /** What the scheduler makes of a state, or of one shortly before it while a transition goes on. */
-    Decision decision(ClusterState state);
+    DecisionView decision(ClusterState state);
 
     /** A reason in words for a person: no capital at the start, no full stop at the end. */
     String words(Reason reason);

@@ -30,7 +30,7 @@ sealed interface Condition {
     record Stopped(ResourceId resource) implements Condition {}
 
     /** Reads {@code settled}, {@code member:n1}, ...; a {@link Refusal} for unknown names. */
-    static Condition of(String text, Sight sight) {
+    static Condition of(String text, ClusterSnapshot snapshot) {
         int colon = text.indexOf(':');
         var name = colon < 0 ? "" : text.substring(colon + 1);
         var word = colon < 0 ? text : text.substring(0, colon);
@@ -38,9 +38,9 @@ sealed interface Condition {
             case "settled", "idle" -> new Settled();
             case "quorate" -> new Quorate();
             case "member" -> new Member(node(name));
-            case "gone" -> new Gone(sight.knownNode(name));
-            case "running" -> new Running(sight.known(name));
-            case "stopped" -> new Stopped(sight.known(name));
+            case "gone" -> new Gone(snapshot.knownNode(name));
+            case "running" -> new Running(snapshot.known(name));
+            case "stopped" -> new Stopped(snapshot.known(name));
             default -> throw new CodecException("'" + word + "' cannot be waited for"
                     + Suggestion.hint(word, WORDS), "until");
         };
@@ -54,20 +54,20 @@ sealed interface Condition {
         return new NodeName(name);
     }
 
-    default boolean holds(Sight sight) {
+    default boolean holds(ClusterSnapshot snapshot) {
         return switch (this) {
-            case Settled() -> sight.isSettled();
-            case Quorate() -> sight.view().quorum().isQuorate();
-            case Member(var node) -> isMember(sight, node);
-            case Gone(var node) -> !isMember(sight, node);
-            case Running(var id) -> sight.primitives(id).stream().allMatch(sight::isActiveAnywhere);
+            case Settled() -> snapshot.isSettled();
+            case Quorate() -> snapshot.view().quorum().isQuorate();
+            case Member(var node) -> isMember(snapshot, node);
+            case Gone(var node) -> !isMember(snapshot, node);
+            case Running(var id) -> snapshot.primitives(id).stream().allMatch(snapshot::isActiveAnywhere);
             case Stopped(var id) ->
-                sight.primitives(id).stream().allMatch(one -> sight.running(one).isEmpty());
+                snapshot.primitives(id).stream().allMatch(one -> snapshot.running(one).isEmpty());
         };
     }
 
-    private static boolean isMember(Sight sight, NodeName node) {
-        var status = sight.state().nodes().get(node);
+    private static boolean isMember(ClusterSnapshot snapshot, NodeName node) {
+        var status = snapshot.state().nodes().get(node);
         return status != null && status.isMember();
     }
 

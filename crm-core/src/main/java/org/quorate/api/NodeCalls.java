@@ -32,7 +32,7 @@ final class NodeCalls {
 
     Reply attributes(Call call) throws InterruptedException {
         var body = call.body("v", "key", "node", "values", "client");
-        var node = Sight.of(control).knownNode(body.text("node"));
+        var node = ClusterSnapshot.of(control).knownNode(body.text("node"));
         body.field("values");
         ControlCharacters.refuseInNames(body.texts("values").keySet());
         return submitting.committed(new Command.SetAttributes(Call.key(body), node, body.texts("values"),
@@ -41,11 +41,11 @@ final class NodeCalls {
 
     Reply confirmDead(Call call) throws InterruptedException {
         var body = call.body("v", "key", "node", "incarnation", "client");
-        var sight = Sight.of(control);
-        var node = sight.knownNode(body.text("node"));
+        var snapshot = ClusterSnapshot.of(control);
+        var node = snapshot.knownNode(body.text("node"));
         var life = body.has("incarnation")
                 ? new Incarnation(body.amount("incarnation"))
-                : sight.incarnation(node);
+                : snapshot.incarnation(node);
         var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
         return submitting.committed(
                 new Command.ConfirmDead(Call.key(body), node, life, origin, clock.instant()));
@@ -54,7 +54,7 @@ final class NodeCalls {
     Reply stop(Call call) throws InterruptedException {
         var body = call.body("v", "key", "message", "client", "wait");
         var limit = Call.wait(body, "wait", STOP_LIMIT);
-        refuseUnmanaged(Sight.of(control));
+        refuseUnmanaged(ClusterSnapshot.of(control));
         var why = body.text("message", "");
         var said = why.isEmpty()
                 ? "asked by " + call.caller().user()
@@ -79,14 +79,15 @@ final class NodeCalls {
     }
 
     /** What the cluster may not stop would run on after this node has left, watched by nobody. */
-    private static void refuseUnmanaged(Sight sight) {
-        var unmanaged = sight.state().resources().keySet().stream()
-                .filter(id -> sight.state().configuration().resource(id).isPresent() && !sight.isManaged(id))
-                .filter(id -> sight.running(id).stream()
-                        .anyMatch(running -> running.node().equals(sight.view().node())))
+    private static void refuseUnmanaged(ClusterSnapshot snapshot) {
+        var unmanaged = snapshot.state().resources().keySet().stream()
+                .filter(id -> snapshot.state().configuration().resource(id).isPresent()
+                        && !snapshot.isManaged(id))
+                .filter(id -> snapshot.running(id).stream()
+                        .anyMatch(running -> running.node().equals(snapshot.view().node())))
                 .map(ResourceId::value).toList();
         if (!unmanaged.isEmpty()) {
-            throw new Refusal(Reply.CONFLICT, "node " + sight.view().node(), String.join(", ", unmanaged)
+            throw new Refusal(Reply.CONFLICT, "node " + snapshot.view().node(), String.join(", ", unmanaged)
                     + " runs here and is unmanaged or in maintenance, so that it would not be stopped; end"
                     + " the maintenance, stop it by hand, or keep it running while the daemon restarts with"
                     + " crm cluster restart");

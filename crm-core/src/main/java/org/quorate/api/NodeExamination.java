@@ -15,7 +15,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
-import org.quorate.scheduler.Inquiries;
+import org.quorate.decision.Inquiries;
 import org.quorate.state.Activity;
 import org.quorate.state.FeatureLevel;
 

@@ -8,7 +8,7 @@ import org.quorate.codec.Json;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.Durations;
 import org.quorate.model.EditResult;
-import org.quorate.scheduler.Forecast;
+import org.quorate.decision.Forecast;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 

@@ -46,7 +46,7 @@ final class PunctualityJson {
     /** Empty when all is as it should be. */
     static List<String> advice(Punctuality punctuality, Timings inForce) {
         var advice = new ArrayList<String>();
-        ofPriority(punctuality.heartbeats().urgency(), inForce.deadAfter()).ifPresent(advice::add);
+        ofPriority(punctuality.heartbeats().urgency(), inForce.failureDetection()).ifPresent(advice::add);
         ofRaft(punctuality.raft(), inForce).ifPresent(advice::add);
         return advice;
     }
@@ -71,8 +71,8 @@ final class PunctualityJson {
         return started.suitRaftLike(inForce)
                 ? Optional.empty()
                 : Optional.of("Raft on this node still runs with the times of failure-detection="
-                        + Durations.text(started.deadAfter()) + ", not of the "
-                        + Durations.text(inForce.deadAfter())
+                        + Durations.text(started.failureDetection()) + ", not of the "
+                        + Durations.text(inForce.failureDetection())
                         + " in force: to mend it, 'crm cluster restart' on this node");
     }
 }

@@ -68,15 +68,15 @@ final class QueryCalls {
 
     Reply why(Call call) {
         call.onlyQuery("resource", "node");
-        var sight = Sight.of(control);
+        var snapshot = ClusterSnapshot.of(control);
         var asked = call.query("resource")
                 .orElseThrow(
                         () -> new CodecException("the query names no resource: ?resource=ID", "resource"));
-        var id = sight.known(asked);
-        var node = call.query("node").map(sight::knownNode);
-        var judged = sight.decision().resources().getOrDefault(id, Decision.Judgement.NONE);
-        var running = new ArrayList<Sight.Running>();
-        sight.primitives(id).forEach(primitive -> running.addAll(sight.running(primitive)));
+        var id = snapshot.known(asked);
+        var node = call.query("node").map(snapshot::knownNode);
+        var judged = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE);
+        var running = new ArrayList<ClusterSnapshot.Running>();
+        snapshot.primitives(id).forEach(primitive -> running.addAll(snapshot.running(primitive)));
         var scores = new ArrayList<Json>();
         judged.nodes().forEach((name, score) -> {
             if (node.isEmpty() || node.get().equals(name)) {
@@ -88,29 +88,29 @@ final class QueryCalls {
             }
         });
         return Reply.ok(Reply.fields().put("resource", id.value())
-                .put("index", sight.state().position().index())
-                .put("running", list(running, Sight::runningJson))
+                .put("index", snapshot.state().position().index())
+                .put("running", list(running, ClusterSnapshot::runningJson))
                 .put("wanted", list(judged.wanted(), place -> object().put("node", place.node().value())
                         .put("role", place.role().word()).done()))
                 .put("why", list(judged.why(), reason -> Json.text(control.words(reason))))
                 .put("blocked", list(judged.blocked(), reason -> Json.text(control.words(reason))))
                 .put("nodes", new Json.Arr(scores))
-                .put("says", Json.texts(says(sight, id, running, judged, node.map(List::of)
+                .put("says", Json.texts(says(snapshot, id, running, judged, node.map(List::of)
                         .orElse(List.of())))));
     }
 
-    private List<String> says(Sight sight, ResourceId id, List<Sight.Running> running,
-            Decision.Judgement judged, List<NodeName> nodes) {
-        if (sight.alone().isPresent()) {
-            return saysAlone(sight, id, sight.alone().get());
+    private List<String> says(ClusterSnapshot snapshot, ResourceId id, List<ClusterSnapshot.Running> running,
+            DecisionView.Judgement judged, List<NodeName> nodes) {
+        if (snapshot.alone().isPresent()) {
+            return saysAlone(snapshot, id, snapshot.alone().get());
         }
         var says = new ArrayList<String>();
-        var standing = new Standing(sight, id, control::words);
+        var standing = new ResourceStanding(snapshot, id, control::words);
         says.add(standing.headline(running, judged));
         says.addAll(standing.warnings(nodes));
         says.addAll(standing.failures(nodes));
         says.addAll(control.explain(id, nodes));
-        for (var action : sight.open()) {
+        for (var action : snapshot.open()) {
             if (ActionWords.line(action.work()).contains(" " + id + " ")) {
                 says.add("under way: " + ActionWords.line(action.work()) + ", "
                         + control.words(action.reason()));
@@ -120,19 +120,19 @@ final class QueryCalls {
     }
 
     /** Nothing is decided here, and what the last decision was would only mislead. */
-    private static List<String> saysAlone(Sight sight, ResourceId id, Alone alone) {
-        var self = sight.view().node();
+    private static List<String> saysAlone(ClusterSnapshot snapshot, ResourceId id, Alone alone) {
+        var self = snapshot.view().node();
         var says = new ArrayList<String>();
         says.add("this node has no quorum and decides nothing; ask a node that has it");
-        for (var primitive : sight.primitives(id)) {
-            var places = sight.running(primitive);
+        for (var primitive : snapshot.primitives(id)) {
+            var places = snapshot.running(primitive);
             if (alone.letGo().containsKey(primitive)) {
                 says.add(primitive + " was let go here: " + alone.letGo().get(primitive));
             } else if (places.isEmpty()) {
                 says.add(primitive + " ran nowhere when that was last known");
             }
             places.forEach(
-                    place -> says.add(primitive + (place.node().equals(self) && !sight.isLastKnown(self)
+                    place -> says.add(primitive + (place.node().equals(self) && !snapshot.isLastKnown(self)
                             ? " runs here"
                             : " was last known to run on " + place.node())));
         }
@@ -162,22 +162,24 @@ final class QueryCalls {
 
     Reply await(Call call) throws InterruptedException {
         call.onlyQuery("until", "limit");
-        var conditions = call.queries("until").stream().map(text -> Condition.of(text, Sight.of(control)))
+        var conditions = call.queries("until").stream()
+                .map(text -> Condition.of(text, ClusterSnapshot.of(control)))
                 .toList();
         if (conditions.isEmpty()) {
             throw new CodecException("the query names nothing to wait for: ?until=settled", "until");
         }
         boolean holds = watch.until(() -> {
-            var sight = Sight.of(control);
-            return conditions.stream().allMatch(condition -> condition.holds(sight));
+            var snapshot = ClusterSnapshot.of(control);
+            return conditions.stream().allMatch(condition -> condition.holds(snapshot));
         }, call.limit(WAIT_LIMIT));
-        var sight = Sight.of(control);
+        var snapshot = ClusterSnapshot.of(control);
         var says = new ArrayList<String>();
-        conditions.stream().filter(condition -> !condition.holds(sight))
+        conditions.stream().filter(condition -> !condition.holds(snapshot))
                 .forEach(open -> says.add(open.missing()));
-        sight.open().forEach(action -> says.add(ActionWords.line(action.work()) + " has not ended"));
+        snapshot.open().forEach(action -> says.add(ActionWords.line(action.work()) + " has not ended"));
         return Reply.ok(Reply.fields().put("ended", holds ? "holds" : "waiting")
-                .put("revision", sight.view().revision()).put("says", Json.texts(holds ? List.of() : says)));
+                .put("revision", snapshot.view().revision())
+                .put("says", Json.texts(holds ? List.of() : says)));
     }
 
     Reply log(Call call) {

@@ -23,7 +23,8 @@ final class ResetTimes {
                 .findFirst().map(node -> {
                     var takes = node.getValue().traits().resetTakes();
                     return new Problem("property failure-detection", "no lower than "
-                            + Timings.leastFor(takes).toMillis() + " ms, not " + times.deadAfter().toMillis()
+                            + Timings.leastFor(takes).toMillis() + " ms, not "
+                            + times.failureDetection().toMillis()
                             + " ms: the watchdog on which " + node.getKey() + " relies may take "
                             + takes.toMillis() + " ms to reset it; or set 'watchdog = none' in its"
                             + " quorated.conf, and restart its daemon");

@@ -36,7 +36,7 @@ final class ResourceCalls {
     Reply move(Call call) throws InterruptedException {
         var body = call.body("v", "key", "resource", "to", "limit", "wait", "client");
         long began = System.nanoTime();
-        var before = Sight.of(control);
+        var before = ClusterSnapshot.of(control);
         var id = before.top(before.known(body.text("resource")));
         Askable.toMove(before, id);
         var to = body.maybe("to").map(node -> before.knownNode(node.text()))
@@ -60,7 +60,7 @@ final class ResourceCalls {
                     .put("to", to.value()));
         }
         boolean isOver = isOver(effect, id, Request.Move.class, wait);
-        var after = Sight.of(control);
+        var after = ClusterSnapshot.of(control);
         var hasMoved = isOver && after.isAt(id, to);
         var how = hasMoved ? "moved" : isOver ? "failed" : "waiting";
         var says = hasMoved ? List.of(id + " runs on " + to) : troubles(after, id);
@@ -75,16 +75,16 @@ final class ResourceCalls {
     }
 
     /** The node with the best score among those where it is not, that may run it. */
-    private static NodeName best(Sight sight, ResourceId id) {
-        var judged = sight.decision().resources().getOrDefault(id, Decision.Judgement.NONE);
+    private static NodeName best(ClusterSnapshot snapshot, ResourceId id) {
+        var judged = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE);
         var best = new ArrayList<NodeName>();
         var score = Score.MINUS_INFINITY;
         for (var entry : judged.nodes().entrySet()) {
             var node = entry.getKey();
-            var status = sight.state().nodes().get(node);
-            boolean isHere = sight.isAt(id, node);
+            var status = snapshot.state().nodes().get(node);
+            boolean isHere = snapshot.isAt(id, node);
             boolean may = status != null && status.isMember() && entry.getValue().total().value() >= 0
-                    && !sight.nodeIs(node, "standby");
+                    && !snapshot.nodeIs(node, "standby");
             if (!isHere && may && (best.isEmpty() || entry.getValue().total().compareTo(score) > 0)) {
                 best.clear();
                 best.add(node);
@@ -112,10 +112,10 @@ final class ResourceCalls {
     }
 
     /** What is in the way, in words. */
-    private List<String> troubles(Sight sight, ResourceId id) {
+    private List<String> troubles(ClusterSnapshot snapshot, ResourceId id) {
         var says = new ArrayList<String>();
-        for (var primitive : sight.primitives(id)) {
-            sight.state().resource(primitive).nodes().forEach((node, known) -> {
+        for (var primitive : snapshot.primitives(id)) {
+            snapshot.state().resource(primitive).nodes().forEach((node, known) -> {
                 if (known.activity() instanceof Activity.Failing(_, var key)) {
                     says.add(primitive + ": " + key + " failed on " + node
                             + reason(known.operations().get(key)));
@@ -126,9 +126,9 @@ final class ResourceCalls {
                         + failed.count() + " times on " + node + reason(failed.last())));
             });
         }
-        var judged = sight.decision().resources().getOrDefault(id, Decision.Judgement.NONE);
+        var judged = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE);
         judged.blocked().forEach(reason -> says.add(control.words(reason)));
-        sight.open().forEach(action -> says.add(ActionWords.line(action.work()) + " has not ended"));
+        snapshot.open().forEach(action -> says.add(ActionWords.line(action.work()) + " has not ended"));
         return says;
     }
 
@@ -139,7 +139,7 @@ final class ResourceCalls {
     Reply restart(Call call) throws InterruptedException {
         var body = call.body("v", "key", "resource", "wait", "client");
         long began = System.nanoTime();
-        var before = Sight.of(control);
+        var before = ClusterSnapshot.of(control);
         var id = before.known(body.text("resource"));
         var wait = Call.wait(body, "wait", NO_WAIT);
         if (!before.state().keys().holds(body.text("key", ""))) {
@@ -150,7 +150,7 @@ final class ResourceCalls {
             return Reply.ok(endedFields(Submitting.fields(effect), id, "accepted", List.of(), began));
         }
         boolean isOver = isOver(effect, id, Request.Restart.class, wait);
-        var after = Sight.of(control);
+        var after = ClusterSnapshot.of(control);
         if (!isOver) {
             return Reply
                     .ok(endedFields(Submitting.fields(effect), id, "waiting", troubles(after, id), began));
@@ -162,16 +162,16 @@ final class ResourceCalls {
 
     Reply clear(Call call) throws InterruptedException {
         var body = call.body("v", "key", "resource", "client");
-        var id = Sight.of(control).known(body.text("resource"));
+        var id = ClusterSnapshot.of(control).known(body.text("resource"));
         return submitting.committed(new Command.ClearRequests(Call.key(body), id, clock.instant()));
     }
 
     Reply forget(Call call) throws InterruptedException {
         var body = call.body("v", "key", "what", "resources", "nodes", "wait", "client");
-        var sight = Sight.of(control);
-        var named = body.list("resources", JsonAt::text).stream().map(sight::known).toList();
-        var nodes = body.list("nodes", JsonAt::text).stream().map(sight::knownNode).toList();
-        var resources = named.isEmpty() ? List.copyOf(sight.state().resources().keySet()) : named;
+        var snapshot = ClusterSnapshot.of(control);
+        var named = body.list("resources", JsonAt::text).stream().map(snapshot::known).toList();
+        var nodes = body.list("nodes", JsonAt::text).stream().map(snapshot::knownNode).toList();
+        var resources = named.isEmpty() ? List.copyOf(snapshot.state().resources().keySet()) : named;
         var what = body.field("what").word(Command.What.class);
         var wait = Call.wait(body, "wait", NO_WAIT);
         var effect = submitting
@@ -182,11 +182,11 @@ final class ResourceCalls {
         }
         long index = effect instanceof Effect.At(var at) ? at : 0;
         boolean settled = watch.until(() -> {
-            var now = Sight.of(control);
+            var now = ClusterSnapshot.of(control);
             return now.state().position().index() >= index && now.isSettled();
         }, wait);
         var says = new ArrayList<String>();
-        Sight.of(control).open()
+        ClusterSnapshot.of(control).open()
                 .forEach(action -> says.add(ActionWords.line(action.work()) + " has not ended"));
         return Reply.ok(Submitting.fields(effect).put("ended", settled ? "settled" : "waiting").put("says",
                 Json.texts(settled ? List.of() : says)));

@@ -31,19 +31,19 @@ final class ResourceStatusLines {
     private static final int NOT_RUNNING = 7;
     private static final String PROBE = "monitor_0";
 
-    private final Sight sight;
+    private final ClusterSnapshot snapshot;
     private final ClusterControl control;
     private final Map<ResourceId, String> pending;
 
-    ResourceStatusLines(Sight sight, ClusterControl control) {
-        this.sight = sight;
+    ResourceStatusLines(ClusterSnapshot snapshot, ClusterControl control) {
+        this.snapshot = snapshot;
         this.control = control;
-        pending = pending(sight);
+        pending = pending(snapshot);
     }
 
     Json all() {
         var lines = new ArrayList<Json>();
-        var configuration = sight.state().configuration();
+        var configuration = snapshot.state().configuration();
         for (var resource : configuration.resources()) {
             switch (resource) {
                 case Resource.Primitive _,Resource.Derived _ -> configuration.primitivesOf(resource.id())
@@ -61,9 +61,9 @@ final class ResourceStatusLines {
                 }
             }
         }
-        for (var id : sight.state().resources().keySet()) {
+        for (var id : snapshot.state().resources().keySet()) {
             if (configuration.resource(id).isEmpty() && configuration.primitive(id).isEmpty()
-                    && !sight.running(id).isEmpty()) {
+                    && !snapshot.running(id).isEmpty()) {
                 lines.add(fact(object().put("primitive", id.value()).put("orphan", true), id).done());
             }
         }
@@ -72,24 +72,24 @@ final class ResourceStatusLines {
 
     private Json primitive(Resource.Primitive primitive) {
         var id = primitive.id();
-        boolean maintenance = sight.isOn(id, "maintenance", "false")
-                || OptionCatalog.isOn(sight.state().configuration(), "maintenance-mode");
+        boolean maintenance = snapshot.isOn(id, "maintenance", "false")
+                || OptionCatalog.isOn(snapshot.state().configuration(), "maintenance-mode");
         var fields = object().put("primitive", id.value()).put("agent", primitive.agent().toString())
                 .putUnlessEmpty("in", container(primitive))
-                .put("targetRole", sight.meta(id, "target-role", "Started"))
-                .put("managed", sight.isOn(id, "is-managed", "true")).put("maintenance", maintenance);
+                .put("targetRole", snapshot.meta(id, "target-role", "Started"))
+                .put("managed", snapshot.isOn(id, "is-managed", "true")).put("maintenance", maintenance);
         return fact(fields, id).done();
     }
 
     /** What it is a member of; empty where it is by itself. */
     private String container(Resource member) {
-        return sight.state().configuration().containerOf(member.id()).map(found -> found.id().value())
+        return snapshot.state().configuration().containerOf(member.id()).map(found -> found.id().value())
                 .orElse("");
     }
 
     /** What is known of it. */
     private Json.Fields fact(Json.Fields fields, ResourceId id) {
-        var status = sight.state().resource(id);
+        var status = snapshot.state().resource(id);
         var failed = new ArrayList<Json>();
         var unknown = new ArrayList<NodeName>();
         status.nodes().forEach((node, known) -> {
@@ -98,10 +98,10 @@ final class ResourceStatusLines {
                 unknown.add(node);
             }
         });
-        var judged = sight.decision().resources().getOrDefault(id, Decision.Judgement.NONE);
-        return fields.putUnlessEmpty("running", list(sight.running(id), this::running))
+        var judged = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE);
+        return fields.putUnlessEmpty("running", list(snapshot.running(id), this::running))
                 .putUnlessEmpty("warnings",
-                        list(sight.warnings(id), warning -> object().put("node", warning.node().value())
+                        list(snapshot.warnings(id), warning -> object().put("node", warning.node().value())
                                 .put("why", Printable.line(warning.why())).done()))
                 .putUnlessEmpty("failed", new Json.Arr(failed))
                 .putUnlessEmpty("pending", pending.getOrDefault(id, ""))
@@ -122,10 +122,10 @@ final class ResourceStatusLines {
         return fields.done();
     }
 
-    private Json running(Sight.Running running) {
-        var fields = object().putAll((Json.Obj) Sight.runningJson(running));
+    private Json running(ClusterSnapshot.Running running) {
+        var fields = object().putAll((Json.Obj) ClusterSnapshot.runningJson(running));
         since(running.known()).ifPresent(record -> fields.put("since", record.at().toString()));
-        return fields.putUnlessEmpty("lastKnown", Json.of(sight.isLastKnown(running.node()))).done();
+        return fields.putUnlessEmpty("lastKnown", Json.of(snapshot.isLastKnown(running.node()))).done();
     }
 
     private static Optional<OpRecord> since(ResourceOnNode known) {
@@ -164,12 +164,12 @@ final class ResourceStatusLines {
     }
 
     /** What is being done to each primitive, in words; the first of several. */
-    private static Map<ResourceId, String> pending(Sight sight) {
+    private static Map<ResourceId, String> pending(ClusterSnapshot snapshot) {
         var pending = new HashMap<ResourceId, String>();
-        for (var action : sight.open()) {
+        for (var action : snapshot.open()) {
             if (action.work() instanceof Work.Run run && !run.isRecurring()
                     && !pending.containsKey(run.resource())
-                    && action.after().stream().allMatch(sight.state().progress()::hasSucceeded)) {
+                    && action.after().stream().allMatch(snapshot.state().progress()::hasSucceeded)) {
                 pending.put(run.resource(), ActionWords.ongoing(run));
             }
         }

@@ -16,7 +16,7 @@ import org.quorate.model.Printable;
 import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
 import org.quorate.model.Suggestion;
-import org.quorate.scheduler.situation.Rewriting;
+import org.quorate.decision.situation.Rewriting;
 import org.quorate.state.ClusterState;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;

@@ -25,23 +25,23 @@ import org.quorate.transition.Readiness;
 /** Everything that {@code crm status} shows, in one object. */
 final class StatusJson {
 
-    private final Sight sight;
+    private final ClusterSnapshot snapshot;
     private final ClusterControl control;
     private final ResourceStatusLines resources;
 
-    private StatusJson(Sight sight, ClusterControl control) {
-        this.sight = sight;
+    private StatusJson(ClusterSnapshot snapshot, ClusterControl control) {
+        this.snapshot = snapshot;
         this.control = control;
-        resources = new ResourceStatusLines(sight, control);
+        resources = new ResourceStatusLines(snapshot, control);
     }
 
     static Json.Fields of(ClusterControl control, Instant now) {
-        return new StatusJson(Sight.of(control), control).status(now);
+        return new StatusJson(ClusterSnapshot.of(control), control).status(now);
     }
 
     private Json.Fields status(Instant now) {
-        var state = sight.state();
-        var view = sight.view();
+        var state = snapshot.state();
+        var view = snapshot.view();
         var status = Reply.fields().put("revision", view.revision()).put("index", state.position().index())
                 .put("at", now.toString()).put("cluster", clusterName()).put("node", view.node().value())
                 .put("version", view.version()).put("logFile", view.logFile().toString());
@@ -53,13 +53,13 @@ final class StatusJson {
             }
         }
         return status.put("quorum", quorum()).put("configurationVersion", state.cib().version())
-                .put("settled", sight.isSettled()).put("transition", transition())
-                .putUnlessEmpty("pending", list(sight.open(), this::pending))
+                .put("settled", snapshot.isSettled()).put("transition", transition())
+                .putUnlessEmpty("pending", list(snapshot.open(), this::pending))
                 .putUnlessEmpty("maintenance",
                         Json.of(OptionCatalog.isOn(state.configuration(), "maintenance-mode")))
                 .putUnlessEmpty("unsafe", texts(unsafe()))
                 .putUnlessEmpty("notes", texts(notes()))
-                .put("nodes", list(sight.nodes().entrySet(), node -> node(node.getKey(), node.getValue())))
+                .put("nodes", list(snapshot.nodes().entrySet(), node -> node(node.getKey(), node.getValue())))
                 .put("resources", resources.all()).putUnlessEmpty("fencing", list(state.fencings(),
                         fencing -> object().put("target", fencing.target().value()).put("how", fencing.how())
                                 .put("ending", EnumWords.word(fencing.ending()))
@@ -68,23 +68,24 @@ final class StatusJson {
     }
 
     private String clusterName() {
-        return sight.state().configuration().property("cluster-name").orElse(sight.view().cluster());
+        return snapshot.state().configuration().property("cluster-name").orElse(snapshot.view().cluster());
     }
 
     private Json quorum() {
-        var quorum = sight.view().quorum();
+        var quorum = snapshot.view().quorum();
         var fields = object().put("quorate", quorum.isQuorate());
-        sight.alone().ifPresent(alone -> fields.put("lastKnown", alone.since().toString()));
+        snapshot.alone().ifPresent(alone -> fields.put("lastKnown", alone.since().toString()));
         return fields.put("leaseRemaining", Durations.text(quorum.leaseRemaining()))
                 .put("voters", list(quorum.voters(), this::voter))
-                .putUnlessEmpty("settling", Json.of(!sight.state().voters().haveSettled()))
-                .putUnlessEmpty("awaited", list(sight.state().voters().awaited(), VotersJson::json)).done();
+                .putUnlessEmpty("settling", Json.of(!snapshot.state().voters().haveSettled()))
+                .putUnlessEmpty("awaited", list(snapshot.state().voters().awaited(), VotersJson::json))
+                .done();
     }
 
     private Json voter(NodeName voter) {
-        var heard = sight.view().heard();
+        var heard = snapshot.view().heard();
         var fields = object().put("node", voter.value())
-                .putUnlessEmpty("self", Json.of(voter.equals(sight.view().node())));
+                .putUnlessEmpty("self", Json.of(voter.equals(snapshot.view().node())));
         var ago = heard.heard().get(voter);
         if (ago != null) {
             fields.put("heardAgo", Durations.text(ago));
@@ -97,19 +98,19 @@ final class StatusJson {
     }
 
     private Json transition() {
-        var progress = sight.state().progress();
+        var progress = snapshot.state().progress();
         var transition = progress.transition();
         long done = transition.actions().stream().filter(action -> progress.hasSucceeded(action.id()))
                 .count();
         long ended = transition.actions().stream().filter(progress::hasEnded).count();
         return object().put("id", transition.id()).put("basedOn", transition.basedOn())
                 .put("total", transition.actions().size()).put("done", done).put("failed", ended - done)
-                .put("toCome", sight.decision().actionsToCome()).done();
+                .put("toCome", snapshot.decision().actionsToCome()).done();
     }
 
     private Json pending(Action action) {
         boolean running = action.after().stream()
-                .allMatch(before -> sight.state().progress().ending(before)
+                .allMatch(before -> snapshot.state().progress().ending(before)
                         .orElse(Ending.ABANDONED) == Ending.SUCCEEDED);
         var fields = object().put("action", action.id().toString()).put("does",
                 ActionWords.verb(action.work()));
@@ -134,35 +135,35 @@ final class StatusJson {
                     .put("incarnation", status.incarnation().value())
                     .put("isolation", EnumWords.word(status.traits().isolation()));
         }
-        return fields.put("standby", sight.nodeIs(name, "standby"))
-                .put("maintenance", sight.nodeIs(name, "maintenance"))
-                .putUnlessEmpty("attributes", texts(sight.attributes(name)))
-                .putUnlessEmpty("transient", texts(sight.transientAttributes(name)))
-                .putUnlessEmpty("self", Json.of(name.equals(sight.view().node())))
+        return fields.put("standby", snapshot.nodeIs(name, "standby"))
+                .put("maintenance", snapshot.nodeIs(name, "maintenance"))
+                .putUnlessEmpty("attributes", texts(snapshot.attributes(name)))
+                .putUnlessEmpty("transient", texts(snapshot.transientAttributes(name)))
+                .putUnlessEmpty("self", Json.of(name.equals(snapshot.view().node())))
                 .putUnlessEmpty("lastKnown",
-                        Json.of(sight.alone().isPresent() && !name.equals(sight.view().node())))
+                        Json.of(snapshot.alone().isPresent() && !name.equals(snapshot.view().node())))
                 .putUnlessEmpty("silent", Json.of(isSilent(name))).done();
     }
 
     /** Without quorum: this node hears nothing of it now. */
     private boolean isSilent(NodeName name) {
-        var heard = sight.view().heard().heard().get(name);
-        return sight.alone().isPresent() && !name.equals(sight.view().node()) && (heard == null || heard
-                .compareTo(Owners.timings(sight.state().configuration()).deadAfter()) > 0);
+        var heard = snapshot.view().heard().heard().get(name);
+        return snapshot.alone().isPresent() && !name.equals(snapshot.view().node()) && (heard == null || heard
+                .compareTo(Owners.timings(snapshot.state().configuration()).failureDetection()) > 0);
     }
 
     private List<String> notes() {
         var notes = new ArrayList<String>();
-        sight.decision().notes().forEach(note -> notes.add(control.words(note)));
+        snapshot.decision().notes().forEach(note -> notes.add(control.words(note)));
         notes.addAll(PunctualityJson.advice(control.punctuality(),
-                Owners.timings(sight.state().configuration())));
+                Owners.timings(snapshot.state().configuration())));
         return notes;
     }
 
     /** Settings with which the cluster cannot keep its promises. */
     private List<String> unsafe() {
         var unsafe = new ArrayList<>(control.unsafe());
-        var configuration = sight.state().configuration();
+        var configuration = snapshot.state().configuration();
         if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
             unsafe.add("fencing-enabled=false: a node that does not answer is taken for dead without proof");
         }

@@ -13,9 +13,9 @@ import org.quorate.policy.Plan.Place;
 import org.quorate.policy.Plan.Step;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.play.Simulation;
-import org.quorate.policy.play.Situation;
+import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.WhyNot;
-import org.quorate.scheduler.Sentences;
+import org.quorate.decision.Sentences;
 import org.quorate.state.Reason;
 
 /**
@@ -81,7 +81,7 @@ public final class SimulationJson {
         return new Json.Arr(pairs);
     }
 
-    private static Json.Obj situation(Situation situation) {
+    private static Json.Obj situation(ClusterSummary situation) {
         var resources = object();
         situation.resources().forEach((resource, places) -> {
             var roles = object();

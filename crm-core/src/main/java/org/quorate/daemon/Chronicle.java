@@ -6,7 +6,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.api.ActionWords;
 import org.quorate.model.Durations;
 import org.quorate.model.Printable;
-import org.quorate.scheduler.Explain;
+import org.quorate.decision.Explain;
 import org.quorate.state.Action;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;

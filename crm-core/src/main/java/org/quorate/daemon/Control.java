@@ -19,7 +19,7 @@ import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.api.Alone;
 import org.quorate.api.ClusterControl;
-import org.quorate.api.Decision;
+import org.quorate.api.DecisionView;
 import org.quorate.api.LocalView;
 import org.quorate.api.Punctuality;
 import org.quorate.codec.CommandCodec;
@@ -30,8 +30,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 import org.quorate.model.Printable;
 import org.quorate.model.ResourceId;
-import org.quorate.node.HandsEvent;
-import org.quorate.scheduler.Explain;
+import org.quorate.node.NodeEvent;
+import org.quorate.decision.Explain;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
@@ -149,7 +149,7 @@ final class Control implements ClusterControl {
     }
 
     @Override
-    public Decision decision(ClusterState state) {
+    public DecisionView decision(ClusterState state) {
         return outlook.of(state);
     }
 
@@ -229,18 +229,18 @@ final class Control implements ClusterControl {
 
     @Override
     public CompletionStage<Departure> leave(String why, Duration limit) {
-        return departing(new HandsEvent.LeaveAsked(),
+        return departing(new NodeEvent.LeaveAsked(),
                 () -> StillHere.of(replicated.current(), settings.node()),
                 limit);
     }
 
     @Override
     public CompletionStage<Departure> restart(Duration limit) {
-        return departing(new HandsEvent.RestartAsked(),
+        return departing(new NodeEvent.RestartAsked(),
                 () -> List.of("operations of resources are still under way"), limit);
     }
 
-    private CompletionStage<Departure> departing(HandsEvent wish, Supplier<List<String>> inTheWay,
+    private CompletionStage<Departure> departing(NodeEvent wish, Supplier<List<String>> inTheWay,
             Duration limit) {
         inbox.accept(wish);
         return ended.<Departure>thenApply(_ -> new Departure.Left()).toCompletableFuture().copy()

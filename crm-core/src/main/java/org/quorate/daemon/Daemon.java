@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.api.ApiServer;
 import org.quorate.api.Punctuality;
 import org.quorate.api.RoleServer;
-import org.quorate.controller.DcEvent;
-import org.quorate.controller.DcState;
+import org.quorate.dc.DcEvent;
+import org.quorate.dc.DcState;
 import org.quorate.executor.ExecutorSettings;
 import org.quorate.executor.GuardedWatchdog;
 import org.quorate.executor.Guardian;
@@ -28,15 +28,15 @@ import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.setup.ClusterKey;
 import org.quorate.model.Alert;
-import org.quorate.node.HandsEvent;
-import org.quorate.node.HandsState;
+import org.quorate.node.NodeEvent;
+import org.quorate.node.LocalState;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
 import org.quorate.state.Owners;
-import org.quorate.state.Roll;
+import org.quorate.state.MembershipFacts;
 import org.quorate.state.Voters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -116,11 +116,11 @@ final class Daemon implements AutoCloseable {
         Inbox toLoop = event -> inbox.get().accept(event);
         effects = new Effects(replicated, new Effects.Parts(membership, executor, guardian, watchdog,
                 new Isolator(executor, membership.clock(), toLoop),
-                new Admission(settings.node(), () -> places.voters(replicated.current()), membership),
+                new JoinGate(settings.node(), () -> places.voters(replicated.current()), membership),
                 toLoop));
         sink.set(effects);
         var self = self();
-        loop = new Loop(HandsState.initial(self), replicated, effects, membership.clock());
+        loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
         dc = new DcLoop(DcState.initial(settings.node()), replicated, effects, membership.clock());
         guardian.keep(loop::mustEnd);
         control = new Control(settings, new Control.Parts(replicated, membership,
@@ -128,7 +128,7 @@ final class Daemon implements AutoCloseable {
                 this::punctuality,
                 new Solitude.Self(self.name(), self.life(), self.traits().boot())));
         inbox.set(event -> {
-            if (event instanceof HandsEvent.Isolated(var resource, var how)) {
+            if (event instanceof NodeEvent.Isolated(var resource, var how)) {
                 control.letGo(resource, how);
             }
             loop.offer(event);
@@ -222,15 +222,15 @@ final class Daemon implements AutoCloseable {
         return told == null ? "" : told;
     }
 
-    private HandsState.Self self() {
+    private LocalState.Self self() {
         var arbiter = settings.peers().get(settings.node());
         var kind = arbiter == null ? NodeStatus.Kind.NODE : Places.kind(arbiter.role());
-        return new HandsState.Self(settings.node(), life,
+        return new LocalState.Self(settings.node(), life,
                 new NodeStatus.Traits(kind, isolation(), Version.FEATURE_LEVEL, BootNames.read(),
                         watchdog.notice().orElse(java.time.Duration.ZERO)),
                 guardian.deadline().isPresent()
-                        ? HandsState.Heirloom.GUARDED_RESOURCES
-                        : HandsState.Heirloom.NOTHING,
+                        ? LocalState.Leftover.GUARDED_RESOURCES
+                        : LocalState.Leftover.NOTHING,
                 guardian.deadline().map(java.time.Duration::toNanos).orElse(Long.MIN_VALUE));
     }
 
@@ -242,7 +242,7 @@ final class Daemon implements AutoCloseable {
         }
         takes.ifPresent(late -> LOG.warn("the watchdog is not relied on: it may take {} ms, and"
                 + " failure-detection={} ms leaves it {} ms; raise that to {} ms, and restart this daemon",
-                late.toMillis(), detection.atStart().deadAfter().toMillis(),
+                late.toMillis(), detection.atStart().failureDetection().toMillis(),
                 detection.atStart().guarding().toMillis(), Timings.leastFor(late).toMillis()));
         return guardian.isRunning() ? NodeStatus.Isolation.GUARDIAN : NodeStatus.Isolation.NONE;
     }
@@ -268,7 +268,7 @@ final class Daemon implements AutoCloseable {
 
     /** Asks for a clean leave; the wait for it is {@link #await}. */
     void leave() {
-        loop.offer(new HandsEvent.LeaveAsked());
+        loop.offer(new NodeEvent.LeaveAsked());
     }
 
     Control control() {
@@ -306,7 +306,7 @@ final class Daemon implements AutoCloseable {
         @Override
         public synchronized void changed() {
             var newest = replicated.current();
-            membership.standings(Roll.standings(newest, places.voters(newest)));
+            membership.standings(MembershipFacts.standings(newest, places.voters(newest)));
             if (!placed.equals(newest.voters())) {
                 placed = newest.voters();
                 membership.heartbeatPeers(places.heartbeats(newest));
@@ -314,7 +314,7 @@ final class Daemon implements AutoCloseable {
             voterKeeper.look();
             attributes.look();
             detection.look(Owners.timings(newest.configuration()));
-            membership.watch(Roll.members(newest));
+            membership.watch(MembershipFacts.members(newest));
             exempt.look(newest.configuration());
             executor.follow(newest.configuration());
             loop.stateChanged();
@@ -326,7 +326,7 @@ final class Daemon implements AutoCloseable {
         public void told(MembershipEvent event) {
             switch (event) {
                 case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
-                    loop.offer(new HandsEvent.LeaseHeld(mine, until, lease));
+                    loop.offer(new NodeEvent.LeaseHeld(mine, until, lease));
                     if (!isQuorate) {
                         isQuorate = true;
                         control.quorate(true);
@@ -334,11 +334,11 @@ final class Daemon implements AutoCloseable {
                 }
                 case MembershipEvent.LeaseEnded(var mine, var why) -> {
                     LOG.warn("lease ended incarnation={} why=\"{}\"", mine, why);
-                    loop.offer(new HandsEvent.LeaseEnded(mine, why));
+                    loop.offer(new NodeEvent.LeaseEnded(mine, why));
                     isQuorate = false;
                     control.quorate(false);
                 }
-                case MembershipEvent.DeclaredLost(var mine) -> loop.offer(new HandsEvent.DeclaredLost(mine));
+                case MembershipEvent.DeclaredLost(var mine) -> loop.offer(new NodeEvent.DeclaredLost(mine));
                 case MembershipEvent.LeadershipChanged(var leadership) -> {
                     LOG.info("leadership {}", leadership);
                     dc.offer(new DcEvent.LeadershipChanged(leadership));

@@ -18,18 +18,18 @@ import org.quorate.agent.FenceOutcome;
 import org.quorate.agent.Watchdog;
 import org.quorate.codec.CommandCodec;
 import org.quorate.codec.OutcomeCodec;
-import org.quorate.controller.DcEffect;
-import org.quorate.controller.DcEvent;
-import org.quorate.controller.DcEvent.Answer;
+import org.quorate.dc.DcEffect;
+import org.quorate.dc.DcEvent;
+import org.quorate.dc.DcEvent.Answer;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.RecentWorst;
 import org.quorate.membership.Submission;
-import org.quorate.node.HandsEffect;
-import org.quorate.node.HandsEvent;
-import org.quorate.scheduler.fencing.FenceOrders;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEvent;
+import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
@@ -68,12 +68,12 @@ final class Effects {
     private final ConcurrentMap<Long, ActionId> questions = new ConcurrentHashMap<>();
     /** How much of {@link #LONGEST_GUARD} was not left when the guardian's deadline was extended. */
     private final RecentWorst guardUsed;
-    private HandsEffect.GuardUntil guard = new HandsEffect.GuardUntil(HandsEffect.GuardUntil.NOTHING);
+    private NodeEffect.GuardUntil guard = new NodeEffect.GuardUntil(NodeEffect.GuardUntil.NOTHING);
 
     /** What the effects are performed with. */
     record Parts(Membership membership, LocalExecutor executor, Guardian guardian, Watchdog watchdog,
             Isolator isolator,
-            Admission admission, Inbox inbox) {}
+            JoinGate admission, Inbox inbox) {}
 
     /** An action that runs, or the isolation that waits for a stop. */
     private record Running(ActionId action, long startedNanos, Optional<AgentCall> call) {}
@@ -139,40 +139,40 @@ final class Effects {
         parts.membership().handOver(to);
     }
 
-    void perform(HandsEffect effect) {
+    void perform(NodeEffect effect) {
         switch (effect) {
-            case HandsEffect.RunAction(var action, var call) -> run(action, call);
-            case HandsEffect.KillAction(var action) -> kill(action);
-            case HandsEffect.RunFence fence -> fence(fence);
-            case HandsEffect.StartMonitor(var ticket, var call, var interval) -> {
+            case NodeEffect.RunAction(var action, var call) -> run(action, call);
+            case NodeEffect.KillAction(var action) -> kill(action);
+            case NodeEffect.RunFence fence -> fence(fence);
+            case NodeEffect.StartMonitor(var ticket, var call, var interval) -> {
                 // The executor ends those of a resource that is stopped, and nobody says so here.
                 monitors.values().removeIf(earlier -> earlier.resource().equals(call.resource())
                         && earlier.meta().equals(call.meta()));
                 monitors.put(ticket, call);
                 parts.executor().monitors().repeat(ticket, call, interval);
             }
-            case HandsEffect.CancelMonitor(var ticket) -> {
+            case NodeEffect.CancelMonitor(var ticket) -> {
                 monitors.remove(ticket);
                 parts.executor().monitors().cancel(ticket);
             }
-            case HandsEffect.Submit submit -> submit(submit);
-            case HandsEffect.Ask(var action, var question) -> {
+            case NodeEffect.Submit submit -> submit(submit);
+            case NodeEffect.Ask(var action, var question) -> {
                 questions.put(question.id(), action);
                 parts.membership().ask(question);
             }
-            case HandsEffect.Withdraw(var question) -> {
+            case NodeEffect.Withdraw(var question) -> {
                 questions.remove(question);
                 parts.membership().withdraw(question);
             }
-            case HandsEffect.TakeIncarnation(var incarnation) -> parts.membership().incarnation(incarnation);
-            case HandsEffect.GuardUntil until -> {
+            case NodeEffect.TakeIncarnation(var incarnation) -> parts.membership().incarnation(incarnation);
+            case NodeEffect.GuardUntil until -> {
                 noteWhatWasLeft(until);
                 guard = until;
                 guard(until.bootNanos());
             }
-            case HandsEffect.Isolate isolate -> parts.isolator().isolate(isolate);
-            case HandsEffect.Exit(var why) -> ended.complete(why);
-            case HandsEffect.WakeAt _,HandsEffect.Say _ ->
+            case NodeEffect.Isolate isolate -> parts.isolator().isolate(isolate);
+            case NodeEffect.Exit(var why) -> ended.complete(why);
+            case NodeEffect.WakeAt _,NodeEffect.Say _ ->
                 throw new IllegalStateException("done by the loop");
         }
     }
@@ -184,15 +184,15 @@ final class Effects {
             default -> false;
         };
         if (activates && guard.hasPassed(parts.membership().clock().nanos())) {
-            parts.inbox().accept(new HandsEvent.ActionEnded(action,
+            parts.inbox().accept(new NodeEvent.ActionEnded(action,
                     new AgentOutcome.CouldNotRun("this node stood still beyond its lease"), Duration.ZERO));
             return;
         }
         parts.executor().runner().run(begin(action, Optional.of(call)), call);
     }
 
-    private void noteWhatWasLeft(HandsEffect.GuardUntil next) {
-        boolean extended = guard.bootNanos() != HandsEffect.GuardUntil.NOTHING
+    private void noteWhatWasLeft(NodeEffect.GuardUntil next) {
+        boolean extended = guard.bootNanos() != NodeEffect.GuardUntil.NOTHING
                 && next.bootNanos() > guard.bootNanos();
         if (extended) {
             long now = parts.membership().clock().nanos();
@@ -211,7 +211,7 @@ final class Effects {
 
     private void guard(long until) {
         try {
-            if (until == HandsEffect.GuardUntil.NOTHING) {
+            if (until == NodeEffect.GuardUntil.NOTHING) {
                 parts.guardian().none();
                 parts.executor().reviewNeeds();
             } else {
@@ -238,7 +238,7 @@ final class Effects {
         }
     }
 
-    private void fence(HandsEffect.RunFence run) {
+    private void fence(NodeEffect.RunFence run) {
         var fence = run.fence();
         var ticket = begin(run.action(), Optional.empty());
         FenceOrders.of(replicated.current(), fence, Instant.now()).ifPresentOrElse(
@@ -256,7 +256,7 @@ final class Effects {
         }
         tickets.remove(running.action());
         running.call().ifPresent(call -> tell(call, AgentWords.of(call, result.outcome())));
-        parts.inbox().accept(new HandsEvent.ActionEnded(running.action(), result.outcome(),
+        parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), result.outcome(),
                 result.endedAt().minus(result.startedAt()), result.reloadable()));
     }
 
@@ -271,7 +271,7 @@ final class Effects {
             tell(monitor, AgentWords.ofRecurring(monitor, result.outcome()));
         }
         parts.inbox()
-                .accept(new HandsEvent.MonitorReported(result.ticket(), result.outcome(),
+                .accept(new NodeEvent.MonitorReported(result.ticket(), result.outcome(),
                         result.endedAt().minus(result.startedAt())));
     }
 
@@ -282,23 +282,23 @@ final class Effects {
         }
         tickets.remove(running.action());
         var took = Duration.ofNanos(parts.membership().clock().nanos() - running.startedNanos());
-        parts.inbox().accept(new HandsEvent.ActionEnded(running.action(), outcome.asOfAgent(), took));
+        parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), outcome.asOfAgent(), took));
     }
 
     void takeoverCleared(long question) {
         var action = questions.remove(question);
         if (action != null) {
-            parts.inbox().accept(new HandsEvent.TakeoverCleared(action, question));
+            parts.inbox().accept(new NodeEvent.TakeoverCleared(action, question));
         }
     }
 
-    private void submit(HandsEffect.Submit submit) {
+    private void submit(NodeEffect.Submit submit) {
         if (submit.command() instanceof Command.NodeJoined) {
             parts.admission().await(heard -> {
                 switch (heard) {
                     case READY -> offer(submit);
                     case NOT_READY ->
-                        parts.inbox().accept(new HandsEvent.NotAnswered(submit,
+                        parts.inbox().accept(new NodeEvent.NotAnswered(submit,
                                 "it hears no majority of voters, or is behind the log"));
                 }
             });
@@ -307,18 +307,18 @@ final class Effects {
         offer(submit);
     }
 
-    private void offer(HandsEffect.Submit submit) {
+    private void offer(NodeEffect.Submit submit) {
         parts.membership().log().submit(CommandCodec.encode(submit.command()), limit(submit.command()))
                 .whenComplete((submission, _) -> parts.inbox()
                         .accept(answered(submit, submission)));
     }
 
-    private static HandsEvent answered(HandsEffect.Submit submit, Submission submission) {
+    private static NodeEvent answered(NodeEffect.Submit submit, Submission submission) {
         return switch (submission) {
             case Submission.Agreed(_, var reply) ->
-                new HandsEvent.Answered(submit, OutcomeCodec.decode(reply));
-            case Submission.Refused(var why) -> new HandsEvent.NotAnswered(submit, why);
-            case Submission.Unknown(var why) -> new HandsEvent.NotAnswered(submit, why);
+                new NodeEvent.Answered(submit, OutcomeCodec.decode(reply));
+            case Submission.Refused(var why) -> new NodeEvent.NotAnswered(submit, why);
+            case Submission.Unknown(var why) -> new NodeEvent.NotAnswered(submit, why);
         };
     }
 }

@@ -1,10 +1,10 @@
 package org.quorate.daemon;
 
-import org.quorate.node.HandsEvent;
+import org.quorate.node.NodeEvent;
 
 /** Where events for the loop go in; from any thread, never blocks. */
 @FunctionalInterface
 interface Inbox {
 
-    void accept(HandsEvent event);
+    void accept(NodeEvent event);
 }

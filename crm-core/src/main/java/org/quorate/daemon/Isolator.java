@@ -17,8 +17,8 @@ import org.quorate.agent.ExitCode;
 import org.quorate.executor.LocalExecutor;
 import org.quorate.membership.BootClock;
 import org.quorate.model.ResourceId;
-import org.quorate.node.HandsEffect;
-import org.quorate.node.HandsEvent;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +44,7 @@ final class Isolator {
         this.inbox = inbox;
     }
 
-    void isolate(HandsEffect.Isolate isolate) {
+    void isolate(NodeEffect.Isolate isolate) {
         for (var chain : isolate.chains()) {
             Thread.ofVirtual().name("isolate").start(() -> isolate(chain, isolate.deadlineBootNanos()));
         }
@@ -68,7 +68,7 @@ final class Isolator {
                     : kill(call, Duration.ofNanos(clock.nanos() - begun));
             if (isLast) {
                 inbox.accept(
-                        new HandsEvent.Isolated(new ResourceId(call.resource()), how));
+                        new NodeEvent.Isolated(new ResourceId(call.resource()), how));
             }
         }
     }

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.Decision.Judgement;
-import org.quorate.api.Decision.NodeScore;
-import org.quorate.api.Decision.Part;
-import org.quorate.api.Decision.Place;
+import org.quorate.api.DecisionView.Judgement;
+import org.quorate.api.DecisionView.NodeScore;
+import org.quorate.api.DecisionView.Part;
+import org.quorate.api.DecisionView.Place;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
-import org.quorate.scheduler.Decision;
-import org.quorate.scheduler.placement.Placement;
-import org.quorate.scheduler.placement.Placement.Choice;
+import org.quorate.decision.Decision;
+import org.quorate.decision.placement.Placement;
+import org.quorate.decision.placement.Placement.Choice;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Reason;
 
@@ -23,7 +23,7 @@ final class Judgements {
 
     private Judgements() {}
 
-    static org.quorate.api.Decision of(ClusterState state, Decision decision) {
+    static org.quorate.api.DecisionView of(ClusterState state, Decision decision) {
         var resources = new TreeMap<ResourceId, Judgement>();
         var ids = new TreeSet<ResourceId>();
         state.configuration().resources().forEach(resource -> ids.add(resource.id()));
@@ -39,7 +39,7 @@ final class Judgements {
                 ? (int) decision.transition().actions().stream()
                         .filter(action -> !known.contains(action.id())).count()
                 : 0;
-        return new org.quorate.api.Decision(state.position().index(), toCome, resources, List.of());
+        return new org.quorate.api.DecisionView(state.position().index(), toCome, resources, List.of());
     }
 
     private static List<Reason> blocked(Decision decision, List<ResourceId> ids) {

@@ -33,7 +33,7 @@ final class KeptDetection {
     KeptDetection(Path dataFolder) {
         file = dataFolder.resolve(FILE);
         atStart = read(file);
-        kept = atStart.deadAfter();
+        kept = atStart.failureDetection();
     }
 
     private static Timings read(Path file) {
@@ -47,7 +47,7 @@ final class KeptDetection {
             return Timings.DEFAULT;
         } catch (IOException | IllegalArgumentException | ArithmeticException e) {
             LOG.warn("the last failure-detection cannot be read, starting with {}: file={} why=\"{}\"",
-                    Durations.text(Timings.DEFAULT.deadAfter()), file, e.getMessage());
+                    Durations.text(Timings.DEFAULT.failureDetection()), file, e.getMessage());
             return Timings.DEFAULT;
         }
     }
@@ -59,7 +59,7 @@ final class KeptDetection {
 
     /** Keeps what is in force now. Called after each entry of the log, by one thread at a time. */
     void look(Timings inForce) {
-        var detection = inForce.deadAfter();
+        var detection = inForce.failureDetection();
         if (detection.equals(kept)) {
             return;
         }

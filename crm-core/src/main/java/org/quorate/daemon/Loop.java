@@ -8,10 +8,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.Urgency;
 import org.quorate.membership.heartbeat.RealTime;
-import org.quorate.node.Hands;
-import org.quorate.node.HandsEffect;
-import org.quorate.node.HandsEvent;
-import org.quorate.node.HandsState;
+import org.quorate.node.NodeController;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEvent;
+import org.quorate.node.LocalState;
 import org.quorate.node.Now;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,12 +30,12 @@ final class Loop implements AutoCloseable {
     private final BootClock clock;
     private final AtomicBoolean stateWaits = new AtomicBoolean();
     private final EventThread<News> thread;
-    private HandsState hands;
+    private LocalState hands;
 
     /** What is taken in. */
     private sealed interface News {
 
-        record Heard(HandsEvent event) implements News {}
+        record Heard(NodeEvent event) implements News {}
 
         /** A newer state is there to be looked at. */
         record StateChanged() implements News {}
@@ -44,14 +44,14 @@ final class Loop implements AutoCloseable {
         record MustEnd(String why) implements News {}
     }
 
-    Loop(HandsState hands, ReplicatedState replicated, Effects effects, BootClock clock) {
+    Loop(LocalState hands, ReplicatedState replicated, Effects effects, BootClock clock) {
         this.hands = hands;
         this.replicated = replicated;
         this.effects = effects;
         this.clock = clock;
         thread = new EventThread<>("quorate-loop", clock,
                 new EventThread.Work<>(() -> RealTime.askForThisThread(RealTime.Level.DECISIONS), this::take,
-                        () -> step(List.of(new HandsEvent.Woken()))));
+                        () -> step(List.of(new NodeEvent.Woken()))));
     }
 
     void start() {
@@ -59,7 +59,7 @@ final class Loop implements AutoCloseable {
     }
 
     /** Takes an event in; from any thread. */
-    void offer(HandsEvent event) {
+    void offer(NodeEvent event) {
         thread.offer(new News.Heard(event));
     }
 
@@ -79,20 +79,20 @@ final class Loop implements AutoCloseable {
     }
 
     private void take(List<News> news) {
-        var events = new ArrayList<HandsEvent>();
+        var events = new ArrayList<NodeEvent>();
         for (var each : news) {
             switch (each) {
                 case News.Heard(var event) -> events.add(event);
                 case News.StateChanged _ -> {
                     stateWaits.set(false);
-                    events.add(new HandsEvent.Applied(replicated.current()));
+                    events.add(new NodeEvent.Applied(replicated.current()));
                 }
                 case News.MustEnd(var why) -> {
                     LOG.error("{}; this node gives up its resources and ends", why);
-                    events.add(new HandsEvent.LeaveAsked());
+                    events.add(new NodeEvent.LeaveAsked());
                     step(events);
                     events.clear();
-                    step(List.of(new HandsEvent.LeaseEnded(hands.mine(), why)));
+                    step(List.of(new NodeEvent.LeaseEnded(hands.mine(), why)));
                     effects.fail(why);
                 }
             }
@@ -112,14 +112,14 @@ final class Loop implements AutoCloseable {
         return thread.delay();
     }
 
-    private void step(List<HandsEvent> events) {
-        var step = Hands.step(hands, events, new Now(Instant.now(), clock.nanos()));
+    private void step(List<NodeEvent> events) {
+        var step = NodeController.step(hands, events, new Now(Instant.now(), clock.nanos()));
         hands = step.state();
         thread.sleepOn();
         for (var effect : step.effects()) {
             switch (effect) {
-                case HandsEffect.WakeAt(var when) -> thread.wakeAt(when);
-                case HandsEffect.Say(var line) -> LOG.info("{}", line);
+                case NodeEffect.WakeAt(var when) -> thread.wakeAt(when);
+                case NodeEffect.Say(var line) -> LOG.info("{}", line);
                 default -> effects.perform(effect);
             }
         }

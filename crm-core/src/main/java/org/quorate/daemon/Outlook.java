@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import org.quorate.api.Decision;
-import org.quorate.scheduler.Scheduler;
+import org.quorate.api.DecisionView;
+import org.quorate.decision.Scheduler;
 import org.quorate.state.ClusterState;
 import org.quorate.transition.Readiness;
 
@@ -19,15 +19,15 @@ final class Outlook {
     private static final int SHARE = 20;
 
     private final LongSupplier nanoTime;
-    private volatile Found last = new Found(new Decision(-1, 0, new TreeMap<>(), List.of()), 0, 0);
+    private volatile Found last = new Found(new DecisionView(-1, 0, new TreeMap<>(), List.of()), 0, 0);
 
-    private record Found(Decision decision, long at, long goodFor) {}
+    private record Found(DecisionView decision, long at, long goodFor) {}
 
     Outlook(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    Decision of(ClusterState state) {
+    DecisionView of(ClusterState state) {
         var known = last;
         long now = nanoTime.getAsLong();
         var isThis = known.decision().basedOn() == state.position().index();

@@ -10,7 +10,7 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.rules.ClusterOptions;
 import org.quorate.rules.EffectiveAttributes;
-import org.quorate.scheduler.fencing.KillableAgents;
+import org.quorate.decision.fencing.KillableAgents;
 import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Isolation;
@@ -33,7 +33,7 @@ final class ResetNeeds {
         var now = state.get();
         var node = now.nodes().get(self);
         if (node == null || node.traits().isolation() != Isolation.WATCHDOG
-                || ClusterOptions.of(now.configuration()).fencing().isOnlyWay()) {
+                || ClusterOptions.of(now.configuration()).fencing().keepsWithoutQuorum()) {
             return NeedsReset.NEVER;
         }
         return now.definition(new ResourceId(resource)).filter(primitive -> isUnkillable(now, primitive))

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.codec.CommandCodec;
-import org.quorate.controller.VoterDuty;
+import org.quorate.dc.VoterDuty;
 import org.quorate.membership.AgreedLog.PeerChange;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.Membership;

@@ -13,7 +13,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.Vault;
-import org.quorate.agent.trial.Subject;
+import org.quorate.agent.trial.TriedAgent;
 import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.systemd.SystemdUnits;
@@ -89,20 +89,20 @@ public final class AgentBench implements AutoCloseable {
     }
 
     /** Runs it; an init script's answer is the very number that it ends with. */
-    public Subject.Answer ask(AgentCall call) {
+    public TriedAgent.Answer ask(AgentCall call) {
         var status = new int[]{NO_STATUS};
         boolean isScript = Set.of("lsb", "service").contains(call.agent().standard());
         var outcome = traces.watch(call, () -> launcher.files().isUnit(call.agent())
                 ? units.run(call, run::isCancelled)
                 : launcher.run(call, run, ended -> status[0] = isScript ? ended : NO_STATUS));
         return switch (outcome) {
-            case AgentOutcome.Exited(var code, var why, var output) -> new Subject.Answer.Ended(
+            case AgentOutcome.Exited(var code, var why, var output) -> new TriedAgent.Answer.Ended(
                     status[0] == NO_STATUS ? code.number() : status[0],
                     said(why, output));
             case AgentOutcome.TimedOut(var after, _, _) ->
-                new Subject.Answer.None("it did not end within " + Durations.text(after));
-            case AgentOutcome.NotInstalled(var why) -> new Subject.Answer.None(why);
-            case AgentOutcome.CouldNotRun(var why) -> new Subject.Answer.None(why);
+                new TriedAgent.Answer.None("it did not end within " + Durations.text(after));
+            case AgentOutcome.NotInstalled(var why) -> new TriedAgent.Answer.None(why);
+            case AgentOutcome.CouldNotRun(var why) -> new TriedAgent.Answer.None(why);
         };
     }
 

@@ -16,8 +16,8 @@ import org.quorate.agent.Bulletin;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.agent.check.Finding;
-import org.quorate.agent.check.Standing;
-import org.quorate.agent.check.Standing.Verdict;
+import org.quorate.agent.check.CheckState;
+import org.quorate.agent.check.CheckState.Verdict;
 import org.quorate.agent.check.Subject;
 import org.quorate.executor.check.Looks;
 import org.quorate.model.Problem;
@@ -44,7 +44,7 @@ final class LocalChecks implements Operations {
     private final Bulletin bulletin;
     private final Looks looks = new Looks();
     /** As the state files have them. */
-    private final Map<String, Standing> standings = new ConcurrentHashMap<>();
+    private final Map<String, CheckState> standings = new ConcurrentHashMap<>();
     private final Map<String, Shown> shown = new ConcurrentHashMap<>();
 
     /** @param folder where agents keep their state */
@@ -133,14 +133,14 @@ final class LocalChecks implements Operations {
         }
     }
 
-    private Standing look(AgentCall call, CheckSettings settings, AgentRun run, Optional<Standing> before)
+    private CheckState look(AgentCall call, CheckSettings settings, AgentRun run, Optional<CheckState> before)
             throws IOException {
         var timeout = settings.timeout().compareTo(call.timeout()) < 0 ? settings.timeout() : call.timeout();
         var finding = settings.subject() instanceof Subject.Script script
                 ? commands.run(script, timeout, run)
                 : looks.look(call.resource(), settings.subject(), timeout, run::isCancelled);
         var standing = before.map(known -> known.after(finding, settings))
-                .orElseGet(() -> Standing.first(finding, settings));
+                .orElseGet(() -> CheckState.first(finding, settings));
         if (run.isCancelled()) {
             return before.orElse(standing);
         }
@@ -165,9 +165,9 @@ final class LocalChecks implements Operations {
     }
 
     /** What an earlier life of the daemon has found. */
-    private Optional<Standing> kept(AgentCall call) {
+    private Optional<CheckState> kept(AgentCall call) {
         try {
-            return Standing.parse(Files.readString(file(call), StandardCharsets.UTF_8));
+            return CheckState.parse(Files.readString(file(call), StandardCharsets.UTF_8));
         } catch (IOException e) {
             return Optional.empty();
         }

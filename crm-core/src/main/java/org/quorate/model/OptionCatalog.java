@@ -14,20 +14,20 @@ import java.util.TreeMap;
 public final class OptionCatalog {
 
     /** Options of the cluster: {@code property}. */
-    public static final OptionCatalog PROPERTIES = new OptionCatalog("cluster option", ClusterOptions.ALL,
-            ClusterOptions.WRITTEN_BY_TOOLS);
+    public static final OptionCatalog PROPERTIES = new OptionCatalog("cluster option", ClusterOptionTable.ALL,
+            ClusterOptionTable.WRITTEN_BY_TOOLS);
 
     /** Meta-attributes of resources, and {@code rsc_defaults}. */
-    public static final OptionCatalog META = new OptionCatalog("meta-attribute", ResourceOptions.META,
+    public static final OptionCatalog META = new OptionCatalog("meta-attribute", ResourceOptionTable.META,
             Set.of());
 
     /** Attributes of operations, and {@code op_defaults}. */
     public static final OptionCatalog OPERATION = new OptionCatalog("operation attribute",
-            ResourceOptions.OPERATION, Set.of());
+            ResourceOptionTable.OPERATION, Set.of());
 
     /** Parameters that every fence device takes beside those of its agent. */
     public static final OptionCatalog FENCE_DEVICE = new OptionCatalog("fence device parameter",
-            ResourceOptions.FENCE_DEVICE, Set.of());
+            ResourceOptionTable.FENCE_DEVICE, Set.of());
 
     private final String what;
     private final List<Option> options;
@@ -72,7 +72,7 @@ public final class OptionCatalog {
         return find(name).isPresent() || others.contains(name.replace('_', '-'))
                 ? Optional.empty()
                 : Optional.of("there is no " + what + " '" + name + "'"
-                        + Optional.ofNullable(ClusterOptions.MOVED.get(name.replace('_', '-')))
+                        + Optional.ofNullable(ClusterOptionTable.MOVED.get(name.replace('_', '-')))
                                 .map(today -> " any more; set " + today)
                                 .orElseGet(() -> Suggestion.hint(name, byName.keySet())));
     }

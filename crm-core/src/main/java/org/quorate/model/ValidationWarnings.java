@@ -87,7 +87,7 @@ final class ValidationWarnings {
     /** At the default and above it is the status of each node that says what it lacks. */
     private static void hasty(Configuration configuration, List<Problem> warnings) {
         Durations.parse(OptionCatalog.property(configuration, FAILURE_DETECTION))
-                .filter(detection -> detection.compareTo(Timings.DEFAULT.deadAfter()) < 0)
+                .filter(detection -> detection.compareTo(Timings.DEFAULT.failureDetection()) < 0)
                 .ifPresent(detection -> warnings.add(new Problem("property " + FAILURE_DETECTION,
                         Durations.text(detection)
                                 + " is for nodes with real-time priority alone ('crm status' "

@@ -17,8 +17,8 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
-import org.quorate.scheduler.fencing.Admissions;
-import org.quorate.scheduler.situation.Digests;
+import org.quorate.decision.fencing.Admissions;
+import org.quorate.decision.situation.DefinitionDigests;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
@@ -38,11 +38,11 @@ final class Calls {
     private Calls() {}
 
     /** Empty when there is no definition, or one that no agent can be called with. */
-    static Optional<AgentCall> of(HandsState state, Run run) {
+    static Optional<AgentCall> of(LocalState state, Run run) {
         return state.cluster().definition(run.resource()).flatMap(primitive -> call(state, run, primitive));
     }
 
-    private static Optional<AgentCall> call(HandsState state, Run run, Primitive primitive) {
+    private static Optional<AgentCall> call(LocalState state, Run run, Primitive primitive) {
         var effective = new EffectiveAttributes(state.cluster().configuration(),
                 state.cluster().progress().transition().computedAt());
         var parameters = new TreeMap<>(parameters(state, effective, primitive, run.task()));
@@ -81,7 +81,7 @@ final class Calls {
     }
 
     /** For agents that tell others: the resource has left the configuration, or its node the cluster. */
-    private static Optional<String> stopReason(HandsState state, Run run) {
+    private static Optional<String> stopReason(LocalState state, Run run) {
         if (run.task() != Task.STOP) {
             return Optional.empty();
         }
@@ -98,7 +98,7 @@ final class Calls {
     }
 
     /** The stop, or demotion, of a resource that is given up without asking anybody. */
-    static Optional<AgentCall> lettingGo(HandsState state, ResourceId resource, Task task) {
+    static Optional<AgentCall> lettingGo(LocalState state, ResourceId resource, Task task) {
         return state.cluster().definition(resource).flatMap(primitive -> {
             var effective = new EffectiveAttributes(state.cluster().configuration(),
                     state.cluster().progress().transition().computedAt());
@@ -112,10 +112,10 @@ final class Calls {
      * What a start, a reload or a recurring monitor is recorded with, so that a change of its definition is
      * seen.
      */
-    static String digest(HandsState state, Run run) {
+    static String digest(LocalState state, Run run) {
         return bringsUp(run.task()) || run.isRecurring()
                 ? digest(state, run.resource(),
-                        (effective, primitive, node) -> Digests.of(effective, primitive, node, run))
+                        (effective, primitive, node) -> DefinitionDigests.of(effective, primitive, node, run))
                 : "";
     }
 
@@ -125,9 +125,9 @@ final class Calls {
     }
 
     /** What a start, or a reload, is recorded with where the agent can be given some parameters anew. */
-    static Reloadable reloadable(HandsState state, Run run, SortedSet<String> parameters) {
+    static Reloadable reloadable(LocalState state, Run run, SortedSet<String> parameters) {
         return new Reloadable(parameters, digest(state, run.resource(), (effective, primitive,
-                node) -> Digests.ofOthers(effective, primitive, node, parameters)));
+                node) -> DefinitionDigests.ofOthers(effective, primitive, node, parameters)));
     }
 
     private interface Digest {
@@ -135,7 +135,7 @@ final class Calls {
         String of(EffectiveAttributes effective, Primitive primitive, NodeFacts node);
     }
 
-    private static String digest(HandsState state, ResourceId resource, Digest digest) {
+    private static String digest(LocalState state, ResourceId resource, Digest digest) {
         var effective = new EffectiveAttributes(state.cluster().configuration(),
                 state.cluster().progress().transition().computedAt());
         return state.cluster().configuration().primitive(resource).map(
@@ -144,7 +144,7 @@ final class Calls {
     }
 
     /** A stop gets what the start got, whatever the configuration says since. */
-    private static SortedMap<String, String> parameters(HandsState state, EffectiveAttributes effective,
+    private static SortedMap<String, String> parameters(LocalState state, EffectiveAttributes effective,
             Primitive primitive, Task task) {
         var started = state.actions().started().get(primitive.id());
         if (started != null && (task == Task.STOP || task == Task.DEMOTE || task == Task.MIGRATE_TO)) {

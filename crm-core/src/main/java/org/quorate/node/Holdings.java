@@ -16,7 +16,7 @@ final class Holdings {
 
     private Holdings() {}
 
-    static SortedSet<ResourceId> here(HandsState state) {
+    static SortedSet<ResourceId> here(LocalState state) {
         var held = new TreeSet<ResourceId>();
         state.cluster().resources().forEach((id, status) -> {
             var known = status.nodes().get(state.self().name());
@@ -30,7 +30,7 @@ final class Holdings {
     }
 
     /** What another node may be handing over to this one: it is active here before anybody here acts. */
-    private static SortedSet<ResourceId> arriving(HandsState state) {
+    private static SortedSet<ResourceId> arriving(LocalState state) {
         var arriving = new TreeSet<ResourceId>();
         var progress = state.cluster().progress();
         for (var action : progress.transition().actions()) {
@@ -44,22 +44,22 @@ final class Holdings {
     }
 
     /** What it owns and nobody else may. */
-    static SortedSet<ResourceId> owned(HandsState state) {
+    static SortedSet<ResourceId> owned(LocalState state) {
         var held = new TreeSet<>(here(state));
         held.removeIf(id -> !isOwned(state, id));
         return Collections.unmodifiableSortedSet(held);
     }
 
     /** With what an earlier life may have left here. */
-    static SortedSet<ResourceId> ownedByAnyLife(HandsState state) {
+    static SortedSet<ResourceId> ownedByAnyLife(LocalState state) {
         var held = new TreeSet<>(here(state));
-        held.addAll(Survey.unseen(state));
+        held.addAll(LeftoverProbes.unseen(state));
         held.removeIf(id -> !isOwned(state, id) && !mayHaveBeenOwned(state, id));
         return Collections.unmodifiableSortedSet(held);
     }
 
     /** Whether something is held here that this node has to let go when its lease ends (no-quorum-policy). */
-    static boolean endsWithTheLease(HandsState state) {
+    static boolean endsWithTheLease(LocalState state) {
         if (QuorumLoss.of(state.cluster().configuration()).isKeeping()) {
             return false;
         }
@@ -77,26 +77,26 @@ final class Holdings {
     }
 
     /** Of what runs here: whether it must run, or be promoted, nowhere else. */
-    static boolean isOwned(HandsState state, ResourceId id) {
+    static boolean isOwned(LocalState state, ResourceId id) {
         return Claims.isSole(state.cluster(), id)
                 && (!Claims.isOfPromotion(state.cluster(), id) || mayBePromoted(state, id));
     }
 
     /** The log names this node an owner before it begins to promote. */
-    private static boolean mayBePromoted(HandsState state, ResourceId id) {
+    private static boolean mayBePromoted(LocalState state, ResourceId id) {
         var status = state.cluster().resource(id);
         return roleOf(status.on(state.self().name()).activity()) == Role.PROMOTED
                 || status.owners().stream().anyMatch(owner -> owner.is(state.self().name(), state.mine()));
     }
 
     /** Of an instance that is told apart: whether this node, in any life, may have it promoted. */
-    static boolean isPromotedInstance(HandsState state, ResourceId id) {
+    static boolean isPromotedInstance(LocalState state, ResourceId id) {
         var status = state.cluster().resource(id);
         return id.isInstance() && status.owners().stream().anyMatch(
                 owner -> owner.node().equals(state.self().name()) && owner.promotion().isPresent());
     }
 
-    private static boolean mayHaveBeenOwned(HandsState state, ResourceId id) {
+    private static boolean mayHaveBeenOwned(LocalState state, ResourceId id) {
         return Claims.isSole(state.cluster(), id) && state.cluster().resource(id).owners().stream()
                 .anyMatch(owner -> owner.node().equals(state.self().name()));
     }

@@ -8,11 +8,11 @@ import java.util.TreeSet;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.ResourceId;
 import org.quorate.membership.Incarnation;
-import org.quorate.node.HandsState.Actions;
-import org.quorate.node.HandsState.Heirloom;
-import org.quorate.node.HandsState.Intent;
-import org.quorate.node.HandsState.LeaseClock;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Actions;
+import org.quorate.node.LocalState.Leftover;
+import org.quorate.node.LocalState.Intent;
+import org.quorate.node.LocalState.LeaseClock;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Claims;
 import org.quorate.state.Owners;
 import org.quorate.state.Work.Task;
@@ -31,14 +31,14 @@ final class Isolation {
     }
 
     /** What must not run twice runs here, and no lease is held: it is let go. */
-    static void look(Turn turn) {
+    static void look(NodeStep turn) {
         if (turn.state.phase() instanceof Phase.In && !turn.holdsLease()
                 && Holdings.endsWithTheLease(turn.state)) {
             begin(turn, Scope.OWNED, "no lease is held");
         }
     }
 
-    static void begin(Turn turn, Scope scope, String why) {
+    static void begin(NodeStep turn, Scope scope, String why) {
         if (!(turn.state.phase() instanceof Phase.In(var mine, var intent))) {
             return;
         }
@@ -48,10 +48,10 @@ final class Isolation {
             case EVERYTHING -> Holdings.here(turn.state);
         };
         turn.say("isolating resources=" + held + " why=\"" + why + "\"");
-        turn.state.actions().begun().forEach(action -> turn.add(new HandsEffect.KillAction(action)));
-        turn.state.monitors().keySet().forEach(ticket -> turn.add(new HandsEffect.CancelMonitor(ticket)));
+        turn.state.actions().begun().forEach(action -> turn.add(new NodeEffect.KillAction(action)));
+        turn.state.monitors().keySet().forEach(ticket -> turn.add(new NodeEffect.CancelMonitor(ticket)));
         turn.state.actions().questions().values()
-                .forEach(asked -> turn.add(new HandsEffect.Withdraw(asked.question())));
+                .forEach(asked -> turn.add(new NodeEffect.Withdraw(asked.question())));
         var deadline = deadline(turn);
         var chains = Chains.backwards(turn.cluster().configuration(), held);
         var calls = chains.stream().map(chain -> calls(turn, chain, scope)).filter(chain -> !chain.isEmpty())
@@ -59,12 +59,12 @@ final class Isolation {
         var left = new TreeSet<ResourceId>();
         calls.forEach(chain -> chain.forEach(call -> left.add(new ResourceId(call.resource()))));
         if (!calls.isEmpty()) {
-            turn.add(new HandsEffect.Isolate(calls, deadline));
+            turn.add(new NodeEffect.Isolate(calls, deadline));
         }
-        var heirloom = scope == Scope.OWNED_BY_ANY_LIFE
-                ? Heirloom.NOTHING
-                : turn.state.self().heirloom();
-        turn.state = turn.state.withPhase(new Phase.Isolating(mine, left, intent, heirloom))
+        var leftover = scope == Scope.OWNED_BY_ANY_LIFE
+                ? Leftover.NOTHING
+                : turn.state.self().leftover();
+        turn.state = turn.state.withPhase(new Phase.Isolating(mine, left, intent, leftover))
                 .withLease(LeaseClock.NONE)
                 .withActions(Actions.NONE).withMonitors(new TreeMap<>()).withOutbox(Outbox.EMPTY);
         finishIfDone(turn);
@@ -74,7 +74,7 @@ final class Isolation {
      * What is promoted is demoted; it runs on where only what is owned is let go, unless it is an instance
      * that is told apart.
      */
-    private static List<AgentCall> calls(Turn turn, List<ResourceId> chain, Scope scope) {
+    private static List<AgentCall> calls(NodeStep turn, List<ResourceId> chain, Scope scope) {
         var calls = new ArrayList<AgentCall>();
         for (var id : chain) {
             var isPromotable = Claims.isOfPromotion(turn.cluster(), id);
@@ -94,7 +94,7 @@ final class Isolation {
      * Stops get a part of the isolation budget; the rest is for killing what did not stop. The budget runs
      * from the end of the lease, when that was noticed late.
      */
-    private static long deadline(Turn turn) {
+    private static long deadline(NodeStep turn) {
         var stopping = Owners.timings(turn.cluster().configuration()).stopping();
         var lease = turn.state.lease();
         var from = lease.mine().equals(turn.mine())
@@ -103,28 +103,28 @@ final class Isolation {
         return from + stopping.toNanos();
     }
 
-    static void isolated(Turn turn, HandsEvent.Isolated isolated) {
-        if (!(turn.state.phase() instanceof Phase.Isolating(var was, var left, var intent, var heirloom))) {
+    static void isolated(NodeStep turn, NodeEvent.Isolated isolated) {
+        if (!(turn.state.phase() instanceof Phase.Isolating(var was, var left, var intent, var leftover))) {
             return;
         }
         var remaining = new TreeSet<>(left);
         remaining.remove(isolated.resource());
         turn.say("isolated resource=" + isolated.resource() + " how=\"" + isolated.how() + "\"");
-        turn.state = turn.state.withPhase(new Phase.Isolating(was, remaining, intent, heirloom));
+        turn.state = turn.state.withPhase(new Phase.Isolating(was, remaining, intent, leftover));
         finishIfDone(turn);
     }
 
-    private static void finishIfDone(Turn turn) {
-        if (!(turn.state.phase() instanceof Phase.Isolating(_, var left, var intent, var heirloom))
+    private static void finishIfDone(NodeStep turn) {
+        if (!(turn.state.phase() instanceof Phase.Isolating(_, var left, var intent, var leftover))
                 || !left.isEmpty()) {
             return;
         }
-        if (heirloom == Heirloom.NOTHING) {
+        if (leftover == Leftover.NOTHING) {
             turn.state = turn.state.withSurveyed();
         }
         if (intent != Intent.STAY) {
             turn.state = turn.state.withPhase(new Phase.Gone());
-            turn.add(new HandsEffect.Exit("nothing runs here any more"));
+            turn.add(new NodeEffect.Exit("nothing runs here any more"));
             return;
         }
         turn.state = turn.state
@@ -132,7 +132,7 @@ final class Isolation {
     }
 
     /** A node that had to let go asks to come back only after the others may have taken over. */
-    static Duration holdOff(HandsState state) {
+    static Duration holdOff(LocalState state) {
         var timings = Owners.timings(state.cluster().configuration());
         return timings.lease().plus(timings.isolationBudget());
     }

@@ -2,9 +2,9 @@ package org.quorate.node;
 
 import java.time.Duration;
 import org.quorate.membership.Incarnation;
-import org.quorate.node.HandsState.Intent;
-import org.quorate.node.HandsState.LeaseClock;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Intent;
+import org.quorate.node.LocalState.LeaseClock;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Command;
 
 /** Becoming a member, each time under a new incarnation. */
@@ -18,7 +18,7 @@ final class Joining {
 
     private Joining() {}
 
-    static void look(Turn turn) {
+    static void look(NodeStep turn) {
         if (!(turn.state.phase() instanceof Phase.Joining(var tried, var notBefore))) {
             return;
         }
@@ -39,26 +39,26 @@ final class Joining {
         if (!turn.state.lease().mine().equals(next)) {
             turn.state = turn.state.withLease(LeaseClock.NONE);
         }
-        turn.add(new HandsEffect.TakeIncarnation(next));
+        turn.add(new NodeEffect.TakeIncarnation(next));
         turn.submit(new Command.NodeJoined(turn.self(), next, turn.state.self().life(),
                 turn.state.self().traits(),
                 turn.now.wall()));
     }
 
     /** The log did not take it: with the state that it answers from, another incarnation is the next. */
-    static void refused(Turn turn) {
+    static void refused(NodeStep turn) {
         if (turn.state.phase() instanceof Phase.Joining(var tried, _)) {
             turn.state = turn.state.withPhase(new Phase.Joining(tried, turn.now.plus(AGAIN)));
         }
     }
 
     /** The incarnation under which this node asks to become a member; NONE when it does not. */
-    static Incarnation tried(Turn turn) {
+    static Incarnation tried(NodeStep turn) {
         return turn.state.phase() instanceof Phase.Joining(var tried, _) ? tried : Incarnation.NONE;
     }
 
     /** Whether the log has ended the incarnation under which this node is a member. */
-    static boolean isDisowned(Turn turn) {
+    static boolean isDisowned(NodeStep turn) {
         if (!(turn.state.phase() instanceof Phase.In(var mine, _))) {
             return false;
         }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import org.quorate.model.Durations;
 import org.quorate.model.OptionCatalog;
-import org.quorate.node.HandsState.Intent;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Intent;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
@@ -20,7 +20,7 @@ final class Leaving {
 
     private Leaving() {}
 
-    static void look(Turn turn) {
+    static void look(NodeStep turn) {
         if (!(turn.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.LEAVE) {
             return;
         }
@@ -30,7 +30,7 @@ final class Leaving {
         }
         if (known.presence() == Presence.LEFT) {
             turn.state = turn.state.withPhase(new Phase.Gone());
-            turn.add(new HandsEffect.Exit("left the cluster in good order"));
+            turn.add(new NodeEffect.Exit("left the cluster in good order"));
             return;
         }
         if (!turn.holdsLease()) {
@@ -51,16 +51,16 @@ final class Leaving {
     }
 
     /** When a node that leaves waits no longer for its resources to be moved away or stopped. */
-    static Instant escalation(HandsState state, NodeStatus known) {
+    static Instant escalation(LocalState state, NodeStatus known) {
         var limit = OptionCatalog.property(state.cluster().configuration(), "shutdown-escalation");
         return known.since().plus(Durations.parse(limit).orElse(LONGEST));
     }
 
-    private static boolean isIdle(Turn turn) {
+    private static boolean isIdle(NodeStep turn) {
         var mine = turn.mine();
         var progress = turn.cluster().progress();
         return turn.state.actions().begun().isEmpty() && Holdings.here(turn.state).isEmpty()
                 && progress.transition().actions().stream().noneMatch(action -> !progress.hasEnded(action)
-                        && Carrying.isFor(action.work(), turn.self(), mine));
+                        && ActionStarter.isFor(action.work(), turn.self(), mine));
     }
 }

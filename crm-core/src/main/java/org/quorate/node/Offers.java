@@ -39,7 +39,7 @@ final class Offers {
      * Of each resource one result after the other is told, so that the log has them in the order in which
      * they came: of a stop and the start after it, the one that the log has last is taken for what is.
      */
-    static void inOrder(Turn turn, Command.ActionResult result) {
+    static void inOrder(NodeStep turn, Command.ActionResult result) {
         var own = resource(turn, result);
         if (own.isPresent() && (isBusy(turn) || isBehindAnother(turn, own))) {
             turn.hold(result);
@@ -48,16 +48,16 @@ final class Offers {
         }
     }
 
-    private static boolean isBusy(Turn turn) {
+    private static boolean isBusy(NodeStep turn) {
         return turn.state.outbox().resultsOffered() >= MOST_APART && mayTellTogether(turn);
     }
 
-    private static boolean isBehindAnother(Turn turn, Optional<ResourceId> resource) {
+    private static boolean isBehindAnother(NodeStep turn, Optional<ResourceId> resource) {
         return turn.state.outbox().open().values().stream().flatMap(submit -> results(submit.command()))
                 .anyMatch(earlier -> resource(turn, earlier).equals(resource));
     }
 
-    private static boolean mayTellTogether(Turn turn) {
+    private static boolean mayTellTogether(NodeStep turn) {
         return FeatureLevel.of(turn.cluster()) >= FeatureLevel.RESULTS_TOGETHER;
     }
 
@@ -69,13 +69,13 @@ final class Offers {
         };
     }
 
-    private static Optional<ResourceId> resource(Turn turn, Command.ActionResult result) {
+    private static Optional<ResourceId> resource(NodeStep turn, Command.ActionResult result) {
         return turn.cluster().progress().transition().action(result.action())
                 .flatMap(action -> action.work().subject());
     }
 
     /** Tells what no longer waits for an earlier result: one by one, or together where many have come. */
-    static void release(Turn turn) {
+    static void release(NodeStep turn) {
         var outbox = turn.state.outbox();
         if (outbox.held().isEmpty()) {
             return;
@@ -99,13 +99,13 @@ final class Offers {
     }
 
     /** Of one resource several may go together, for they keep their order. */
-    private static List<HandsEffect.Submit> ready(Turn turn, boolean together) {
+    private static List<NodeEffect.Submit> ready(NodeStep turn, boolean together) {
         var outbox = turn.state.outbox();
         var told = new HashSet<ResourceId>();
         outbox.open().values().stream().filter(submit -> !outbox.held().contains(submit.number()))
                 .flatMap(submit -> results(submit.command()))
                 .forEach(result -> resource(turn, result).ifPresent(told::add));
-        var ready = new ArrayList<HandsEffect.Submit>();
+        var ready = new ArrayList<NodeEffect.Submit>();
         for (var number : outbox.held()) {
             var submit = Objects.requireNonNull(outbox.open().get(number));
             boolean isFree = results(submit.command()).flatMap(result -> resource(turn, result).stream())
@@ -121,7 +121,7 @@ final class Offers {
     }
 
     /** An answer is final: what was refused has no effect later either. */
-    static void answered(Turn turn, HandsEvent.Answered answered) {
+    static void answered(NodeStep turn, NodeEvent.Answered answered) {
         var submitted = answered.submitted();
         if (!turn.state.outbox().open().containsKey(submitted.number())) {
             return;
@@ -159,7 +159,7 @@ final class Offers {
         return known != null && known.incarnation().equals(mine) && known.presence() == presence;
     }
 
-    static void notAnswered(Turn turn, HandsEvent.NotAnswered unanswered) {
+    static void notAnswered(NodeStep turn, NodeEvent.NotAnswered unanswered) {
         var number = unanswered.submitted().number();
         var outbox = turn.state.outbox();
         turn.state = turn.state.withOutbox(unanswered.submitted().command() instanceof Command.NodeJoined
@@ -173,7 +173,7 @@ final class Offers {
         return doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
     }
 
-    static void retry(Turn turn) {
+    static void retry(NodeStep turn) {
         var outbox = turn.state.outbox();
         for (var due : outbox.retryAt().entrySet()) {
             var submit = outbox.open().get(due.getKey());
@@ -185,7 +185,7 @@ final class Offers {
     }
 
     /** Forgets what the log has taken note of, or what can have no effect any more. */
-    static void settle(Turn turn, Predicate<ActionId> open) {
+    static void settle(NodeStep turn, Predicate<ActionId> open) {
         for (var submit : turn.state.outbox().open().values()) {
             if (isDoneWith(turn, submit.command(), open)) {
                 turn.state = turn.state.withOutbox(turn.state.outbox().without(submit.number()));
@@ -193,7 +193,7 @@ final class Offers {
         }
     }
 
-    private static boolean isDoneWith(Turn turn, Command command, Predicate<ActionId> open) {
+    private static boolean isDoneWith(NodeStep turn, Command command, Predicate<ActionId> open) {
         return switch (command) {
             case Command.ActionResult _,Command.ActionResults _ ->
                 results(command).noneMatch(result -> open.test(result.action()));

@@ -17,7 +17,7 @@ import org.quorate.state.Frozen;
  * @param retryAt when to offer one again that was not answered
  * @param tries how often each was offered in vain
  */
-public record Outbox(SortedMap<Long, HandsEffect.Submit> open, Set<Long> held, Map<Long, Long> retryAt,
+public record Outbox(SortedMap<Long, NodeEffect.Submit> open, Set<Long> held, Map<Long, Long> retryAt,
         Map<Long, Integer> tries) {
 
     public static final Outbox EMPTY = new Outbox(new TreeMap<>(), Set.of(), Map.of(), Map.of());
@@ -29,14 +29,14 @@ public record Outbox(SortedMap<Long, HandsEffect.Submit> open, Set<Long> held, M
         tries = Collections.unmodifiableMap(new TreeMap<>(tries));
     }
 
-    Outbox with(HandsEffect.Submit submit) {
+    Outbox with(NodeEffect.Submit submit) {
         var changed = new TreeMap<>(open);
         changed.put(submit.number(), submit);
         return new Outbox(changed, held, retryAt, tries);
     }
 
     /** To be offered later, by {@link #released}. */
-    Outbox holding(HandsEffect.Submit submit) {
+    Outbox holding(NodeEffect.Submit submit) {
         var more = new TreeSet<>(held);
         more.add(submit.number());
         return new Outbox(with(submit).open, more, retryAt, tries);

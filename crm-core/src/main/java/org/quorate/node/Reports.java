@@ -24,7 +24,7 @@ final class Reports {
 
     private Reports() {}
 
-    static void actionEnded(Turn turn, HandsEvent.ActionEnded ended) {
+    static void actionEnded(NodeStep turn, NodeEvent.ActionEnded ended) {
         var action = turn.cluster().progress().transition().action(ended.action());
         if (!turn.state.actions().begun().contains(ended.action())) {
             return;
@@ -53,7 +53,7 @@ final class Reports {
      * Which of the parameters that the agent was given can be given anew. What it was not given, because the
      * definition changed meanwhile, would be thought to be in force.
      */
-    private static OpRecord withReloadable(Turn turn, Action action, HandsEvent.ActionEnded ended,
+    private static OpRecord withReloadable(NodeStep turn, Action action, NodeEvent.ActionEnded ended,
             OpRecord record) {
         return !ended.reloadable().isEmpty() && action.work() instanceof Run run
                 && Calls.digest(turn.state, run).equals(record.digest())
@@ -61,7 +61,7 @@ final class Reports {
                         : record;
     }
 
-    static void report(Turn turn, Action action, OpRecord record) {
+    static void report(NodeStep turn, Action action, OpRecord record) {
         Offers.inOrder(turn, new Command.ActionResult(action.id(), turn.self(), turn.mine(), record,
                 turn.now.wall()));
     }
@@ -83,7 +83,8 @@ final class Reports {
         };
     }
 
-    static OpRecord record(Turn turn, ActionId action, AgentOutcome outcome, Duration took, String digest) {
+    static OpRecord record(NodeStep turn, ActionId action, AgentOutcome outcome, Duration took,
+            String digest) {
         var at = turn.now.wall();
         return switch (outcome) {
             case AgentOutcome.Exited(var code, var why, _) ->
@@ -105,26 +106,26 @@ final class Reports {
     }
 
     /** Forgets results that the log has taken note of, or that can have no effect any more. */
-    static void settle(Turn turn) {
+    static void settle(NodeStep turn) {
         Predicate<ActionId> open = id -> isOpen(turn, id);
         turn.state = turn.state.withActions(turn.state.actions().keeping(open));
         forgetStopped(turn, open);
         for (var asked : turn.state.actions().questions().keySet()) {
             if (!open.test(asked)) {
-                Carrying.withdraw(turn, asked);
+                ActionStarter.withdraw(turn, asked);
             }
         }
         Offers.settle(turn, open);
     }
 
     /** Whether the log waits for its result. */
-    private static boolean isOpen(Turn turn, ActionId id) {
+    private static boolean isOpen(NodeStep turn, ActionId id) {
         var progress = turn.cluster().progress();
         return progress.ending(id).isEmpty() && progress.transition().action(id).isPresent();
     }
 
     /** What was started here and is known to run here no more, with no start under way. */
-    private static void forgetStopped(Turn turn, Predicate<ActionId> open) {
+    private static void forgetStopped(NodeStep turn, Predicate<ActionId> open) {
         var actions = turn.state.actions();
         if (actions.started().isEmpty() || !actions.begun().stream().allMatch(open)) {
             return;
@@ -147,7 +148,7 @@ final class Reports {
     }
 
     /** What left the configuration is forgotten by the log as soon as it runs nowhere. */
-    private static boolean isKnownStopped(Turn turn, ResourceId resource) {
+    private static boolean isKnownStopped(NodeStep turn, ResourceId resource) {
         return turn.cluster().resource(resource).on(turn.self()).activity() instanceof Activity.Inactive
                 || (!turn.cluster().resources().containsKey(resource)
                         && turn.cluster().definition(resource).isEmpty());

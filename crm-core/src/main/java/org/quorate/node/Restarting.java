@@ -1,7 +1,7 @@
 package org.quorate.node;
 
-import org.quorate.node.HandsState.Intent;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Intent;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 
@@ -14,13 +14,13 @@ final class Restarting {
 
     private Restarting() {}
 
-    static void look(Turn turn) {
+    static void look(NodeStep turn) {
         if (!(turn.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.RESTART) {
             return;
         }
         var known = turn.cluster().nodes().get(turn.self());
         if (known == null || !known.incarnation().equals(mine) || !turn.holdsLease()
-                || Survey.goesOn(turn.state)) {
+                || LeftoverProbes.goesOn(turn.state)) {
             return;
         }
         if (known.presence() == Presence.MEMBER) {
@@ -28,14 +28,14 @@ final class Restarting {
                     turn.now.wall()));
         } else if (known.presence() == Presence.RESTARTING && turn.state.actions().begun().isEmpty()) {
             if (Holdings.endsWithTheLease(turn.state)) {
-                turn.add(new HandsEffect.GuardUntil(deadline(turn)));
+                turn.add(new NodeEffect.GuardUntil(deadline(turn)));
             }
             turn.state = turn.state.withPhase(new Phase.Away());
-            turn.add(new HandsEffect.Exit("restarting; what runs here runs on"));
+            turn.add(new NodeEffect.Exit("restarting; what runs here runs on"));
         }
     }
 
-    private static long deadline(Turn turn) {
+    private static long deadline(NodeStep turn) {
         return turn.state.lease().untilBootNanos()
                 + Guard.untilKilling(turn.state).plus(Command.NodeRestarting.WINDOW).toNanos();
     }

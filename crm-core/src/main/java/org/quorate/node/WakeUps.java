@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.quorate.node.HandsState.Intent;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Intent;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.state.NodeStatus.Presence;
 
 /** When the hands must be woken though nothing happens. */
@@ -13,27 +13,27 @@ final class WakeUps {
 
     private WakeUps() {}
 
-    static Optional<HandsEffect> next(HandsState state, Now now) {
+    static Optional<NodeEffect> next(LocalState state, Now now) {
         var times = Stream.of(retries(state), joining(state), leaseEnd(state), leaving(state, now),
                 survey(state, now))
                 .flatMapToLong(stream -> stream);
         var first = times.min();
         return first.isPresent()
-                ? Optional.of(new HandsEffect.WakeAt(Math.max(first.getAsLong(), now.bootNanos())))
+                ? Optional.of(new NodeEffect.WakeAt(Math.max(first.getAsLong(), now.bootNanos())))
                 : Optional.empty();
     }
 
-    private static LongStream retries(HandsState state) {
+    private static LongStream retries(LocalState state) {
         return state.outbox().retryAt().values().stream().mapToLong(Long::longValue);
     }
 
-    private static LongStream joining(HandsState state) {
+    private static LongStream joining(LocalState state) {
         return state.phase() instanceof Phase.Joining(_, var notBefore)
                 ? LongStream.of(notBefore)
                 : LongStream.empty();
     }
 
-    private static LongStream leaving(HandsState state, Now now) {
+    private static LongStream leaving(LocalState state, Now now) {
         var known = state.cluster().nodes().get(state.self().name());
         if (!(state.phase() instanceof Phase.In(_, var intent)) || intent != Intent.LEAVE || known == null
                 || known.presence() != Presence.LEAVING) {
@@ -42,14 +42,14 @@ final class WakeUps {
         return LongStream.of(now.plus(Duration.between(now.wall(), Leaving.escalation(state, known))));
     }
 
-    private static LongStream survey(HandsState state, Now now) {
-        var limit = Survey.limit(state);
+    private static LongStream survey(LocalState state, Now now) {
+        var limit = LeftoverProbes.limit(state);
         return limit.isPresent() && limit.getAsLong() > now.bootNanos()
                 ? LongStream.of(limit.getAsLong())
                 : LongStream.empty();
     }
 
-    private static LongStream leaseEnd(HandsState state) {
+    private static LongStream leaseEnd(LocalState state) {
         return state.phase() instanceof Phase.In(var mine, _) && state.lease().mine().equals(mine)
                 && Holdings.endsWithTheLease(state)
                         ? LongStream.of(state.lease().untilBootNanos())

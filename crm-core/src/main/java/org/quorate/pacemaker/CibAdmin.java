@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
-import org.quorate.pacemaker.Options.Given;
+import org.quorate.pacemaker.ToolOptions.Given;
 
 /**
  * {@code cibadmin}: asks for parts of the CIB and changes them, in the running cluster or, with the variable
@@ -13,7 +13,7 @@ import org.quorate.pacemaker.Options.Given;
  */
 final class CibAdmin {
 
-    static final Options OPTIONS = Options.common().flag("query", "-Q").flag("create", "-C")
+    static final ToolOptions OPTIONS = ToolOptions.common().flag("query", "-Q").flag("create", "-C")
             .flag("modify", "-M").flag("replace", "-R").flag("delete", "-D").flag("delete-all", "-d")
             .flag("patch", "-P").flag("upgrade", "-u").flag("erase", "-E").flag("bump", "-B")
             .flag("allow-create", "-c").flag("no-children", "-n").flag("local", "-l")

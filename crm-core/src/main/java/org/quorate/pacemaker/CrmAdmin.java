@@ -1,12 +1,12 @@
 package org.quorate.pacemaker;
 
-import org.quorate.pacemaker.Options.Given;
+import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crmadmin}: whether a node's daemon answers, and who is DC. */
 final class CrmAdmin {
 
-    static final Options OPTIONS = Options.common().value("status", "-S").flag("dc_lookup", "-D")
-            .with(Options.Value.PERHAPS, "nodes", "-N").flag("pacemakerd", "-P").value("timeout", "-t")
+    static final ToolOptions OPTIONS = ToolOptions.common().value("status", "-S").flag("dc_lookup", "-D")
+            .with(ToolOptions.Value.PERHAPS, "nodes", "-N").flag("pacemakerd", "-P").value("timeout", "-t")
             .flag("bash-export", "-B").flag("quiet", "-q");
 
     private CrmAdmin() {}

@@ -13,8 +13,8 @@ import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.Difference;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
-import org.quorate.pacemaker.Options.Given;
-import org.quorate.pacemaker.Options.Value;
+import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.pacemaker.ToolOptions.Value;
 
 /**
  * {@code crm_attribute} and its older form for promotion scores, {@code crm_master}: values of nodes, for as
@@ -25,7 +25,7 @@ final class CrmAttribute {
     /** Where promotion scores stand, before the name of the resource. */
     static final String PROMOTION = "master-";
 
-    static final Options OPTIONS = Options.common()
+    static final ToolOptions OPTIONS = ToolOptions.common()
             .value("name", "-n", "--attr-name").value("node", "-N", "--uname", "-U")
             .value("lifetime", "-l").value("type", "-t").value("set-name", "-s")
             .value("id", "-i", "--attr-id")
@@ -34,7 +34,7 @@ final class CrmAttribute {
             .flag("quiet", "-q", "-Q").flag("utilization", "-z")
             .with(Value.PERHAPS, "promotion", "-p");
 
-    static final Options MASTER_OPTIONS = Options.common().value("node", "-N", "--uname", "-U")
+    static final ToolOptions MASTER_OPTIONS = ToolOptions.common().value("node", "-N", "--uname", "-U")
             .value("lifetime", "-l").value("id", "-i", "--attr-id").value("resource", "-r")
             .value("update", "-v", "--attr-value").flag("query", "-G", "--get-value")
             .flag("delete", "-D", "--delete-attr").flag("quiet", "-q", "-Q");

@@ -2,12 +2,13 @@ package org.quorate.pacemaker;
 
 import org.quorate.cib.Cib;
 import org.quorate.cib.ElementText;
-import org.quorate.pacemaker.Options.Given;
+import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crm_diff}: what {@code cibadmin --patch} takes. */
 final class CrmDiff {
 
-    static final Options OPTIONS = Options.common().value("original", "-o").value("original-string", "-O")
+    static final ToolOptions OPTIONS = ToolOptions.common().value("original", "-o")
+            .value("original-string", "-O")
             .value("new", "-n").value("new-string", "-N").flag("cib", "-c").flag("no-version", "-u")
             .value("patch", "-p").flag("stdin", "-s");
 

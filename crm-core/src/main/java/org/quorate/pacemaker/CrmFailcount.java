@@ -1,12 +1,12 @@
 package org.quorate.pacemaker;
 
 import org.quorate.model.Durations;
-import org.quorate.pacemaker.Options.Given;
+import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crm_failcount}: how often a resource has failed on a node. */
 final class CrmFailcount {
 
-    static final Options OPTIONS = Options.common().flag("query", "-G", "--get-value")
+    static final ToolOptions OPTIONS = ToolOptions.common().flag("query", "-G", "--get-value")
             .flag("delete", "-D", "--delete-attr").value("resource", "-r", "--resource-id")
             .value("operation", "-n").value("interval", "-I").value("node", "-N", "--uname", "-U")
             .flag("quiet", "-q", "-Q");

@@ -4,12 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
-import org.quorate.pacemaker.Options.Given;
+import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crm_mon}: the state of the cluster. */
 final class CrmMon {
 
-    static final Options OPTIONS = Options.common().flag("one-shot", "-1").flag("as-xml", "-X")
+    static final ToolOptions OPTIONS = ToolOptions.common().flag("one-shot", "-1").flag("as-xml", "-X")
             .value("output-as").flag("inactive", "-r").flag("disable-ncurses", "-N")
             .flag("show-node-attributes", "-A").flag("neg-locations", "-L").flag("daemonize", "-d")
             .value("as-html", "-h").value("output-to").value("pid-file", "-p").value("interval", "-i")

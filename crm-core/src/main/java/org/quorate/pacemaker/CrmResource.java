@@ -7,14 +7,14 @@ import org.quorate.cib.Element;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.pacemaker.Options.Given;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.state.Command;
 
 /** {@code crm_resource}: where a resource is, its values, and what keeps it from a node. */
 final class CrmResource {
 
-    static final Options OPTIONS = Options.common().value("resource", "-r")
+    static final ToolOptions OPTIONS = ToolOptions.common().value("resource", "-r")
             .value("node", "-N", "--host", "-H")
             .flag("locate", "-W").flag("list", "-L").flag("list-raw", "-l").flag("list-operations", "-O")
             .flag("list-all-operations", "-o").value("get-parameter", "-g").value("set-parameter", "-p")
@@ -174,7 +174,7 @@ final class CrmResource {
         });
     }
 
-    private NodeName whereItRuns(Resource resource) {
+    private NodeName whereItRuns(ScheduledResource resource) {
         var places = Report.places(resource);
         if (places.size() != 1) {
             throw new Refused(ExitStatus.USAGE,

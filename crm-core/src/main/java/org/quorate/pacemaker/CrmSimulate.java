@@ -2,7 +2,7 @@ package org.quorate.pacemaker;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.pacemaker.Options.Given;
+import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;
 import org.quorate.policy.Policy;
@@ -11,7 +11,7 @@ import org.quorate.policy.play.Unchanged;
 /** {@code crm_simulate -Ls}: what the cluster would do next, for agents that wait until it is nothing. */
 final class CrmSimulate {
 
-    static final Options OPTIONS = Options.common().flag("live-check", "-L").flag("show-scores", "-s")
+    static final ToolOptions OPTIONS = ToolOptions.common().flag("live-check", "-L").flag("show-scores", "-s")
             .value("xml-file", "-x").flag("xml-pipe", "-p").flag("run", "-R").flag("quiet", "-Q");
 
     private CrmSimulate() {}

@@ -10,12 +10,12 @@ import org.quorate.cib.TicketCib;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.OptionKind;
 import org.quorate.model.Tickets;
-import org.quorate.pacemaker.Options.Given;
+import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crm_ticket}: which tickets this site holds; a booth grants and revokes them. */
 final class CrmTicket {
 
-    static final Options OPTIONS = Options.common().value("ticket", "-t").flag("info", "-l")
+    static final ToolOptions OPTIONS = ToolOptions.common().value("ticket", "-t").flag("info", "-l")
             .flag("details", "-L").flag("raw", "-w").flag("query-xml", "-q").flag("grant", "-g")
             .flag("revoke", "-r").flag("standby", "-s").flag("activate", "-a").value("get-attr", "-G")
             .value("set-attr", "-S").value("delete-attr", "-D").flag("cleanup", "-C")

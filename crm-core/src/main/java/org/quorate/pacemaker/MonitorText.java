@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /** The state of a cluster as {@code crm_mon -1} and {@code crm_resource --list} print it. */
 final class MonitorText {
@@ -48,7 +48,7 @@ final class MonitorText {
         return lines;
     }
 
-    private static void add(Resource resource, String indent, List<String> lines) {
+    private static void add(ScheduledResource resource, String indent, List<String> lines) {
         if (resource instanceof Primitive primitive) {
             lines.add(indent + line(primitive));
             return;

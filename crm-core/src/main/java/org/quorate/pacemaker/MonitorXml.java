@@ -12,8 +12,8 @@ import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Location;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.input.Constraints;
 
 /** The state of a cluster as {@code crm_mon --as-xml} writes it; agents look for words in its lines. */
@@ -56,7 +56,7 @@ final class MonitorXml {
         return Long.toString(report.cluster().primitives().stream().filter(which).count());
     }
 
-    static boolean isDisabled(Resource resource) {
+    static boolean isDisabled(ScheduledResource resource) {
         return resource.meta("target-role").flatMap(Role::parse).filter(Role.STOPPED::equals).isPresent()
                 || resource.parent().filter(MonitorXml::isDisabled).isPresent();
     }
@@ -87,7 +87,7 @@ final class MonitorXml {
                 .withChildren(report.cluster().resources().stream().map(MonitorXml::resource).toList());
     }
 
-    private static Element resource(Resource resource) {
+    private static Element resource(ScheduledResource resource) {
         var managed = Boolean.toString(resource.is(Flag.MANAGED));
         var disabled = Boolean.toString(isDisabled(resource));
         var element = switch (resource) {

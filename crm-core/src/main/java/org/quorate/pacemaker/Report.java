@@ -11,8 +11,8 @@ import org.quorate.policy.Policy;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /** What runs where, as Pacemaker reads it from a CIB. */
 record Report(Cluster cluster) {
@@ -25,8 +25,8 @@ record Report(Cluster cluster) {
     record Place(Node node, Role role) {}
 
     /** The resource of that name; an instance of an anonymous clone under the name without a number. */
-    List<Resource> named(String name) {
-        var found = new ArrayList<Resource>();
+    List<ScheduledResource> named(String name) {
+        var found = new ArrayList<ScheduledResource>();
         cluster.resources().forEach(resource -> addNamed(resource, name, found));
         if (found.isEmpty()) {
             var names = new ArrayList<String>();
@@ -38,7 +38,7 @@ record Report(Cluster cluster) {
         return found;
     }
 
-    private static void addNamed(Resource resource, String name, List<Resource> found) {
+    private static void addNamed(ScheduledResource resource, String name, List<ScheduledResource> found) {
         if (resource.id().equals(name) || name(resource).equals(name)) {
             found.add(resource);
             return;
@@ -47,14 +47,14 @@ record Report(Cluster cluster) {
     }
 
     /** Instances that are not told apart have the name that their agents know. */
-    static String name(Resource resource) {
+    static String name(ScheduledResource resource) {
         return resource.is(Flag.UNIQUE) || resource.parent().isEmpty()
                 ? resource.id()
-                : Resource.withoutNumber(resource.id());
+                : ScheduledResource.withoutNumber(resource.id());
     }
 
     /** Where a resource, or anything in it, is active. */
-    static List<Place> places(Resource resource) {
+    static List<Place> places(ScheduledResource resource) {
         var places = new ArrayList<Place>();
         for (var primitive : resource.primitives()) {
             for (var node : primitive.active()) {
@@ -74,7 +74,7 @@ record Report(Cluster cluster) {
                         : primitive.role();
     }
 
-    private static boolean isInPromotable(Resource resource) {
+    private static boolean isInPromotable(ScheduledResource resource) {
         return resource.parent()
                 .map(parent -> parent.is(Flag.PROMOTABLE) || isInPromotable(parent)).orElse(false);
     }

@@ -6,14 +6,14 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Durations;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.Resource.Primitive;
-import org.quorate.pacemaker.Options.Given;
+import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.state.Fencing;
 import org.quorate.state.Progress.Ending;
 
 /** {@code stonith_admin}: has nodes fenced, and tells what was. */
 final class StonithAdmin {
 
-    static final Options OPTIONS = Options.common().value("fence", "-F").value("reboot", "-B")
+    static final ToolOptions OPTIONS = ToolOptions.common().value("fence", "-F").value("reboot", "-B")
             .value("last", "-h").value("history", "-H").flag("list-registered", "-L").value("timeout", "-t")
             .value("delay", "-y").value("tolerance").value("tag", "-T").flag("quiet", "-q");
 

@@ -3,7 +3,7 @@ package org.quorate.pacemaker;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import org.quorate.pacemaker.Options.Given;
+import org.quorate.pacemaker.ToolOptions.Given;
 
 /** Pacemaker's commands by their names. */
 public final class Tools {
@@ -20,7 +20,7 @@ public final class Tools {
         Step step(Given given, Files files);
     }
 
-    private record Tool(Options options, Work work) {}
+    private record Tool(ToolOptions options, Work work) {}
 
     private static final Map<String, Tool> TOOLS = new TreeMap<>(Map.ofEntries(
             entry("attrd_updater", AttrdUpdater.OPTIONS, ofCluster(AttrdUpdater::run)),
@@ -35,11 +35,11 @@ public final class Tools {
             entry("crm_simulate", CrmSimulate.OPTIONS, CrmSimulate::run),
             entry("crm_ticket", CrmTicket.OPTIONS, ofCluster(CrmTicket::run)),
             entry("crmadmin", CrmAdmin.OPTIONS, ofCluster(CrmAdmin::run)),
-            entry("pacemakerd", Options.common(), (_, _) -> {
+            entry("pacemakerd", ToolOptions.common(), (_, _) -> {
                 throw new Refused(ExitStatus.NOT_IMPLEMENTED, "the daemon is quorated; this tells a version");
             }), entry("stonith_admin", StonithAdmin.OPTIONS, ofCluster(StonithAdmin::run))));
 
-    private static Map.Entry<String, Tool> entry(String name, Options options, Work work) {
+    private static Map.Entry<String, Tool> entry(String name, ToolOptions options, Work work) {
         return Map.entry(name, new Tool(options, work));
     }
 

@@ -7,13 +7,13 @@ import org.quorate.policy.actions.ChangedDefinitions;
 import org.quorate.policy.actions.Notifications;
 import org.quorate.policy.actions.Probes;
 import org.quorate.policy.cluster.Cluster;
-import org.quorate.policy.fencing.Fencing;
+import org.quorate.policy.fencing.FencingActions;
 import org.quorate.policy.input.Constraints;
 import org.quorate.policy.input.Input;
 import org.quorate.policy.ordering.InternalOrderings;
 import org.quorate.policy.ordering.Orderings;
 import org.quorate.policy.ordering.RemoteOrderings;
-import org.quorate.policy.outcome.Outcome;
+import org.quorate.policy.outcome.PlanAssembly;
 import org.quorate.policy.placement.Assignment;
 import org.quorate.policy.placement.Candidates;
 import org.quorate.policy.placement.Health;
@@ -57,9 +57,9 @@ public final class Policy {
         Probes.add(cluster);
         Actions.add(cluster);
         RemoteOrderings.add(cluster);
-        Fencing.add(cluster);
+        FencingActions.add(cluster);
         Orderings.apply(cluster);
         Notifications.add(cluster);
-        return Outcome.plan(cluster);
+        return PlanAssembly.plan(cluster);
     }
 }

@@ -19,11 +19,11 @@ public record ClusterOptions(Membership membership, Fencing fencing, StartFailur
     /**
      * Whether nodes are fenced.
      *
-     * @param isOnlyWay whether nothing but fencing lets others take over from a node without quorum
+     * @param keepsWithoutQuorum whether nothing but fencing lets others take over from a node without quorum
      * @param timeout how long one attempt may take
      * @param maxAttempts how many failed attempts on one target end the trying
      */
-    public record Fencing(boolean enabled, Duration timeout, int maxAttempts, boolean isOnlyWay) {}
+    public record Fencing(boolean enabled, Duration timeout, int maxAttempts, boolean keepsWithoutQuorum) {}
 
     /** Whether one failed start bans a resource from a node. */
     public enum StartFailure {

@@ -79,8 +79,9 @@ final class WhileRunning {
 
     /** Leases that were asked for under a much longer D would be over the moment it is lowered. */
     private static Optional<Problem> tooShort(ClusterState state, Configuration after) {
-        var least = Owners.timings(state.configuration()).deadAfter().multipliedBy(PARTS).dividedBy(OF);
-        Duration wanted = Owners.timings(after).deadAfter();
+        var least = Owners.timings(state.configuration()).failureDetection().multipliedBy(PARTS)
+                .dividedBy(OF);
+        Duration wanted = Owners.timings(after).failureDetection();
         var held = state.resources().values().stream()
                 .anyMatch(status -> status.owners().stream().anyMatch(owner -> !owner.isLost()));
         return held && wanted.compareTo(least) < 0

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.Caller.Right;
-import org.quorate.api.Decision.Judgement;
-import org.quorate.api.Decision.NodeScore;
+import org.quorate.api.DecisionView.Judgement;
+import org.quorate.api.DecisionView.NodeScore;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
@@ -515,10 +515,10 @@ class CallsTest {
         nodes.put(FakeControl.N1, new NodeScore(n1, List.of()));
         nodes.put(FakeControl.N2, new NodeScore(n2, List.of()));
         var judged = new TreeMap<ResourceId, Judgement>();
-        var wanted = List.of(new Decision.Place(FakeControl.N1, Role.STARTED));
+        var wanted = List.of(new DecisionView.Place(FakeControl.N1, Role.STARTED));
         judged.put(new ResourceId("web"), new Judgement(wanted,
                 List.of(Reason.of(Reason.Kind.STICKINESS)), nodes, List.of()));
-        control.decide(new Decision(Long.MAX_VALUE, 0, judged, List.of()));
+        control.decide(new DecisionView(Long.MAX_VALUE, 0, judged, List.of()));
     }
 
     private Reply get(String target) {

@@ -59,7 +59,7 @@ final class FakeControl implements ClusterControl {
     private long revision = 1;
     private boolean agrees = true;
     private Duration lease = Duration.ofMillis(200);
-    private Decision decision = new Decision(Long.MAX_VALUE, 0, new TreeMap<>(), List.of());
+    private DecisionView decision = new DecisionView(Long.MAX_VALUE, 0, new TreeMap<>(), List.of());
 
     FakeControl() {
         for (var node : List.of(N1, N2)) {
@@ -80,7 +80,7 @@ final class FakeControl implements ClusterControl {
         agrees = false;
     }
 
-    synchronized void decide(Decision made) {
+    synchronized void decide(DecisionView made) {
         decision = made;
         touch();
     }
@@ -159,7 +159,7 @@ final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public synchronized Decision decision(ClusterState state) {
+    public synchronized DecisionView decision(ClusterState state) {
         return decision;
     }
 

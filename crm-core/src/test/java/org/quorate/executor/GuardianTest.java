@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentCall;
 
-/** The guardian with a process in the daemon's place; the order of its deeds is read from its log. */
+/** The guardian with a process in the daemon's place; the order of its performer is read from its log. */
 class GuardianTest {
 
     private static final Path SCRIPT = Workshop.REPOSITORY

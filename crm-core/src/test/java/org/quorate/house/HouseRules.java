@@ -33,9 +33,9 @@ final class HouseRules {
             Map.entry("policy", Set.of("model", "rules", "cib", "state")),
             Map.entry("state", Set.of("model", "rules", "agent")),
             Map.entry("transition", Set.of("model", "rules", "agent", "state")),
-            Map.entry("scheduler", Set.of("model", "rules", "agent", "state", "transition", "cib", "policy")),
-            Map.entry("controller", Set.of("model", "rules", "agent", "state", "transition", "scheduler")),
-            Map.entry("node", Set.of("model", "rules", "agent", "state", "transition", "scheduler")),
+            Map.entry("decision", Set.of("model", "rules", "agent", "state", "transition", "cib", "policy")),
+            Map.entry("dc", Set.of("model", "rules", "agent", "state", "transition", "decision")),
+            Map.entry("node", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("pacemaker",
                     Set.of("model", "rules", "agent", "state", "transition", "cib", "policy"))));
 

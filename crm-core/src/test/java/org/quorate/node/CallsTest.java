@@ -26,7 +26,7 @@ class CallsTest {
     private final OneNode node = OneNode.member();
 
     private Map<String, String> told() {
-        return node.all(HandsEffect.RunAction.class).getFirst().call().meta();
+        return node.all(NodeEffect.RunAction.class).getFirst().call().meta();
     }
 
     private void cloned() {
@@ -79,9 +79,9 @@ class CallsTest {
 
     private Set<String> reloadable() {
         var last = node.story.state().progress().transition().actions().getLast();
-        node.tell(new HandsEvent.ActionEnded(last.id(), new AgentOutcome.Exited(ExitCode.OK, "", ""),
+        node.tell(new NodeEvent.ActionEnded(last.id(), new AgentOutcome.Exited(ExitCode.OK, "", ""),
                 Duration.ofMillis(5), new TreeSet<>(Set.of("fake"))));
-        return node.all(HandsEffect.Submit.class).stream().map(HandsEffect.Submit::command)
+        return node.all(NodeEffect.Submit.class).stream().map(NodeEffect.Submit::command)
                 .filter(Command.ActionResult.class::isInstance).map(Command.ActionResult.class::cast)
                 .filter(result -> result.action().equals(last.id())).findFirst().orElseThrow().result()
                 .reloadable().parameters();

@@ -14,8 +14,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.Role;
-import org.quorate.node.HandsState.Heirloom;
-import org.quorate.node.HandsState.Intent;
+import org.quorate.node.LocalState.Leftover;
+import org.quorate.node.LocalState.Intent;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 import org.quorate.state.Work;
@@ -46,7 +46,7 @@ class HeirTest {
         heir.ended(1, ExitCode.OK);
 
         assertThat(heir.effects.getFirst())
-                .isEqualTo(new HandsEffect.GuardUntil(heir.hands.lease().untilBootNanos() + GUARD));
+                .isEqualTo(new NodeEffect.GuardUntil(heir.hands.lease().untilBootNanos() + GUARD));
         assertThat(heir.submitted().getLast().command()).isInstanceOf(Command.ActionResult.class);
         heir.pass(Duration.ofMillis(100));
         heir.renew();
@@ -65,7 +65,7 @@ class HeirTest {
 
         heir.pass(Duration.ofMillis(100));
         heir.renew();
-        assertThat(heir.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
     }
 
     @Test
@@ -74,7 +74,7 @@ class HeirTest {
 
         heir.renew();
 
-        assertThat(heir.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
     }
 
     /** Instances of clones ask nobody: they start right after their probe, in the same transition. */
@@ -85,11 +85,11 @@ class HeirTest {
         heir.story.adopt(fresh(probe("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
         heir.look();
 
-        assertThat(heir.hands.self().heirloom()).isEqualTo(Heirloom.GUARDED_RESOURCES);
-        assertThat(heir.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(heir.hands.self().leftover()).isEqualTo(Leftover.GUARDED_RESOURCES);
+        assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
         heir.ended(1, ExitCode.NOT_RUNNING);
         heir.commit();
-        assertThat(heir.hands.self().heirloom()).isEqualTo(Heirloom.NOTHING);
+        assertThat(heir.hands.self().leftover()).isEqualTo(Leftover.NOTHING);
     }
 
     /** The longer deadline would be for all that runs here, and the log knows of it for its own alone. */
@@ -98,7 +98,7 @@ class HeirTest {
         var heir = surveying(MINUTE);
         heir.ended(1, ExitCode.OK);
 
-        heir.tell(new HandsEvent.RestartAsked());
+        heir.tell(new NodeEvent.RestartAsked());
 
         assertThat(heir.commands()).noneMatch(Command.NodeRestarting.class::isInstance);
     }
@@ -142,10 +142,10 @@ class HeirTest {
         passTheDeadline(heir);
 
         assertThat(heir.isolated()).isEqualTo("db");
-        assertThat(heir.hands.self().heirloom()).isEqualTo(Heirloom.GUARDED_RESOURCES);
+        assertThat(heir.hands.self().leftover()).isEqualTo(Leftover.GUARDED_RESOURCES);
         heir.isolated("db");
-        assertThat(heir.hands.self().heirloom()).isEqualTo(Heirloom.NOTHING);
-        assertThat(heir.hands.phase()).isInstanceOf(HandsState.Phase.Joining.class);
+        assertThat(heir.hands.self().leftover()).isEqualTo(Leftover.NOTHING);
+        assertThat(heir.hands.phase()).isInstanceOf(LocalState.Phase.Joining.class);
     }
 
     @Test
@@ -168,12 +168,12 @@ class HeirTest {
         heir.story.adopt(fresh(new Work.Run(start.node(), start.incarnation(), start.resource(),
                 Work.Task.PROMOTE, Duration.ZERO, Role.PROMOTED, start.timeout())));
         heir.story.apply(lost("n1", 1));
-        var turn = new Turn(heir.hands.withCluster(heir.story.state())
-                .withPhase(new HandsState.Phase.In(i(2), Intent.STAY)), new Now(Story.NOON, heir.now));
+        var turn = new NodeStep(heir.hands.withCluster(heir.story.state())
+                .withPhase(new LocalState.Phase.In(i(2), Intent.STAY)), new Now(Story.NOON, heir.now));
 
         Isolation.begin(turn, Isolation.Scope.OWNED_BY_ANY_LIFE, "its deadline is over");
 
-        assertThat(turn.effects()).filteredOn(HandsEffect.Isolate.class::isInstance).singleElement()
+        assertThat(turn.effects()).filteredOn(NodeEffect.Isolate.class::isInstance).singleElement()
                 .asString().contains("resource=disk").contains("action=DEMOTE");
     }
 
@@ -198,8 +198,8 @@ class HeirTest {
         var heir = stuck();
         heir.story.adopt(carried(heir.story.action(1)));
         heir.look();
-        heir.tell(new HandsEvent.RestartAsked());
-        assertThat(heir.isIn(HandsState.Intent.RESTART)).isTrue();
+        heir.tell(new NodeEvent.RestartAsked());
+        assertThat(heir.isIn(LocalState.Intent.RESTART)).isTrue();
 
         passTheDeadline(heir);
 
@@ -210,7 +210,7 @@ class HeirTest {
     void aLeaseThatWasReckonedByLongerTimesCountsByThoseOfTheState() {
         var node = OneNode.member();
         var lease = Duration.ofSeconds(6);
-        node.tell(new HandsEvent.LeaseHeld(i(1), node.now + lease.toNanos(), lease));
+        node.tell(new NodeEvent.LeaseHeld(i(1), node.now + lease.toNanos(), lease));
         node.pass(OneNode.LEASE);
         node.story.adopt(fresh(start("n1", 1, "db")));
 
@@ -225,7 +225,7 @@ class HeirTest {
         var lease = Duration.ofSeconds(6);
         node.story.apply(node.story.edit(property("failure-detection", "10s")));
         node.look();
-        node.tell(new HandsEvent.LeaseHeld(i(1), node.now + lease.toNanos(), lease));
+        node.tell(new NodeEvent.LeaseHeld(i(1), node.now + lease.toNanos(), lease));
         assertThat(node.hands.lease().untilBootNanos()).isEqualTo(node.now + lease.toNanos());
         node.story.apply(node.story.edit(property("failure-detection", "500ms")));
 

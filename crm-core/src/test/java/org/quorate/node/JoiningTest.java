@@ -6,8 +6,8 @@ import static org.quorate.state.Story.n;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.quorate.node.HandsState.Intent;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Intent;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
@@ -24,8 +24,8 @@ class JoiningTest {
 
         node.look();
 
-        assertThat(node.all(HandsEffect.TakeIncarnation.class))
-                .containsExactly(new HandsEffect.TakeIncarnation(i(3)));
+        assertThat(node.all(NodeEffect.TakeIncarnation.class))
+                .containsExactly(new NodeEffect.TakeIncarnation(i(3)));
         assertThat(node.commands()).singleElement().isInstanceOfSatisfying(Command.NodeJoined.class,
                 joined -> assertThat(joined.incarnation()).isEqualTo(i(3)));
     }
@@ -33,7 +33,7 @@ class JoiningTest {
     @Test
     void isInWhenTheLogSaysSo() {
         var node = OneNode.outside(new Story());
-        node.tell(new HandsEvent.Woken());
+        node.tell(new NodeEvent.Woken());
 
         node.commit();
 
@@ -45,9 +45,9 @@ class JoiningTest {
         var story = new Story();
         story.apply(new Command.NodeJoined(n("n1"), i(1), "earlier", Story.TRAITS, Story.NOON));
         var node = OneNode.outside(new Story());
-        node.tell(new HandsEvent.Woken());
+        node.tell(new NodeEvent.Woken());
 
-        node.tell(new HandsEvent.Applied(story.state()));
+        node.tell(new NodeEvent.Applied(story.state()));
 
         assertThat(node.hands.phase()).isInstanceOf(Phase.Joining.class);
     }
@@ -56,7 +56,7 @@ class JoiningTest {
     void aRefusedJoinIsTriedAgainSoonWithWhatTheLogHasToldSince() {
         var story = new Story();
         var node = OneNode.outside(story);
-        node.tell(new HandsEvent.Woken());
+        node.tell(new NodeEvent.Woken());
         var first = node.submitted().getFirst();
         story.apply(new Command.NodeJoined(n("n1"), i(1), "earlier", Story.TRAITS, Story.NOON));
 
@@ -72,10 +72,10 @@ class JoiningTest {
     @Test
     void anUnansweredJoinIsTriedAgain() {
         var node = OneNode.outside(new Story());
-        node.tell(new HandsEvent.Woken());
+        node.tell(new NodeEvent.Woken());
 
-        node.tell(new HandsEvent.NotAnswered(node.submitted().getFirst(), "no leader"));
-        assertThat(node.pass(Joining.RETRY.minusMillis(1))).noneMatch(HandsEffect.Submit.class::isInstance);
+        node.tell(new NodeEvent.NotAnswered(node.submitted().getFirst(), "no leader"));
+        assertThat(node.pass(Joining.RETRY.minusMillis(1))).noneMatch(NodeEffect.Submit.class::isInstance);
         node.pass(Duration.ofMillis(1));
 
         assertThat(node.commands()).hasSize(1);
@@ -85,7 +85,7 @@ class JoiningTest {
     @Test
     void aLeaseToldWhileItJoinsCounts() {
         var node = OneNode.outside(new Story());
-        node.tell(new HandsEvent.Woken());
+        node.tell(new NodeEvent.Woken());
         node.renew();
         node.story.apply(Story.joined("n1", 1));
         node.story.configure(Story.primitive("db"));
@@ -100,7 +100,7 @@ class JoiningTest {
     void aLeaseOfAnotherIncarnationCountsForNothing() {
         var node = OneNode.member();
         node.now += OneNode.LEASE.toNanos();
-        node.tell(new HandsEvent.LeaseHeld(i(2), node.now + OneNode.LEASE.toNanos()));
+        node.tell(new NodeEvent.LeaseHeld(i(2), node.now + OneNode.LEASE.toNanos()));
         node.story.adopt(Story.fresh(Story.start("n1", 1, "db")));
 
         node.look();
@@ -111,10 +111,10 @@ class JoiningTest {
     @Test
     void whoLeavesBehindTheLogDoesNotAskAgainWithEachAnswer() {
         var node = OneNode.member().running("db");
-        node.tell(new HandsEvent.LeaveAsked());
+        node.tell(new NodeEvent.LeaveAsked());
         var asked = node.submitted().getLast();
 
-        node.tell(new HandsEvent.Answered(asked, new Outcome.Duplicate()));
+        node.tell(new NodeEvent.Answered(asked, new Outcome.Duplicate()));
 
         assertThat(node.commands()).isEmpty();
     }
@@ -123,7 +123,7 @@ class JoiningTest {
     void leavesWhenNothingRunsAnyMore() {
         var node = OneNode.member().running("db");
 
-        node.tell(new HandsEvent.LeaveAsked());
+        node.tell(new NodeEvent.LeaveAsked());
         assertThat(node.commands()).singleElement().isInstanceOf(Command.NodeLeaving.class);
         node.commit();
         assertThat(node.commands()).isEmpty();
@@ -138,7 +138,7 @@ class JoiningTest {
         node.story.apply(node.submitted().getLast().command());
         node.look();
 
-        assertThat(node.all(HandsEffect.Exit.class)).hasSize(1);
+        assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
         assertThat(node.hands.phase()).isEqualTo(new Phase.Gone());
     }
 
@@ -151,7 +151,7 @@ class JoiningTest {
         node.ended(1, org.quorate.agent.ExitCode.OK);
         node.commit();
 
-        node.tell(new HandsEvent.LeaveAsked());
+        node.tell(new NodeEvent.LeaveAsked());
         node.story.apply(node.submitted().getLast().command());
         node.look();
 
@@ -162,11 +162,11 @@ class JoiningTest {
     @Test
     void whatItHasAskedForIsNotAskedForAgainBeforeItsOwnStateShowsIt() {
         var node = OneNode.member();
-        node.tell(new HandsEvent.LeaveAsked());
+        node.tell(new NodeEvent.LeaveAsked());
         var leaving = node.submitted().getLast();
 
         var outcome = node.story.apply(leaving.command());
-        node.tell(new HandsEvent.Answered(leaving, outcome));
+        node.tell(new NodeEvent.Answered(leaving, outcome));
         assertThat(node.commands()).isEmpty();
         node.renew();
         assertThat(node.commands()).isEmpty();
@@ -174,7 +174,7 @@ class JoiningTest {
         node.look();
         var left = node.submitted().getLast();
         assertThat(left.command()).isInstanceOf(Command.NodeLeft.class);
-        node.tell(new HandsEvent.Answered(left, node.story.apply(left.command())));
+        node.tell(new NodeEvent.Answered(left, node.story.apply(left.command())));
         assertThat(node.commands()).isEmpty();
         node.look();
         assertThat(node.hands.phase()).isEqualTo(new Phase.Gone());
@@ -183,11 +183,11 @@ class JoiningTest {
     @Test
     void aRestartThatWasNotAnsweredBeforeItWasIsNotAskedForAgain() {
         var node = OneNode.member();
-        node.tell(new HandsEvent.RestartAsked());
+        node.tell(new NodeEvent.RestartAsked());
         var submit = node.submitted().getLast();
-        node.tell(new HandsEvent.NotAnswered(submit, "no leader"));
+        node.tell(new NodeEvent.NotAnswered(submit, "no leader"));
 
-        node.tell(new HandsEvent.Answered(submit, node.story.apply(submit.command())));
+        node.tell(new NodeEvent.Answered(submit, node.story.apply(submit.command())));
         assertThat(node.commands()).isEmpty();
         node.renew();
         node.pass(Offers.RETRY);
@@ -201,9 +201,9 @@ class JoiningTest {
     void restartsUnderADeadlineThatTheLogKnows() {
         var node = OneNode.member().running("db");
 
-        node.tell(new HandsEvent.RestartAsked());
+        node.tell(new NodeEvent.RestartAsked());
         assertThat(node.commands()).singleElement().isInstanceOf(Command.NodeRestarting.class);
-        assertThat(node.all(HandsEffect.Exit.class)).isEmpty();
+        assertThat(node.all(NodeEffect.Exit.class)).isEmpty();
         var submit = node.submitted().getLast();
         node.story.apply(submit.command());
         node.look();
@@ -211,10 +211,10 @@ class JoiningTest {
         assertThat(node.guard())
                 .isEqualTo(node.now + OneNode.LEASE.plus(OneNode.BUDGET.multipliedBy(9).dividedBy(10))
                         .plus(Command.NodeRestarting.WINDOW).toNanos());
-        assertThat(node.all(HandsEffect.Exit.class)).hasSize(1);
+        assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
         node.pass(OneNode.LEASE);
         assertThat(node.isolated()).isEmpty();
-        assertThat(node.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
     }
 
     @Test
@@ -223,22 +223,22 @@ class JoiningTest {
         node.story.adopt(Story.fresh(Story.start("n1", 1, "db")));
         node.look();
 
-        node.tell(new HandsEvent.RestartAsked());
+        node.tell(new NodeEvent.RestartAsked());
         node.story.apply(node.submitted().getLast().command());
         node.look();
-        assertThat(node.all(HandsEffect.Exit.class)).isEmpty();
+        assertThat(node.all(NodeEffect.Exit.class)).isEmpty();
 
         node.ended(1, org.quorate.agent.ExitCode.OK);
-        assertThat(node.all(HandsEffect.Exit.class)).hasSize(1);
+        assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
     }
 
     @Test
     void leavesWithoutWaitingLongerThanShutdownEscalation() {
         var node = OneNode.member().running("db");
         node.story.apply(node.story.edit(Story.property("shutdown-escalation", "10s")));
-        node.tell(new HandsEvent.LeaveAsked());
+        node.tell(new NodeEvent.LeaveAsked());
         node.commit();
-        node.tell(new HandsEvent.LeaseHeld(Story.i(1), node.now + Duration.ofHours(1).toNanos()));
+        node.tell(new NodeEvent.LeaseHeld(Story.i(1), node.now + Duration.ofHours(1).toNanos()));
 
         node.pass(Duration.ofSeconds(9));
         assertThat(node.isIn(Intent.LEAVE)).isTrue();
@@ -253,18 +253,18 @@ class JoiningTest {
         node.pass(OneNode.LEASE);
         assertThat(node.isIn(Intent.STAY)).isTrue();
 
-        node.tell(new HandsEvent.LeaveAsked());
+        node.tell(new NodeEvent.LeaveAsked());
 
-        assertThat(node.all(HandsEffect.Exit.class)).hasSize(1);
+        assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
     }
 
     @Test
     void leavesBeforeItHasJoined() {
         var node = OneNode.outside(new Story());
-        node.tell(new HandsEvent.Woken());
+        node.tell(new NodeEvent.Woken());
 
-        node.tell(new HandsEvent.LeaveAsked());
+        node.tell(new NodeEvent.LeaveAsked());
 
-        assertThat(node.all(HandsEffect.Exit.class)).hasSize(1);
+        assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
     }
 }

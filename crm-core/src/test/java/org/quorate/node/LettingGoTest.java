@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.agent.ExitCode;
-import org.quorate.node.HandsState.Heirloom;
-import org.quorate.node.HandsState.Intent;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Leftover;
+import org.quorate.node.LocalState.Intent;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 
@@ -56,7 +56,7 @@ class LettingGoTest {
         story.apply(story.edit(property("failure-detection", "10s")));
         var longer = Duration.ofSeconds(6);
 
-        node.tell(new HandsEvent.LeaseHeld(i(1), node.now + longer.toNanos(), longer));
+        node.tell(new NodeEvent.LeaseHeld(i(1), node.now + longer.toNanos(), longer));
         node.look();
         node.pass(longer.minusMillis(1));
 
@@ -69,7 +69,7 @@ class LettingGoTest {
     void letsGoWhenToldThatTheLeaseEnded() {
         node.running("db");
 
-        node.tell(new HandsEvent.LeaseEnded(i(1), "lost"));
+        node.tell(new NodeEvent.LeaseEnded(i(1), "lost"));
 
         assertThat(node.isolated()).isEqualTo("db");
     }
@@ -78,7 +78,7 @@ class LettingGoTest {
     void theEndOfAnotherLeaseIsNothing() {
         node.running("db");
 
-        node.tell(new HandsEvent.LeaseEnded(i(7), "lost"));
+        node.tell(new NodeEvent.LeaseEnded(i(7), "lost"));
 
         assertThat(node.isIn(Intent.STAY)).isTrue();
     }
@@ -90,8 +90,8 @@ class LettingGoTest {
 
         node.pass(OneNode.LEASE);
 
-        assertThat(node.all(HandsEffect.KillAction.class))
-                .containsExactly(new HandsEffect.KillAction(story.action(1).id()));
+        assertThat(node.all(NodeEffect.KillAction.class))
+                .containsExactly(new NodeEffect.KillAction(story.action(1).id()));
         assertThat(node.isolated()).isEqualTo("db");
     }
 
@@ -125,9 +125,9 @@ class LettingGoTest {
         var end = node.hands.lease().untilBootNanos();
         node.now += Duration.ofSeconds(1).toNanos();
 
-        node.tell(new HandsEvent.Woken());
+        node.tell(new NodeEvent.Woken());
 
-        assertThat(node.all(HandsEffect.Isolate.class).getFirst().deadlineBootNanos())
+        assertThat(node.all(NodeEffect.Isolate.class).getFirst().deadlineBootNanos())
                 .isEqualTo(end + OneNode.BUDGET.multipliedBy(3).dividedBy(5).toNanos());
     }
 
@@ -136,7 +136,7 @@ class LettingGoTest {
         node.pass(Duration.ofMinutes(1));
         assertThat(node.isIn(Intent.STAY)).isTrue();
 
-        node.tell(new HandsEvent.LeaseEnded(i(1), "why"));
+        node.tell(new NodeEvent.LeaseEnded(i(1), "why"));
         assertThat(node.isIn(Intent.STAY)).isTrue();
     }
 
@@ -170,7 +170,7 @@ class LettingGoTest {
     void letsGoOfEverythingWhenDeclaredLost() {
         withGroupAndAddress();
 
-        node.tell(new HandsEvent.DeclaredLost(i(1)));
+        node.tell(new NodeEvent.DeclaredLost(i(1)));
 
         assertThat(node.isolated()).isEqualTo("db | vip | web ip");
     }
@@ -229,13 +229,13 @@ class LettingGoTest {
     @Test
     void leavesForGoodWhenItWasLeaving() {
         node.running("db");
-        node.tell(new HandsEvent.LeaveAsked());
+        node.tell(new NodeEvent.LeaveAsked());
         node.pass(OneNode.LEASE);
 
         node.isolated("db");
 
         assertThat(node.hands.phase()).isEqualTo(new Phase.Gone());
-        assertThat(node.all(HandsEffect.Exit.class)).hasSize(1);
+        assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
     }
 
     @Test
@@ -245,7 +245,7 @@ class LettingGoTest {
         node.look();
 
         assertThat(node.effects.getFirst()).isEqualTo(
-                new HandsEffect.GuardUntil(node.hands.lease().untilBootNanos() + GUARD));
+                new NodeEffect.GuardUntil(node.hands.lease().untilBootNanos() + GUARD));
         assertThat(node.begun()).isEqualTo("start db");
     }
 
@@ -263,19 +263,19 @@ class LettingGoTest {
     void theDeadlineDoesNotMoveWhileItLetsGo() {
         node.running("db");
         node.pass(OneNode.LEASE);
-        assertThat(node.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
 
         node.renew();
-        assertThat(node.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
 
         node.isolated("db");
-        assertThat(node.guard()).isEqualTo(HandsEffect.GuardUntil.NOTHING);
+        assertThat(node.guard()).isEqualTo(NodeEffect.GuardUntil.NOTHING);
     }
 
     @Test
     void nothingIsGuardedWhenNothingIsHeld() {
         node.renew();
-        assertThat(node.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
 
         node.running("db");
         story.adopt(fresh(stop("n1", 1, "db")));
@@ -284,7 +284,7 @@ class LettingGoTest {
         story.apply(node.submitted().getLast().command());
         node.look();
 
-        assertThat(node.guard()).isEqualTo(HandsEffect.GuardUntil.NOTHING);
+        assertThat(node.guard()).isEqualTo(NodeEffect.GuardUntil.NOTHING);
     }
 
     @Test
@@ -300,21 +300,21 @@ class LettingGoTest {
         story.ended(1, 0);
         node.look();
 
-        assertThat(node.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
         node.pass(OneNode.LEASE);
         assertThat(node.isolated()).isEqualTo("db");
     }
 
     @Test
     void theDeadlineOfAnEarlierLifeIsUntouchedUntilAllHasBeenLookedAt() {
-        var heir = OneNode.member(Heirloom.GUARDED_RESOURCES);
+        var heir = OneNode.member(Leftover.GUARDED_RESOURCES);
         heir.story.adopt(fresh(probe("n1", 1, "db")));
         heir.look();
         heir.renew();
-        assertThat(heir.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
 
         heir.ended(1, ExitCode.OK);
-        assertThat(heir.all(HandsEffect.GuardUntil.class)).isEmpty();
+        assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
         heir.story.apply(heir.submitted().getLast().command());
         heir.look();
 
@@ -325,7 +325,7 @@ class LettingGoTest {
     /** Found by the exhaustive search: n2 waits for the old deadline, and may start when that is over. */
     @Test
     void theDeadlineOfAnEarlierLifeStandsForWhatWasGivenAwayUntilItIsStopped() {
-        var heir = OneNode.member(Heirloom.GUARDED_RESOURCES);
+        var heir = OneNode.member(Leftover.GUARDED_RESOURCES);
         heir.story.adopt(fresh(start("n2", 1, "db")));
         heir.story.adopt(carried(heir.story.action(1)), fresh(probe("n1", 1, "db")));
         heir.look();
@@ -333,14 +333,14 @@ class LettingGoTest {
         heir.commit();
 
         heir.renew();
-        assertThat(heir.all(HandsEffect.GuardUntil.class)).isEmpty();
-        assertThat(heir.hands.self().heirloom()).isEqualTo(Heirloom.GUARDED_RESOURCES);
+        assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
+        assertThat(heir.hands.self().leftover()).isEqualTo(Leftover.GUARDED_RESOURCES);
 
         heir.story.adopt(carried(heir.story.action(1)), fresh(stop("n1", 1, "db")));
         heir.look();
         heir.ended(2, ExitCode.OK);
         heir.commit();
 
-        assertThat(heir.hands.self().heirloom()).isEqualTo(Heirloom.NOTHING);
+        assertThat(heir.hands.self().leftover()).isEqualTo(Leftover.NOTHING);
     }
 }

@@ -37,7 +37,7 @@ class MigratingTest {
         node.look();
 
         assertThat(node.begun()).isEqualTo("migrate_to db");
-        assertThat(node.all(HandsEffect.RunAction.class).getFirst().call().meta())
+        assertThat(node.all(NodeEffect.RunAction.class).getFirst().call().meta())
                 .containsEntry("migrate_source", "n1").containsEntry("migrate_target", "n2");
     }
 
@@ -82,7 +82,7 @@ class MigratingTest {
                 fresh(half(Task.MIGRATE_FROM, "n1", "n2", "n1"), 1));
         node.look();
 
-        node.tell(new HandsEvent.LeaseEnded(i(1), "cut off"));
+        node.tell(new NodeEvent.LeaseEnded(i(1), "cut off"));
 
         assertThat(node.isolated()).isEqualTo("db");
     }

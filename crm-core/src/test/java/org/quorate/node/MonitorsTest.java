@@ -39,7 +39,7 @@ class MonitorsTest {
     private long begin() {
         story.adopt(fresh(monitor("n1", 1, "db")));
         node.look();
-        var begun = node.all(HandsEffect.StartMonitor.class);
+        var begun = node.all(NodeEffect.StartMonitor.class);
         assertThat(begun).hasSize(1);
         return begun.getFirst().ticket();
     }
@@ -52,7 +52,7 @@ class MonitorsTest {
     }
 
     private void reported(long ticket, ExitCode exit) {
-        node.tell(new HandsEvent.MonitorReported(ticket, new AgentOutcome.Exited(exit, "", ""),
+        node.tell(new NodeEvent.MonitorReported(ticket, new AgentOutcome.Exited(exit, "", ""),
                 Duration.ZERO));
     }
 
@@ -103,7 +103,7 @@ class MonitorsTest {
 
         reported(second, ExitCode.NOT_RUNNING);
         assertThat(node.commands()).isEmpty();
-        node.tell(new HandsEvent.Answered(first, story.apply(first.command())));
+        node.tell(new NodeEvent.Answered(first, story.apply(first.command())));
         node.look();
         node.commit();
 
@@ -118,9 +118,9 @@ class MonitorsTest {
 
         reported(ticket, ExitCode.OK);
         assertThat(node.commands()).isEmpty();
-        node.tell(new HandsEvent.NotAnswered(failure, "no leader"));
+        node.tell(new NodeEvent.NotAnswered(failure, "no leader"));
         assertThat(node.commands()).isEmpty();
-        node.tell(new HandsEvent.Answered(failure, story.apply(failure.command())));
+        node.tell(new NodeEvent.Answered(failure, story.apply(failure.command())));
         assertThat(node.commands()).hasSize(1);
         node.commit();
 
@@ -139,7 +139,7 @@ class MonitorsTest {
         }
 
         var monitor = Optional.ofNullable(node.hands.monitors().get(ticket)).orElseThrow();
-        assertThat(monitor.waiting()).hasSizeLessThanOrEqualTo(HandsState.RunningMonitor.MOST_WAITING)
+        assertThat(monitor.waiting()).hasSizeLessThanOrEqualTo(LocalState.RunningMonitor.MOST_WAITING)
                 .last().satisfies(last -> assertThat(last.exit()).isZero());
     }
 
@@ -170,8 +170,8 @@ class MonitorsTest {
         story.adopt(fresh(stop("n1", 1, "db")));
 
         node.look();
-        assertThat(node.all(HandsEffect.CancelMonitor.class))
-                .containsExactly(new HandsEffect.CancelMonitor(ticket));
+        assertThat(node.all(NodeEffect.CancelMonitor.class))
+                .containsExactly(new NodeEffect.CancelMonitor(ticket));
 
         reported(ticket, ExitCode.NOT_RUNNING);
         assertThat(node.commands()).isEmpty();
@@ -184,13 +184,13 @@ class MonitorsTest {
         story.adopt(fresh(monitor("n1", 1, "db")), fresh(monitor("n1", 1, "fs")),
                 fresh(monitor("n1", 1, "web")));
         node.look();
-        var begun = node.all(HandsEffect.StartMonitor.class);
+        var begun = node.all(NodeEffect.StartMonitor.class);
         story.adopt(fresh(stop("n1", 1, "fs")));
 
         node.look();
 
-        assertThat(node.all(HandsEffect.CancelMonitor.class))
-                .containsExactly(new HandsEffect.CancelMonitor(begun.get(1).ticket()));
+        assertThat(node.all(NodeEffect.CancelMonitor.class))
+                .containsExactly(new NodeEffect.CancelMonitor(begun.get(1).ticket()));
         assertThat(node.hands.monitors()).hasSize(2);
     }
 
@@ -215,7 +215,7 @@ class MonitorsTest {
 
         node.look();
 
-        assertThat(node.all(HandsEffect.CancelMonitor.class)).hasSize(1);
+        assertThat(node.all(NodeEffect.CancelMonitor.class)).hasSize(1);
         assertThat(node.hands.actions().failed()).isEmpty();
         node.commit();
         assertThat(story.resource("db").on(n("n1")).operations()).containsOnlyKeys("start_0");
@@ -228,8 +228,8 @@ class MonitorsTest {
 
         node.look();
 
-        assertThat(node.all(HandsEffect.CancelMonitor.class))
-                .containsExactly(new HandsEffect.CancelMonitor(ticket));
+        assertThat(node.all(NodeEffect.CancelMonitor.class))
+                .containsExactly(new NodeEffect.CancelMonitor(ticket));
     }
 
     @Test

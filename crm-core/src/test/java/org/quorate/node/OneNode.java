@@ -12,7 +12,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
-import org.quorate.node.HandsState.Heirloom;
+import org.quorate.node.LocalState.Leftover;
 import org.quorate.state.Command;
 import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
@@ -26,56 +26,56 @@ final class OneNode {
     static final Duration BUDGET = Duration.ofMillis(200);
 
     final Story story;
-    final List<HandsEffect> effects = new ArrayList<>();
-    HandsState hands;
+    final List<NodeEffect> effects = new ArrayList<>();
+    LocalState hands;
     long now = 1_000_000_000L;
 
-    private OneNode(Story story, Heirloom heirloom, long guardedUntil) {
+    private OneNode(Story story, Leftover leftover, long guardedUntil) {
         this.story = story;
-        hands = HandsState
-                .initial(new HandsState.Self(n("n1"), "life-n1-1", Story.TRAITS, heirloom, guardedUntil));
+        hands = LocalState
+                .initial(new LocalState.Self(n("n1"), "life-n1-1", Story.TRAITS, leftover, guardedUntil));
     }
 
     /** A node that has not joined yet, in a cluster where others have. */
     static OneNode outside(Story story) {
-        return new OneNode(story, Heirloom.NOTHING, Long.MIN_VALUE);
+        return new OneNode(story, Leftover.NOTHING, Long.MIN_VALUE);
     }
 
     /** A member with a lease, in a cluster of three. */
     static OneNode member() {
-        return member(Heirloom.NOTHING);
+        return member(Leftover.NOTHING);
     }
 
-    static OneNode member(Heirloom heirloom) {
-        return member(new OneNode(new Story(), heirloom, Long.MIN_VALUE), Story.TRAITS);
+    static OneNode member(Leftover leftover) {
+        return member(new OneNode(new Story(), leftover, Long.MIN_VALUE), Story.TRAITS);
     }
 
     /** One whose earlier life left resources, guarded until then. */
     static OneNode heir(long guardedUntil) {
-        return member(new OneNode(new Story(), Heirloom.GUARDED_RESOURCES, guardedUntil), Story.TRAITS);
+        return member(new OneNode(new Story(), Leftover.GUARDED_RESOURCES, guardedUntil), Story.TRAITS);
     }
 
     /** A member of a cluster whose nodes all have this version. */
     static OneNode upgraded() {
-        return member(new OneNode(new Story(), Heirloom.NOTHING, Long.MIN_VALUE), new NodeStatus.Traits(
+        return member(new OneNode(new Story(), Leftover.NOTHING, Long.MIN_VALUE), new NodeStatus.Traits(
                 Story.TRAITS.kind(), Story.TRAITS.isolation(), FeatureLevel.NEWEST));
     }
 
     private static OneNode member(OneNode node, NodeStatus.Traits traits) {
-        node.tell(new HandsEvent.Woken());
+        node.tell(new NodeEvent.Woken());
         for (var name : List.of("n1", "n2", "n3")) {
             node.story.apply(Story.joined(name, 1, traits));
         }
         node.story.configure(Story.primitive("db"));
         var join = node.submitted().getFirst();
         node.look();
-        node.tell(new HandsEvent.Answered(join, new Outcome.Accepted(1)));
+        node.tell(new NodeEvent.Answered(join, new Outcome.Accepted(1)));
         node.renew();
         return node;
     }
 
-    List<HandsEffect> tell(HandsEvent event) {
-        var step = Hands.step(hands, event, new Now(Story.NOON.plusNanos(now), now));
+    List<NodeEffect> tell(NodeEvent event) {
+        var step = NodeController.step(hands, event, new Now(Story.NOON.plusNanos(now), now));
         hands = step.state();
         effects.clear();
         effects.addAll(step.effects());
@@ -83,23 +83,23 @@ final class OneNode {
     }
 
     /** Sees the state as it is. */
-    List<HandsEffect> look() {
-        return tell(new HandsEvent.Applied(story.state()));
+    List<NodeEffect> look() {
+        return tell(new NodeEvent.Applied(story.state()));
     }
 
-    List<HandsEffect> renew() {
-        return tell(new HandsEvent.LeaseHeld(i(1), now + LEASE.toNanos()));
+    List<NodeEffect> renew() {
+        return tell(new NodeEvent.LeaseHeld(i(1), now + LEASE.toNanos()));
     }
 
-    List<HandsEffect> pass(Duration time) {
+    List<NodeEffect> pass(Duration time) {
         now += time.toNanos();
-        return tell(new HandsEvent.Woken());
+        return tell(new NodeEvent.Woken());
     }
 
     /** The action of that number ends here. */
-    List<HandsEffect> ended(int number, ExitCode exit) {
+    List<NodeEffect> ended(int number, ExitCode exit) {
         return tell(
-                new HandsEvent.ActionEnded(story.action(number).id(), new AgentOutcome.Exited(exit, "", ""),
+                new NodeEvent.ActionEnded(story.action(number).id(), new AgentOutcome.Exited(exit, "", ""),
                         Duration.ofMillis(5)));
     }
 
@@ -108,7 +108,7 @@ final class OneNode {
         var submit = submitted().getLast();
         var outcome = story.apply(submit.command());
         look();
-        tell(new HandsEvent.Answered(submit, outcome));
+        tell(new NodeEvent.Answered(submit, outcome));
     }
 
     /** Runs db here, known to all, without its start in the transition any more. */
@@ -124,17 +124,17 @@ final class OneNode {
         return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    List<HandsEffect.Submit> submitted() {
-        return all(HandsEffect.Submit.class);
+    List<NodeEffect.Submit> submitted() {
+        return all(NodeEffect.Submit.class);
     }
 
     List<Command> commands() {
-        return submitted().stream().map(HandsEffect.Submit::command).toList();
+        return submitted().stream().map(NodeEffect.Submit::command).toList();
     }
 
     /** {@code start db, stop web}. */
     String begun() {
-        return all(HandsEffect.RunAction.class).stream()
+        return all(NodeEffect.RunAction.class).stream()
                 .map(run -> run.call().action().name().toLowerCase(java.util.Locale.ROOT) + " "
                         + run.call().resource())
                 .collect(Collectors.joining(", "));
@@ -142,28 +142,28 @@ final class OneNode {
 
     /** {@code web ip | db}: the chains in which resources are isolated. */
     String isolated() {
-        return all(HandsEffect.Isolate.class).stream().flatMap(isolate -> isolate.chains().stream())
+        return all(NodeEffect.Isolate.class).stream().flatMap(isolate -> isolate.chains().stream())
                 .map(chain -> chain.stream().map(call -> call.resource()).collect(Collectors.joining(" ")))
                 .sorted().collect(Collectors.joining(" | "));
     }
 
-    List<HandsEffect> isolated(String resource) {
-        return tell(new HandsEvent.Isolated(new ResourceId(resource), "stopped"));
+    List<NodeEffect> isolated(String resource) {
+        return tell(new NodeEvent.Isolated(new ResourceId(resource), "stopped"));
     }
 
-    List<HandsEffect> refused(HandsEffect.Submit submit) {
-        return tell(new HandsEvent.Answered(submit, new Outcome.Refused(List.of())));
+    List<NodeEffect> refused(NodeEffect.Submit submit) {
+        return tell(new NodeEvent.Answered(submit, new Outcome.Refused(List.of())));
     }
 
     /** Which deadline the guardian was given in this step. */
     long guard() {
-        var guards = all(HandsEffect.GuardUntil.class);
+        var guards = all(NodeEffect.GuardUntil.class);
         assertThat(guards).hasSize(1);
         return guards.getFirst().bootNanos();
     }
 
-    boolean isIn(HandsState.Intent intent) {
-        return hands.phase().equals(new HandsState.Phase.In(i(1), intent));
+    boolean isIn(LocalState.Intent intent) {
+        return hands.phase().equals(new LocalState.Phase.In(i(1), intent));
     }
 
     Configuration configuration() {

@@ -41,7 +41,7 @@ class PromotedInstancesHandsTest {
 
     /** {@code demote db:0, stop db:0}. */
     private static String letGo(OneNode node) {
-        return node.all(HandsEffect.Isolate.class).stream().flatMap(isolate -> isolate.chains().stream())
+        return node.all(NodeEffect.Isolate.class).stream().flatMap(isolate -> isolate.chains().stream())
                 .flatMap(chain -> chain.stream().map(call -> call.action().word() + " " + call.resource()))
                 .collect(Collectors.joining(", "));
     }
@@ -88,7 +88,7 @@ class PromotedInstancesHandsTest {
         node.look();
 
         assertThat(node.begun()).isEmpty();
-        var asked = node.all(HandsEffect.Ask.class);
+        var asked = node.all(NodeEffect.Ask.class);
         assertThat(asked).hasSize(1);
         assertThat(asked.getFirst().question().owners()).containsExactly(new Owner(n("n2"), i(1)));
     }
@@ -121,6 +121,6 @@ class PromotedInstancesHandsTest {
         heir.ended(1, ExitCode.PROMOTED);
         heir.commit();
 
-        assertThat(Survey.goesOn(heir.hands)).isTrue();
+        assertThat(LeftoverProbes.goesOn(heir.hands)).isTrue();
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.Resource;
-import org.quorate.node.HandsEffect.Submit;
+import org.quorate.node.NodeEffect.Submit;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.FeatureLevel;
@@ -45,7 +45,7 @@ class TellingTogetherTest {
                 .allMatch(Command.ActionResult.class::isInstance);
 
         var outcome = node.story.apply(apart.getFirst().command());
-        node.tell(new HandsEvent.Answered(apart.getFirst(), outcome));
+        node.tell(new NodeEvent.Answered(apart.getFirst(), outcome));
 
         assertThat(node.commands()).singleElement().isInstanceOfSatisfying(Command.ActionResults.class,
                 together -> assertThat(together.results()).hasSize(MANY - Offers.MOST_APART));

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.quorate.controller.DcEvent;
+import org.quorate.dc.DcEvent;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
@@ -36,7 +36,7 @@ import org.quorate.state.Story;
  */
 final class TinyCluster {
 
-    static final Duration DEAD_AFTER = Duration.ofMillis(500);
+    static final Duration FAILURE_DETECTION = Duration.ofMillis(500);
     private static final Duration LEASE = Duration.ofMillis(300);
     private static final Duration BEAT = Duration.ofMillis(20);
     private static final long COMMIT = Duration.ofMillis(1).toNanos();
@@ -204,16 +204,16 @@ final class TinyCluster {
         if (!node.isConnected()) {
             var silent = now - lastAnswer.getOrDefault(owner, now);
             lastAnswer.putIfAbsent(owner, now);
-            if (known.isMember() && silent >= DEAD_AFTER.toNanos()) {
+            if (known.isMember() && silent >= FAILURE_DETECTION.toNanos()) {
                 nodes.values()
                         .forEach(other -> other.dc(new DcEvent.NodeSilent(node.name(), known.incarnation(),
                                 "silent")));
             }
         } else if (known.incarnation().equals(incarnation) && known.isMember()) {
             lastAnswer.put(owner, now);
-            node.hands(new HandsEvent.LeaseHeld(incarnation, now + LEASE.toNanos()));
+            node.hands(new NodeEvent.LeaseHeld(incarnation, now + LEASE.toNanos()));
         } else if (known.incarnation().equals(incarnation) && known.presence() == Presence.LOST) {
-            node.hands(new HandsEvent.DeclaredLost(incarnation));
+            node.hands(new NodeEvent.DeclaredLost(incarnation));
         }
         node.clearQuestions(question -> question.owners().stream().allMatch(
                 other -> now - lastAnswer.getOrDefault(other, now) >= question.leastAge().toNanos()));

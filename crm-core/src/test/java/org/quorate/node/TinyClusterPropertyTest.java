@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.model.ConfigurationEdit.PutResource;
 import org.quorate.model.ConfigurationEdit.SetNodeAttribute;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 

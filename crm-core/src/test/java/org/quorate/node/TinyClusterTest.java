@@ -13,8 +13,8 @@ import org.quorate.model.ConfigurationEdit.SetNodeAttribute;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.EditResult;
 import org.quorate.model.Parameter;
-import org.quorate.node.HandsState.Phase;
-import org.quorate.scheduler.situation.Rewriting;
+import org.quorate.node.LocalState.Phase;
+import org.quorate.decision.situation.Rewriting;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Story;
@@ -239,7 +239,7 @@ class TinyClusterTest {
     void aNodeLeavesInGoodOrder() {
         var from = owner();
 
-        cluster.node(from).hands(new HandsEvent.LeaveAsked());
+        cluster.node(from).hands(new NodeEvent.LeaveAsked());
         moved(from);
         cluster.until("the end of its daemon", () -> cluster.node(from).phase() instanceof Phase.Gone);
 

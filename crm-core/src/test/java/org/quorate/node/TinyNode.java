@@ -14,17 +14,17 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
-import org.quorate.controller.Controller;
-import org.quorate.controller.DcEffect;
-import org.quorate.controller.DcEvent;
-import org.quorate.controller.DcState;
+import org.quorate.dc.Controller;
+import org.quorate.dc.DcEffect;
+import org.quorate.dc.DcEvent;
+import org.quorate.dc.DcState;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.model.ResourceId;
-import org.quorate.node.HandsState.Heirloom;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Leftover;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.state.ActionId;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
@@ -44,10 +44,10 @@ final class TinyNode {
     private final SortedMap<Long, Watch> watches = new TreeMap<>();
     private final SortedMap<ActionId, TakeoverQuestion> questions = new TreeMap<>();
     private final Set<ActionId> running = new HashSet<>();
-    private HandsState hands;
+    private LocalState hands;
     private DcState dc;
     private Incarnation incarnation = Incarnation.NONE;
-    private long guard = HandsEffect.GuardUntil.NOTHING;
+    private long guard = NodeEffect.GuardUntil.NOTHING;
     private boolean isUp = true;
     private boolean isCut;
     private int life;
@@ -56,12 +56,12 @@ final class TinyNode {
     TinyNode(TinyCluster cluster, NodeName name) {
         this.cluster = cluster;
         this.name = name;
-        hands = HandsState.initial(self(Heirloom.NOTHING));
+        hands = LocalState.initial(self(Leftover.NOTHING));
         dc = DcState.initial(name);
     }
 
-    private HandsState.Self self(Heirloom heirloom) {
-        return new HandsState.Self(name, name + "-" + ++life, Story.TRAITS, heirloom);
+    private LocalState.Self self(Leftover leftover) {
+        return new LocalState.Self(name, name + "-" + ++life, Story.TRAITS, leftover);
     }
 
     void begin() {
@@ -116,7 +116,7 @@ final class TinyNode {
         questions.clear();
         running.clear();
         incarnation = Incarnation.NONE;
-        hands = HandsState.initial(self(active.isEmpty() ? Heirloom.NOTHING : Heirloom.GUARDED_RESOURCES));
+        hands = LocalState.initial(self(active.isEmpty() ? Leftover.NOTHING : Leftover.GUARDED_RESOURCES));
         dc = DcState.initial(name);
         begin();
     }
@@ -150,7 +150,7 @@ final class TinyNode {
 
     void catchUp() {
         if (isConnected()) {
-            hands(new HandsEvent.Applied(cluster.state()));
+            hands(new NodeEvent.Applied(cluster.state()));
             dc(new DcEvent.Applied(cluster.state()));
         }
     }
@@ -159,12 +159,12 @@ final class TinyNode {
         dc(new DcEvent.LeadershipChanged(isConnected() ? leadership : new Leadership.NoLeader()));
     }
 
-    void hands(HandsEvent event) {
+    void hands(NodeEvent event) {
         if (!isUp) {
             return;
         }
         var mine = life;
-        var step = Hands.step(hands, event, new Now(cluster.wall(), cluster.now()));
+        var step = NodeController.step(hands, event, new Now(cluster.wall(), cluster.now()));
         hands = step.state();
         step.effects().forEach(effect -> perform(effect, mine));
     }
@@ -199,37 +199,37 @@ final class TinyNode {
         }
     }
 
-    private void perform(HandsEffect effect, int mine) {
+    private void perform(NodeEffect effect, int mine) {
         switch (effect) {
-            case HandsEffect.RunAction(var action, var call) -> {
+            case NodeEffect.RunAction(var action, var call) -> {
                 running.add(action);
                 cluster.in(AGENT, () -> alive(mine, () -> runEnded(action, call)));
             }
-            case HandsEffect.KillAction(var action) -> running.remove(action);
-            case HandsEffect.RunFence _ -> throw new AssertionError("nothing to fence with");
-            case HandsEffect.StartMonitor(var ticket, var call, _) -> {
+            case NodeEffect.KillAction(var action) -> running.remove(action);
+            case NodeEffect.RunFence _ -> throw new AssertionError("nothing to fence with");
+            case NodeEffect.StartMonitor(var ticket, var call, _) -> {
                 var exit = run(call);
                 watches.put(ticket, new Watch(call, exit));
                 cluster.in(AGENT, () -> alive(mine, () -> report(ticket, exit)));
             }
-            case HandsEffect.CancelMonitor(var ticket) -> watches.remove(ticket);
-            case HandsEffect.Submit submit -> cluster.offer(this, submit.command(),
-                    outcome -> alive(mine, () -> hands(new HandsEvent.Answered(submit, outcome))),
-                    () -> alive(mine, () -> hands(new HandsEvent.NotAnswered(submit, "cut off"))));
-            case HandsEffect.Ask(var action, var question) -> questions.put(action, question);
-            case HandsEffect.Withdraw(var question) -> questions.values().removeIf(q -> q.id() == question);
-            case HandsEffect.TakeIncarnation(var taken) -> incarnation = taken;
-            case HandsEffect.GuardUntil(var until) -> {
+            case NodeEffect.CancelMonitor(var ticket) -> watches.remove(ticket);
+            case NodeEffect.Submit submit -> cluster.offer(this, submit.command(),
+                    outcome -> alive(mine, () -> hands(new NodeEvent.Answered(submit, outcome))),
+                    () -> alive(mine, () -> hands(new NodeEvent.NotAnswered(submit, "cut off"))));
+            case NodeEffect.Ask(var action, var question) -> questions.put(action, question);
+            case NodeEffect.Withdraw(var question) -> questions.values().removeIf(q -> q.id() == question);
+            case NodeEffect.TakeIncarnation(var taken) -> incarnation = taken;
+            case NodeEffect.GuardUntil(var until) -> {
                 guard = until;
-                if (until != HandsEffect.GuardUntil.NOTHING) {
+                if (until != NodeEffect.GuardUntil.NOTHING) {
                     cluster.at(until, this::guard);
                 }
             }
-            case HandsEffect.Isolate(var chains, _) -> chains.forEach(chain -> isolate(chain, mine));
-            case HandsEffect.WakeAt(var when) ->
-                cluster.at(when, () -> alive(mine, () -> hands(new HandsEvent.Woken())));
-            case HandsEffect.Exit _ -> isUp = false;
-            case HandsEffect.Say(var line) -> said.add(line);
+            case NodeEffect.Isolate(var chains, _) -> chains.forEach(chain -> isolate(chain, mine));
+            case NodeEffect.WakeAt(var when) ->
+                cluster.at(when, () -> alive(mine, () -> hands(new NodeEvent.Woken())));
+            case NodeEffect.Exit _ -> isUp = false;
+            case NodeEffect.Say(var line) -> said.add(line);
         }
     }
 
@@ -240,7 +240,7 @@ final class TinyNode {
             cluster.in(delay, () -> alive(mine, () -> {
                 var id = new ResourceId(call.resource());
                 active.remove(id);
-                hands(new HandsEvent.Isolated(id, "stopped"));
+                hands(new NodeEvent.Isolated(id, "stopped"));
             }));
         }
     }
@@ -249,7 +249,7 @@ final class TinyNode {
         var outcome = running.remove(action)
                 ? new AgentOutcome.Exited(run(call), "", "")
                 : new AgentOutcome.CouldNotRun("killed");
-        hands(new HandsEvent.ActionEnded(action, outcome, AGENT));
+        hands(new NodeEvent.ActionEnded(action, outcome, AGENT));
     }
 
     private ExitCode run(AgentCall call) {
@@ -270,16 +270,16 @@ final class TinyNode {
 
     private void report(long ticket, ExitCode exit) {
         if (watches.containsKey(ticket)) {
-            hands(new HandsEvent.MonitorReported(ticket, new AgentOutcome.Exited(exit, "", ""), AGENT));
+            hands(new NodeEvent.MonitorReported(ticket, new AgentOutcome.Exited(exit, "", ""), AGENT));
         }
     }
 
     /** The guardian: the daemon first, then what it has left active. */
     private void guard() {
-        if (guard == HandsEffect.GuardUntil.NOTHING || cluster.now() < guard) {
+        if (guard == NodeEffect.GuardUntil.NOTHING || cluster.now() < guard) {
             return;
         }
-        guard = HandsEffect.GuardUntil.NOTHING;
+        guard = NodeEffect.GuardUntil.NOTHING;
         if (isUp) {
             killDaemon();
         }
@@ -310,7 +310,7 @@ final class TinyNode {
         for (var entry : List.copyOf(questions.entrySet())) {
             if (isConnected() && mayGo.test(entry.getValue())) {
                 questions.remove(entry.getKey());
-                hands(new HandsEvent.TakeoverCleared(entry.getKey(), entry.getValue().id()));
+                hands(new NodeEvent.TakeoverCleared(entry.getKey(), entry.getValue().id()));
             }
         }
     }

@@ -153,6 +153,7 @@ class ConfigurationChangeTest {
         story.apply(story.edit(beyond));
         story.apply(story.edit(property("failure-detection", "1h")));
 
-        assertThat(Owners.timings(beyond.configuration()).deadAfter()).isEqualTo(Duration.ofMillis(200));
+        assertThat(Owners.timings(beyond.configuration()).failureDetection())
+                .isEqualTo(Duration.ofMillis(200));
     }
 }

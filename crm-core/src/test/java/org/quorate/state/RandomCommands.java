@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.ConfigurationEdit;
-import org.quorate.scheduler.Scheduler;
+import org.quorate.decision.Scheduler;
 
 /**
  * Commands from a seed, likely and unlikely ones, valid and invalid ones, about few names, so that they meet.

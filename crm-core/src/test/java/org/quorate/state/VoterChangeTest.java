@@ -79,7 +79,7 @@ class VoterChangeTest {
 
     @Test
     void whileTheLogSaysNothingTheListIsThatOfTheSettings() {
-        var standings = Roll.standings(story.state(), new TreeSet<>(List.of(N1, N3)));
+        var standings = MembershipFacts.standings(story.state(), new TreeSet<>(List.of(N1, N3)));
 
         assertThat(voters().areKnown()).isFalse();
         assertThat(standings.votersVersion()).isEqualTo(1);
@@ -100,7 +100,7 @@ class VoterChangeTest {
         assertThat(voters().listed().get(N4)).isEqualTo(new Voters.Listed(voter("n4", 1), 2));
         assertThat(voters().former()).hasSize(3).doesNotContain(N4);
         assertThat(voters().awaited()).isEmpty();
-        assertThat(Roll.standings(story.state(), new TreeSet<>(List.of(N1))).list().since())
+        assertThat(MembershipFacts.standings(story.state(), new TreeSet<>(List.of(N1))).list().since())
                 .containsEntry(N4, 2L)
                 .containsEntry(N1, 0L);
     }
@@ -298,12 +298,12 @@ class VoterChangeTest {
     void aChangeSettlesOnlyAfterTheLongestThatSomebodyMayHoldSomething() {
         story.started("n1", 1, "db");
         ask(add("n4"));
-        var before = Roll.standings(story.state(), new TreeSet<>(List.of(N1))).list().settleWait();
+        var before = MembershipFacts.standings(story.state(), new TreeSet<>(List.of(N1))).list().settleWait();
 
         story.apply(new Command.NodeRestarting(N1, new Incarnation(1), Duration.ofSeconds(60), NOON));
 
         assertThat(before).isEqualTo(Duration.ofMillis(515));
-        assertThat(Roll.standings(story.state(), new TreeSet<>(List.of(N1))).list().settleWait())
+        assertThat(MembershipFacts.standings(story.state(), new TreeSet<>(List.of(N1))).list().settleWait())
                 .isGreaterThan(Duration.ofSeconds(60));
     }
 }

@@ -39,11 +39,11 @@ import java.time.Duration;
  * a
  * leader with long ones for so long that it stood for election, and knew of no leader, again and again.
  *
- * @param deadAfter D: a node of which a majority hears nothing for so long is dead; in [200 ms, 60 s]
+ * @param failureDetection D: a node of which a majority hears nothing for so long is dead; in [200 ms, 60 s]
  * @param lease L: how long an answer lets a node keep its resources, from the time it asked; in [D/5 * 2, D]
  * @param isolationBudget B: how long after its lease a node may take to be harmless; in [0 s, 10 min]
  */
-public record Timings(Duration deadAfter, Duration lease, Duration isolationBudget) {
+public record Timings(Duration failureDetection, Duration lease, Duration isolationBudget) {
 
     public static final Duration SHORTEST = Duration.ofMillis(200);
     public static final Duration LONGEST = Duration.ofSeconds(60);
@@ -66,8 +66,8 @@ public record Timings(Duration deadAfter, Duration lease, Duration isolationBudg
     public static final Timings DEFAULT = from(Duration.ofMillis(500));
 
     public Timings {
-        requireWithin("failure detection", deadAfter, SHORTEST, LONGEST);
-        requireWithin("lease", lease, part(deadAfter, 2, 5), deadAfter);
+        requireWithin("failure detection", failureDetection, SHORTEST, LONGEST);
+        requireWithin("lease", lease, part(failureDetection, 2, 5), failureDetection);
         requireWithin("isolation budget", isolationBudget, Duration.ZERO, LONGEST_BUDGET);
     }
 
@@ -85,7 +85,7 @@ public record Timings(Duration deadAfter, Duration lease, Duration isolationBudg
 
     /** Every node asks every voter so often. */
     public Duration heartbeatPeriod() {
-        return part(deadAfter, 1, 5);
+        return part(failureDetection, 1, 5);
     }
 
     /**
@@ -102,7 +102,7 @@ public record Timings(Duration deadAfter, Duration lease, Duration isolationBudg
 
     /** A node whose applied index stands still for so long while the log waits for it is not a member. */
     public Duration stallLimit() {
-        return part(deadAfter, 10, 1);
+        return part(failureDetection, 10, 1);
     }
 
     /** Exact, and cut off to the nanosecond; asked for with each heartbeat, so in longs alone. */
@@ -143,12 +143,12 @@ public record Timings(Duration deadAfter, Duration lease, Duration isolationBudg
 
     /** Without a word from a leader for a random time, no shorter than this, Raft elects by itself. */
     public Duration raftElection() {
-        return within(RAFT_LEAST, deadAfter.multipliedBy(4), RAFT_BETWEEN);
+        return within(RAFT_LEAST, failureDetection.multipliedBy(4), RAFT_BETWEEN);
     }
 
     /** That random time is no longer than this. */
     public Duration raftElectionAtMost() {
-        return within(RAFT_BETWEEN, deadAfter.multipliedBy(6), RAFT_MOST);
+        return within(RAFT_BETWEEN, failureDetection.multipliedBy(6), RAFT_MOST);
     }
 
     private static Duration within(Duration least, Duration wanted, Duration most) {

@@ -15,7 +15,7 @@ class TimingsTest {
     void theDefaultIsTheTableOfTheDocumentation() {
         var times = Timings.DEFAULT;
 
-        assertThat(times.deadAfter()).hasMillis(500);
+        assertThat(times.failureDetection()).hasMillis(500);
         assertThat(times.lease()).hasMillis(300);
         assertThat(times.heartbeatPeriod()).hasMillis(100);
         assertThat(times.isolationBudget()).hasMillis(200);
@@ -34,14 +34,14 @@ class TimingsTest {
     void everyAllowedFailureDetectionKeepsTheRules(long millis) {
         var times = Timings.from(Duration.ofMillis(millis));
 
-        assertThat(times.lease().plus(times.isolationBudget())).isLessThanOrEqualTo(times.deadAfter());
+        assertThat(times.lease().plus(times.isolationBudget())).isLessThanOrEqualTo(times.failureDetection());
         assertThat(times.heartbeatPeriod().multipliedBy(3)).isLessThanOrEqualTo(times.lease());
         assertThat(times.stopping()).isPositive().isLessThan(times.guarding());
         assertThat(times.guarding().plusMillis(20)).isLessThanOrEqualTo(times.isolationBudget());
         assertThat(times.takeoverWait()).isGreaterThan(times.lease().plus(times.isolationBudget()));
         assertThat(times.raftElection()).isLessThan(times.raftElectionAtMost());
         // A leader speaks after half of its shortest time; half a second for that word to arrive late.
-        for (var other : List.of(Timings.SHORTEST, Timings.DEFAULT.deadAfter(), Timings.LONGEST)) {
+        for (var other : List.of(Timings.SHORTEST, Timings.DEFAULT.failureDetection(), Timings.LONGEST)) {
             assertThat(times.raftElection().dividedBy(2).plusMillis(500))
                     .isLessThanOrEqualTo(Timings.from(other).raftElection());
             assertThat(Timings.from(other).raftElection().dividedBy(2).plusMillis(500))

@@ -5,15 +5,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import org.quorate.controller.Controller;
-import org.quorate.controller.DcEffect;
-import org.quorate.controller.DcEvent;
-import org.quorate.controller.DcState;
+import org.quorate.dc.Controller;
+import org.quorate.dc.DcEffect;
+import org.quorate.dc.DcEvent;
+import org.quorate.dc.DcState;
 import org.quorate.membership.lease.HeartbeatEvent;
-import org.quorate.node.Hands;
-import org.quorate.node.HandsEffect;
-import org.quorate.node.HandsEvent;
-import org.quorate.node.HandsState;
+import org.quorate.node.NodeController;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEvent;
+import org.quorate.node.LocalState;
 import org.quorate.node.Now;
 
 /**
@@ -27,31 +27,31 @@ final class Brain {
 
     private final Daemon daemon;
     private final Machine machine;
-    private final Deeds deeds;
+    private final SimulatedEffects performer;
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final Queue<DcEvent> undecided = new ArrayDeque<>();
-    private HandsState hands;
+    private LocalState hands;
     private DcState dc;
-    private long handsWake = NEVER;
+    private long nodeWake = NEVER;
     private long dcWake = NEVER;
     private boolean stateWaits;
     private boolean draining;
-    private final List<HandsEvent> gathered = new ArrayList<>();
+    private final List<NodeEvent> gathered = new ArrayList<>();
     private boolean gathering;
     private long slowest = USUALLY_SLOWEST;
     private long stopAtStart;
     private long slowestDecision;
     private boolean deciding;
 
-    Brain(Daemon daemon, HandsState hands, DcState dc, Deeds deeds) {
+    Brain(Daemon daemon, LocalState hands, DcState dc, SimulatedEffects performer) {
         this.daemon = daemon;
         this.machine = daemon.machine();
         this.hands = hands;
         this.dc = dc;
-        this.deeds = deeds;
+        this.performer = performer;
     }
 
-    HandsState hands() {
+    LocalState hands() {
         return hands;
     }
 
@@ -80,13 +80,13 @@ final class Brain {
             offer(() -> {
                 stateWaits = false;
                 var state = daemon.state();
-                hear(new HandsEvent.Applied(machine.world().seams().shown(daemon, state)));
+                hear(new NodeEvent.Applied(machine.world().seams().shown(daemon, state)));
                 decide(new DcEvent.Applied(state));
             });
         }
     }
 
-    void offer(HandsEvent event) {
+    void offer(NodeEvent event) {
         offer(() -> hear(event));
     }
 
@@ -127,7 +127,7 @@ final class Brain {
         }
     }
 
-    private void hear(HandsEvent event) {
+    private void hear(NodeEvent event) {
         if (gathering) {
             gathered.add(event);
         } else {
@@ -146,11 +146,12 @@ final class Brain {
         }
     }
 
-    private void step(List<HandsEvent> events) {
+    private void step(List<NodeEvent> events) {
         var before = hands;
-        var step = Hands.step(hands, events, new Now(machine.clock().wall(), machine.clock().boot()));
+        var step = NodeController.step(hands, events,
+                new Now(machine.clock().wall(), machine.clock().boot()));
         hands = step.state();
-        handsWake = NEVER;
+        nodeWake = NEVER;
         if (stopAtStart > 0 && step.effects().stream().anyMatch(this::isStart)) {
             long length = stopAtStart;
             stopAtStart = 0;
@@ -160,24 +161,24 @@ final class Brain {
         machine.world().stepped(machine, before, hands);
         for (var effect : step.effects()) {
             switch (effect) {
-                case HandsEffect.WakeAt(var when) -> wakeHands(when);
-                case HandsEffect.Say(var line) -> machine.world().trace().add(machine, () -> line);
+                case NodeEffect.WakeAt(var when) -> wakeNode(when);
+                case NodeEffect.Say(var line) -> machine.world().trace().add(machine, () -> line);
                 default -> daemon.life()
-                        .run(() -> deeds.perform(machine.world().seams().wanted(daemon, effect)));
+                        .run(() -> performer.perform(machine.world().seams().wanted(daemon, effect)));
             }
         }
     }
 
-    private boolean isStart(HandsEffect effect) {
-        return effect instanceof HandsEffect.RunAction run && machine.world().isClaim(run.call());
+    private boolean isStart(NodeEffect effect) {
+        return effect instanceof NodeEffect.RunAction run && machine.world().isClaim(run.call());
     }
 
-    private void wakeHands(long when) {
-        handsWake = when;
+    private void wakeNode(long when) {
+        nodeWake = when;
         daemon.life().at(machine.clock().worldAt(when), () -> {
-            if (handsWake == when) {
-                handsWake = NEVER;
-                step(List.of(new HandsEvent.Woken()));
+            if (nodeWake == when) {
+                nodeWake = NEVER;
+                step(List.of(new NodeEvent.Woken()));
             }
         });
     }
@@ -227,7 +228,7 @@ final class Brain {
                         + Math.clamp(Duration.between(now, when).toMillis() + 1, 0, 86_400_000L)
                                 * 1_000_000L);
                 case DcEffect.Say(var line) -> machine.world().trace().add(machine, () -> line);
-                case DcEffect.Propose(var number, var command) -> deeds.propose(number, command);
+                case DcEffect.Propose(var number, var command) -> performer.propose(number, command);
                 case DcEffect.TransferLeadership(var to) ->
                     daemon.heart().post(new HeartbeatEvent.HandOverAsked(to));
             }

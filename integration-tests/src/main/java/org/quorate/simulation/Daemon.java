@@ -5,18 +5,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
-import org.quorate.controller.DcEvent;
-import org.quorate.controller.DcState;
+import org.quorate.dc.DcEvent;
+import org.quorate.dc.DcState;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.Message;
-import org.quorate.node.HandsEffect.GuardUntil;
-import org.quorate.node.HandsEvent;
-import org.quorate.node.HandsState;
-import org.quorate.node.HandsState.Heirloom;
+import org.quorate.node.NodeEffect.GuardUntil;
+import org.quorate.node.NodeEvent;
+import org.quorate.node.LocalState;
+import org.quorate.node.LocalState.Leftover;
 import org.quorate.simulation.Entry.Call;
 import org.quorate.simulation.Entry.Content;
 import org.quorate.state.ClusterState;
@@ -36,7 +36,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
     private final Submitter submitter;
     private final Heart heart;
     private final Brain brain;
-    private final Deeds deeds;
+    private final SimulatedEffects performer;
     private final VoterKeeper keeper = new VoterKeeper(this);
     private ClusterState state = ClusterState.EMPTY;
     private long commandIndex = -1;
@@ -52,17 +52,17 @@ final class Daemon implements LogPeer.Surroundings, Site {
         log = new LogPeer(machine, world, life, this);
         submitter = new Submitter(life, world.agenda(), log::leader, this::send);
         heart = new Heart(this, new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::told);
-        deeds = new Deeds(this);
+        performer = new SimulatedEffects(this);
         var traits = new NodeStatus.Traits(machine.kind(), world.power().isGuarded(machine.name())
                 ? NodeStatus.Isolation.GUARDIAN
                 : NodeStatus.Isolation.NONE, FeatureLevel.NEWEST, machine.currentBoot());
-        var heirloom = machine.guardian().deadline() == GuardUntil.NOTHING
-                ? Heirloom.NOTHING
-                : Heirloom.GUARDED_RESOURCES;
+        var leftover = machine.guardian().deadline() == GuardUntil.NOTHING
+                ? Leftover.NOTHING
+                : Leftover.GUARDED_RESOURCES;
         brain = new Brain(this,
-                HandsState.initial(new HandsState.Self(machine.name(), machine.name() + "-" + life.number(),
-                        traits, heirloom, machine.guardian().deadline())),
-                DcState.initial(machine.name()), deeds);
+                LocalState.initial(new LocalState.Self(machine.name(), machine.name() + "-" + life.number(),
+                        traits, leftover, machine.guardian().deadline())),
+                DcState.initial(machine.name()), performer);
     }
 
     void begin() {
@@ -114,7 +114,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
     }
 
     @Override
-    public void offer(HandsEvent event) {
+    public void offer(NodeEvent event) {
         brain.offer(event);
     }
 
@@ -285,14 +285,14 @@ final class Daemon implements LogPeer.Surroundings, Site {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
                 machine.leaseTold(until);
-                brain.offer(new HandsEvent.LeaseHeld(mine, until, lease));
+                brain.offer(new NodeEvent.LeaseHeld(mine, until, lease));
             }
             case MembershipEvent.LeaseEnded(var mine, var why) -> {
                 machine.world().happened(Happening.LEASE_ENDED);
                 machine.world().trace().add(machine, () -> "lease of " + mine + " ended: " + why);
-                brain.offer(new HandsEvent.LeaseEnded(mine, why));
+                brain.offer(new NodeEvent.LeaseEnded(mine, why));
             }
-            case MembershipEvent.DeclaredLost(var mine) -> brain.offer(new HandsEvent.DeclaredLost(mine));
+            case MembershipEvent.DeclaredLost(var mine) -> brain.offer(new NodeEvent.DeclaredLost(mine));
             case MembershipEvent.LeadershipChanged(var leadership) -> {
                 machine.world().happened(Happening.LEADER_CHANGED);
                 machine.world().trace().add(machine, leadership::toString);
@@ -303,7 +303,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
             case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stood) ->
                 brain.offer(new DcEvent.NodeSilent(node, incarnation, "its log stands at " + index + " for "
                         + stood.toMillis() + " ms"));
-            case MembershipEvent.TakeoverCleared(var question) -> deeds.takeoverCleared(question);
+            case MembershipEvent.TakeoverCleared(var question) -> performer.takeoverCleared(question);
             case MembershipEvent.ContactLost _,MembershipEvent.Notice _ ->
                 machine.world().trace().add(machine, event::toString);
             case MembershipEvent.LogFailed _ -> throw new IllegalStateException("the machine says so");
@@ -312,8 +312,8 @@ final class Daemon implements LogPeer.Surroundings, Site {
 
     /** The log cannot be written: what runs here is given up, then the daemon ends. */
     void logFailed() {
-        brain.offer(new HandsEvent.LeaveAsked());
-        brain.offer(new HandsEvent.LeaseEnded(brain.hands().mine(), "the log cannot be written"));
+        brain.offer(new NodeEvent.LeaveAsked());
+        brain.offer(new NodeEvent.LeaseEnded(brain.hands().mine(), "the log cannot be written"));
         life.in(5_000_000_000L, () -> machine.exit("the log failed"));
     }
 }

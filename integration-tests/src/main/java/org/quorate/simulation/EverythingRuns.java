@@ -5,7 +5,7 @@ import org.quorate.model.Claim;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Phase;
 import org.quorate.simulation.Services.Truth;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Kind;

@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-import org.quorate.node.HandsEffect.GuardUntil;
+import org.quorate.node.NodeEffect.GuardUntil;
 
 /**
  * The small process beside the daemon: it looks at a deadline at short intervals, and when it has passed

@@ -68,7 +68,7 @@ final class Heart {
 
     /** What arrived while a long stop lasted says nothing about now. */
     void afterStop(long nanos) {
-        if (nanos > Timings.DEFAULT.deadAfter().toNanos()) {
+        if (nanos > Timings.DEFAULT.failureDetection().toNanos()) {
             step(new HeartbeatEvent.Tick());
             deafUntil = machine.world().agenda().now();
         }

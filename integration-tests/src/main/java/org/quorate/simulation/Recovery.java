@@ -3,8 +3,8 @@ package org.quorate.simulation;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
-import org.quorate.node.HandsState.Intent;
-import org.quorate.node.HandsState.Phase;
+import org.quorate.node.LocalState.Intent;
+import org.quorate.node.LocalState.Phase;
 
 /**
  * The faults have ended. What agents have lied about is put right, those that are about to lie do not, and

@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-import org.quorate.scheduler.Scheduler;
+import org.quorate.decision.Scheduler;
 import org.quorate.transition.Readiness;
 
 /** A transition carried out to its end leaves an empty next one, and an idle cluster writes nothing. */

@@ -10,7 +10,7 @@ import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
 import org.quorate.membership.lease.Step;
-import org.quorate.node.HandsEffect;
+import org.quorate.node.NodeEffect;
 import org.quorate.state.Applied;
 import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
@@ -72,7 +72,7 @@ public class Seams {
     }
 
     /** What a node's hands want done. */
-    public HandsEffect wanted(Site by, HandsEffect effect) {
+    public NodeEffect wanted(Site by, NodeEffect effect) {
         return effect;
     }
 

@@ -7,7 +7,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.Message;
-import org.quorate.node.HandsEvent;
+import org.quorate.node.NodeEvent;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
@@ -37,7 +37,7 @@ public interface Site {
 
     void post(HeartbeatEvent event);
 
-    void offer(HandsEvent event);
+    void offer(NodeEvent event);
 
     /** Offers a command to the log, a little later, once. */
     void propose(Command command);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
-import org.quorate.node.HandsEvent;
+import org.quorate.node.NodeEvent;
 import org.quorate.simulation.Manner.Vice;
 import org.quorate.simulation.Network.Kind;
 import org.quorate.simulation.Network.Way;
@@ -73,7 +73,7 @@ final class TroubleMaker {
                 daemon(world.machine(node)).ifPresent(living -> living.resultsLate(length));
             case Trouble.WallClockSet(_, var node, var by) -> setWallClock(world.machine(node), by);
             case Trouble.Leave(_, var node) -> daemon(world.machine(node))
-                    .ifPresent(living -> living.brain().offer(new HandsEvent.LeaveAsked()));
+                    .ifPresent(living -> living.brain().offer(new NodeEvent.LeaveAsked()));
             case Trouble.BadSwitch bad -> worsen(bad);
             case Trouble.ConfirmedDead(_, var length, var node) ->
                 confirmedDead(world.machine(node), length);

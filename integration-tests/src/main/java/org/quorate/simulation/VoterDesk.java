@@ -9,7 +9,7 @@ import org.quorate.model.Claim;
 import org.quorate.model.Role;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
-import org.quorate.node.HandsEvent;
+import org.quorate.node.NodeEvent;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -192,7 +192,7 @@ final class VoterDesk {
             var living = machine.daemon();
             if (living != null) {
                 machine.staysDown();
-                living.brain().offer(new HandsEvent.LeaveAsked());
+                living.brain().offer(new NodeEvent.LeaveAsked());
             }
         } else {
             if (machine.daemon() == null && ++patient % CONFIRMS == 0) {

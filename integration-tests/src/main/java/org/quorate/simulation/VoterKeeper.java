@@ -4,7 +4,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.controller.VoterDuty;
+import org.quorate.dc.VoterDuty;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.LogPeer;

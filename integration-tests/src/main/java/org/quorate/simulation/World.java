@@ -18,7 +18,7 @@ import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
 import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
-import org.quorate.node.HandsState;
+import org.quorate.node.LocalState;
 import org.quorate.simulation.Invariant.Agreed;
 import org.quorate.simulation.Trouble.Moment;
 import org.quorate.state.ActionId;
@@ -28,7 +28,7 @@ import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Outcome;
 import org.quorate.state.Owners;
-import org.quorate.state.Roll;
+import org.quorate.state.MembershipFacts;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Work;
 
@@ -164,7 +164,8 @@ final class World {
         int place = (int) state.position().index() & (ROLLS - 1);
         var known = called[place];
         if (known == null || known.state() != state) {
-            known = new Called(state, Roll.standings(state, voters), Roll.members(state));
+            known = new Called(state, MembershipFacts.standings(state, voters),
+                    MembershipFacts.members(state));
             called[place] = known;
         }
         return known;
@@ -297,7 +298,7 @@ final class World {
             quietSince = agenda.now();
             if (!newest.configuration().equals(before.configuration())) {
                 var timings = Owners.timings(newest.configuration());
-                longestTimings = timings.deadAfter().compareTo(longestTimings.deadAfter()) > 0
+                longestTimings = timings.failureDetection().compareTo(longestTimings.failureDetection()) > 0
                         ? timings
                         : longestTimings;
             }
@@ -387,7 +388,7 @@ final class World {
                 && claim(new ResourceId(call.resource())) == Claim.NOTHING);
     }
 
-    void stepped(Machine machine, HandsState before, HandsState after) {
+    void stepped(Machine machine, LocalState before, LocalState after) {
         if (!before.phase().getClass().equals(after.phase().getClass())) {
             trace.add(machine, () -> "is now " + after.phase());
         }

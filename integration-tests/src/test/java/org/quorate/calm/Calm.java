@@ -68,7 +68,7 @@ final class Calm implements AutoCloseable {
             var given = test.cluster().get(first, "/v1/metrics").orElseThrow().text("heartbeatPriority");
             var wanted = detection.isEmpty() && given.equals("none") ? PATIENCE : detection;
             if (wanted.isEmpty()) {
-                return new Calm(test, Timings.DEFAULT.deadAfter());
+                return new Calm(test, Timings.DEFAULT.failureDetection());
             }
             test.crm(first, "configure", "property", "failure-detection=" + wanted);
             test.awaitSettled();

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.quorate.crmsh.lab.Command;
+import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
@@ -27,8 +27,10 @@ record AddressWatch(List<String> lines) {
             var file = node.disk().resolve(FILE);
             Files.deleteIfExists(node.seenFromHere(file));
             node.start(
-                    Command.of("perl", "-e", new String(script.readAllBytes(), StandardCharsets.UTF_8), "--",
-                            address).loggingTo(file));
+                    LabCommand
+                            .of("perl", "-e", new String(script.readAllBytes(), StandardCharsets.UTF_8), "--",
+                                    address)
+                            .loggingTo(file));
         }
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.quorate.crmsh.lab.Command;
+import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 
 /** What daemons and the shell refuse, and whether they say so in a line that helps. */
@@ -131,7 +131,7 @@ class RefusalIT {
         var log = test.cluster().log(node).resolveSibling("second.log");
         Files.deleteIfExists(node.seenFromHere(log));
 
-        var daemon = node.start(Command.of(ClusterUnderTest.HOME.resolve("bin/quorated").toString(), "run",
+        var daemon = node.start(LabCommand.of(ClusterUnderTest.HOME.resolve("bin/quorated").toString(), "run",
                 "--settings", test.cluster().folder(node).resolve(settings).toString()).loggingTo(log));
         assertThat(daemon.waitFor(ClusterUnderTest.RECOVERY)).hasValue(1);
         assertThat(test.cluster().isUp(node)).isTrue();

@@ -3,7 +3,7 @@ package org.quorate.faults;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import org.quorate.crmsh.lab.Command;
+import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.NamespaceNode;
 
@@ -32,7 +32,7 @@ final class DelayLine {
                 + " && ip link set $end arp off || exit 1; done"
                 + " && ip link set wire address " + NOBODY + " && ip link set wire up && ip link set relay up"
                 + " && " + addresses());
-        node.start(Command.of("perl", node.disk().resolve(SCRIPT).toString(), Integer.toString(millis),
+        node.start(LabCommand.of("perl", node.disk().resolve(SCRIPT).toString(), Integer.toString(millis),
                 Integer.toString(percent), "wire", "relay", "/run/delay.pid").loggingTo(
                         node.disk().resolve("delay.log")));
     }

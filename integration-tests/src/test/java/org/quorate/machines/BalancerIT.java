@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.ClusterUnderTest;
-import org.quorate.crmsh.lab.Command;
+import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.Poller;
@@ -67,7 +67,7 @@ class BalancerIT {
     }
 
     private void serve(String name) throws IOException {
-        servers.put(name, test.node(name).start(Command.of(
+        servers.put(name, test.node(name).start(LabCommand.of(
                 ClusterUnderTest.HOME.resolve("config-examples/web-vip/web-server").toString(), "0.0.0.0",
                 "80")));
     }

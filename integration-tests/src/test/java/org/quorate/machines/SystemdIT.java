@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.ClusterUnderTest;
-import org.quorate.crmsh.lab.Command;
+import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.MachineNode;
@@ -140,7 +140,7 @@ class SystemdIT {
         int there = story(other).size();
 
         var begun = System.nanoTime();
-        serves.start(Command.of("systemctl", "reboot"));
+        serves.start(LabCommand.of("systemctl", "reboot"));
 
         test.await("the machine is off", ClusterUnderTest.RECOVERY, () -> !serves.isAlive());
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).as("%s", test.log(serves))

@@ -16,7 +16,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.policy.play.Simulation;
-import org.quorate.policy.play.Situation.Shown;
+import org.quorate.policy.play.ClusterSummary.Shown;
 import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;

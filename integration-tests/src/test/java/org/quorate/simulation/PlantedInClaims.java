@@ -9,8 +9,8 @@ import org.quorate.agent.AgentCall;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ConfigurationEdit;
-import org.quorate.node.HandsEffect;
-import org.quorate.node.HandsEvent;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEvent;
 import org.quorate.state.Action;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
@@ -244,14 +244,14 @@ final class PlantedInClaims {
     static final class PromotedGoesOn extends Seams {
 
         @Override
-        public HandsEffect wanted(Site by, HandsEffect effect) {
-            if (!(effect instanceof HandsEffect.Isolate(var chains, var deadline))) {
+        public NodeEffect wanted(Site by, NodeEffect effect) {
+            if (!(effect instanceof NodeEffect.Isolate(var chains, var deadline))) {
                 return effect;
             }
             chains.forEach(chain -> chain.stream().filter(PlantedInClaims::isDemotion)
-                    .forEach(call -> by.offer(new HandsEvent.Isolated(
+                    .forEach(call -> by.offer(new NodeEvent.Isolated(
                             new org.quorate.model.ResourceId(call.resource()), "left as it is"))));
-            return new HandsEffect.Isolate(
+            return new NodeEffect.Isolate(
                     chains.stream().map(chain -> chain.stream().filter(call -> !isDemotion(call)).toList())
                             .toList(),
                     deadline);

@@ -20,8 +20,8 @@ import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
 import org.quorate.membership.lease.Step;
-import org.quorate.node.HandsEffect.GuardUntil;
-import org.quorate.node.HandsEvent;
+import org.quorate.node.NodeEffect.GuardUntil;
+import org.quorate.node.NodeEvent;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -140,7 +140,7 @@ final class PlantedInMembership {
             if (message instanceof Message.Answer answer && answer.standing() == Standing.MEMBER
                     && by.leadership() instanceof Leadership.Follows(var leader, var _)
                     && leader.equals(from)) {
-                by.offer(new HandsEvent.LeaseHeld(answer.incarnation(), answer.sentAt() + LEASE));
+                by.offer(new NodeEvent.LeaseHeld(answer.incarnation(), answer.sentAt() + LEASE));
             }
             return message;
         }
@@ -148,7 +148,7 @@ final class PlantedInMembership {
         @Override
         public Message sent(Site by, NodeName to, Message message) {
             if (message instanceof Message.Renew renew && by.leadership() instanceof Leadership.Leads) {
-                by.offer(new HandsEvent.LeaseHeld(renew.incarnation(), renew.sentAt() + LEASE));
+                by.offer(new NodeEvent.LeaseHeld(renew.incarnation(), renew.sentAt() + LEASE));
             }
             return message;
         }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.quorate.agent.AgentAction;
 import org.quorate.model.Role;
-import org.quorate.node.HandsEffect;
+import org.quorate.node.NodeEffect;
 import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
@@ -100,11 +100,11 @@ final class PlantedInOrder {
     static final class PromotionSpared extends Seams {
 
         @Override
-        public HandsEffect wanted(Site by, HandsEffect effect) {
-            return effect instanceof HandsEffect.KillAction(var action)
+        public NodeEffect wanted(Site by, NodeEffect effect) {
+            return effect instanceof NodeEffect.KillAction(var action)
                     && by.state().progress().transition().action(action)
                             .filter(known -> is(known, Task.PROMOTE)).isPresent()
-                                    ? new HandsEffect.Say(AgentAction.PROMOTE.word() + " is spared")
+                                    ? new NodeEffect.Say(AgentAction.PROMOTE.word() + " is spared")
                                     : effect;
         }
     }

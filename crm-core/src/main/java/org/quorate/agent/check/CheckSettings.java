@@ -13,7 +13,7 @@ import org.quorate.model.Problem;
  * @param timeout   after which a look has failed; in [10 ms, 1 h]
  * @param rise      as many good looks in a row make it pass; in [1, 1000]
  * @param fall      as many failed looks in a row make it fail; in [1, 1000]
- * @param weight    0: the attribute is 1 or 0; see {@link Standing#value}
+ * @param weight    0: the attribute is 1 or 0; see {@link CheckState#value}
  */
 public record CheckSettings(Subject subject, String attribute, Duration timeout, int rise, int fall,
         int weight, Beginning beginning) {

@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentMetadata;
-import org.quorate.agent.trial.Subject.Answer;
+import org.quorate.agent.trial.TriedAgent.Answer;
 
 /**
  * Starts, watches, kills and stops what an agent runs, each as a cluster would, and each answer is compared
@@ -15,10 +15,10 @@ public final class Trial {
     private static final String STOP_NEEDED = "with 0: a node on which a stop fails is fenced";
 
     private final Contract contract;
-    private final Subject subject;
-    private final Consumer<Finding> findings;
+    private final TriedAgent subject;
+    private final Consumer<TrialFinding> findings;
 
-    private Trial(Contract contract, Subject subject, Consumer<Finding> findings) {
+    private Trial(Contract contract, TriedAgent subject, Consumer<TrialFinding> findings) {
         this.contract = contract;
         this.subject = subject;
         this.findings = findings;
@@ -39,8 +39,8 @@ public final class Trial {
      *
      * @param findings gets each step's as soon as it is known
      */
-    public static void run(Contract contract, Roles roles, Manners manners, Subject subject,
-            Consumer<Finding> findings) {
+    public static void run(Contract contract, Roles roles, Manners manners, TriedAgent subject,
+            Consumer<TrialFinding> findings) {
         var trial = new Trial(contract, subject, findings);
         if (manners == Manners.STOP_FIRST) {
             trial.mustEnd("stop before start", AgentAction.STOP, STOP_NEEDED);
@@ -66,7 +66,7 @@ public final class Trial {
         var step = contract.look() + " before start";
         if (subject.ask(AgentAction.MONITOR) instanceof Answer.Ended(int status, var said)
                 && (contract.isUp(status) || status == 8)) {
-            findings.accept(Finding.wrong(step, ended(status, said)
+            findings.accept(TrialFinding.wrong(step, ended(status, said)
                     + ": it runs, though nothing was started. If"
                     + " it does, nothing was done to it: stop it first, or say 'crm -F ra ...' to have it"
                     + " stopped. If it does not, its "
@@ -79,26 +79,26 @@ public final class Trial {
     }
 
     /** Whether it tells of the actions that every agent has (OCF 1.1, section 4). */
-    public static Finding described(AgentMetadata metadata) {
+    public static TrialFinding described(AgentMetadata metadata) {
         var step = AgentAction.META_DATA.word();
         var missing = Stream.of(AgentAction.START, AgentAction.STOP, AgentAction.MONITOR,
                 AgentAction.META_DATA, AgentAction.VALIDATE_ALL).filter(action -> !metadata.supports(action))
                 .map(AgentAction::word).toList();
         return missing.isEmpty()
-                ? Finding.right(step)
-                : Finding.odd(step, "it does not list " + String.join(", ", missing)
+                ? TrialFinding.right(step)
+                : TrialFinding.odd(step, "it does not list " + String.join(", ", missing)
                         + " among its actions, which every agent has to have");
     }
 
     /** Whether it takes its parameters. */
-    public static Finding validated(Subject subject) {
+    public static TrialFinding validated(TriedAgent subject) {
         var step = AgentAction.VALIDATE_ALL.word();
         var answer = subject.ask(AgentAction.VALIDATE_ALL);
         return switch (answer) {
-            case Answer.Ended(int status, _) when status == 0 -> Finding.right(step);
-            case Answer.Ended(int status, _) when status == 3 -> Finding.odd(step,
+            case Answer.Ended(int status, _) when status == 0 -> TrialFinding.right(step);
+            case Answer.Ended(int status, _) when status == 3 -> TrialFinding.odd(step,
                     "it has no such action, so that wrong parameters are found by a failed start only");
-            case Answer.Ended _,Answer.None _ -> Finding.wrong(step, of(answer) + ". "
+            case Answer.Ended _,Answer.None _ -> TrialFinding.wrong(step, of(answer) + ". "
                     + right("with 0 where its parameters are right: give others, or mend what it names"));
         };
     }
@@ -108,8 +108,8 @@ public final class Trial {
             var step = contract.look() + " promoted";
             var answer = subject.ask(AgentAction.MONITOR);
             findings.accept(answer instanceof Answer.Ended(int status, _) && (status == 8 || status == 191)
-                    ? Finding.right(step)
-                    : Finding.wrong(step, of(answer) + ". " + right("with 8 while it is promoted")));
+                    ? TrialFinding.right(step)
+                    : TrialFinding.wrong(step, of(answer) + ". " + right("with 8 while it is promoted")));
         }
         mustEnd("demote", AgentAction.DEMOTE, "with 0 once it runs without being promoted");
         seesItRun(contract.look() + " demoted");
@@ -125,7 +125,9 @@ public final class Trial {
                 || status == 8);
         findings.accept(isMissed
                 ? missed(step, of(answer))
-                : answer instanceof Answer.None(var why) ? Finding.wrong(step, why) : Finding.right(step));
+                : answer instanceof Answer.None(var why)
+                        ? TrialFinding.wrong(step, why)
+                        : TrialFinding.right(step));
         mustEnd("stop when killed", AgentAction.STOP, STOP_NEEDED);
         if (mustEnd("start when killed", AgentAction.START,
                 "with 0 once it runs; what the dead one left must not"
@@ -135,13 +137,14 @@ public final class Trial {
     }
 
     /** An agent may keep what is no process, and have processes beside it; an init script has a service. */
-    private Finding missed(String step, String answer) {
+    private TrialFinding missed(String step, String answer) {
         var killed = answer + ", though its processes were killed";
         return contract == Contract.LSB
-                ? Finding.wrong(step, killed + ": the cluster would never notice that it is down. "
+                ? TrialFinding.wrong(step, killed + ": the cluster would never notice that it is down. "
                         + right("with 3 where nothing runs; look for the process, not for a file"))
-                : Finding.odd(step, killed + ". That is right for what is no process, such as an address; the"
-                        + " death of a service would never be noticed");
+                : TrialFinding.odd(step,
+                        killed + ". That is right for what is no process, such as an address; the"
+                                + " death of a service would never be noticed");
     }
 
     private void stopped() {
@@ -152,7 +155,7 @@ public final class Trial {
         seesItStopped(contract.look() + " after stop");
         var left = subject.running();
         if (!left.isEmpty()) {
-            findings.accept(Finding.wrong("nothing left", "stop left running: " + String.join(", ", left)
+            findings.accept(TrialFinding.wrong("nothing left", "stop left running: " + String.join(", ", left)
                     + "; they were killed. It has to end when they have ended: else two nodes run it"));
             subject.kill();
         }
@@ -163,15 +166,17 @@ public final class Trial {
         var answer = subject.ask(action);
         boolean isRight = answer instanceof Answer.Ended(int status, _) && status == 0;
         findings.accept(
-                isRight ? Finding.right(step) : Finding.wrong(step, of(answer) + ". " + right(right)));
+                isRight
+                        ? TrialFinding.right(step)
+                        : TrialFinding.wrong(step, of(answer) + ". " + right(right)));
         return isRight;
     }
 
     private void seesItRun(String step) {
         var answer = subject.ask(AgentAction.MONITOR);
         findings.accept(answer instanceof Answer.Ended(int status, _) && contract.isUp(status)
-                ? Finding.right(step)
-                : Finding.wrong(step, of(answer) + ". " + right("with 0 while it runs: else the cluster"
+                ? TrialFinding.right(step)
+                : TrialFinding.wrong(step, of(answer) + ". " + right("with 0 while it runs: else the cluster"
                         + " restarts it again and again")));
     }
 
@@ -179,13 +184,13 @@ public final class Trial {
         var answer = subject.ask(AgentAction.MONITOR);
         var right = right("with " + contract.stopped() + " while it is stopped");
         findings.accept(switch (answer) {
-            case Answer.Ended(int status, _) when status == contract.stopped() -> Finding.right(step);
-            case Answer.Ended(int status, var said) when contract.isDown(status) -> Finding.odd(step,
+            case Answer.Ended(int status, _) when status == contract.stopped() -> TrialFinding.right(step);
+            case Answer.Ended(int status, var said) when contract.isDown(status) -> TrialFinding.odd(step,
                     ended(status, said) + ", which is for what died and left a file behind. " + right);
-            case Answer.Ended(int status, _) when contract.isUp(status) -> Finding.wrong(step, of(answer)
+            case Answer.Ended(int status, _) when contract.isUp(status) -> TrialFinding.wrong(step, of(answer)
                     + ", though it is stopped: its " + contract.look() + " cannot fail, and the cluster would"
                     + " never notice that it is down. " + right);
-            case Answer.Ended _,Answer.None _ -> Finding.wrong(step, of(answer) + ". " + right);
+            case Answer.Ended _,Answer.None _ -> TrialFinding.wrong(step, of(answer) + ". " + right);
         });
     }
 

@@ -5,7 +5,7 @@ import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -22,7 +22,7 @@ public final class Actions {
         cluster.resources().forEach(resource -> add(cluster, resource));
     }
 
-    private static void add(Cluster cluster, Resource resource) {
+    private static void add(Cluster cluster, ScheduledResource resource) {
         switch (resource) {
             case Primitive primitive -> RoleChanges.add(cluster, primitive);
             case Group group -> addGroup(cluster, group);
@@ -37,12 +37,12 @@ public final class Actions {
         ResourceActions.point(cluster, group, Task.RUNNING);
         ResourceActions.point(cluster, group, Task.STOP);
         ResourceActions.point(cluster, group, Task.STOPPED);
-        if (group.top().is(Resource.Flag.PROMOTABLE)) {
+        if (group.top().is(ScheduledResource.Flag.PROMOTABLE)) {
             addPromotionPoints(cluster, group);
         }
     }
 
-    private static void addPromotionPoints(Cluster cluster, Resource container) {
+    private static void addPromotionPoints(Cluster cluster, ScheduledResource container) {
         ResourceActions.point(cluster, container, Task.DEMOTE);
         ResourceActions.point(cluster, container, Task.DEMOTED);
         ResourceActions.point(cluster, container, Task.PROMOTE);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.HistoryEntry;
@@ -14,7 +14,7 @@ import org.quorate.policy.cluster.Ordering.End;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Recorded;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FailCounts;
 import org.quorate.policy.operation.Digests;
@@ -87,7 +87,7 @@ public final class ChangedDefinitions {
         if (!node.is(Node.Flag.MAINTENANCE) && !isAvailable(node)) {
             return;
         }
-        if (resource.is(Resource.Flag.REMOVED) || resource.is(Resource.Flag.SURPLUS)) {
+        if (resource.is(ScheduledResource.Flag.REMOVED) || resource.is(ScheduledResource.Flag.SURPLUS)) {
             if (!isAnonymousInstance()) {
                 forget(node, Reason.Kind.REMOVED);
             }
@@ -117,7 +117,7 @@ public final class ChangedDefinitions {
     }
 
     private boolean isAnonymousInstance() {
-        return resource.top() instanceof Clone clone && !clone.is(Resource.Flag.UNIQUE);
+        return resource.top() instanceof Clone clone && !clone.is(ScheduledResource.Flag.UNIQUE);
     }
 
     private void forget(Node node, Reason.Kind why) {
@@ -125,17 +125,17 @@ public final class ChangedDefinitions {
     }
 
     private void replaceAgent(Node node) {
-        Unfencing.renew(cluster, resource, node);
+        UnfencingActions.renew(cluster, resource, node);
         if (resource.isActiveOn(node)) {
             ResourceActions.require(cluster, resource, Task.STOP, node, reason(Reason.Kind.CHANGED));
-            resource.set(Resource.Flag.START_PENDING);
+            resource.set(ScheduledResource.Flag.START_PENDING);
         }
         forget(node, Reason.Kind.CHANGED);
     }
 
     private void check(Node node, HistoryEntry entry) {
         if (entry.intervalMs() > 0
-                && (resource.is(Resource.Flag.MAINTENANCE) || node.is(Node.Flag.MAINTENANCE))) {
+                && (resource.is(ScheduledResource.Flag.MAINTENANCE) || node.is(Node.Flag.MAINTENANCE))) {
             cancel(node, entry, Reason.Kind.UNMANAGED);
         } else if (isDigested(entry) && changes(node, entry)
                 && new FailCounts(cluster).ofItself(resource, node).value() != 0) {
@@ -186,26 +186,26 @@ public final class ChangedDefinitions {
         var again = cluster.actions().get(resource, task, entry.intervalMs(), null);
         ResourceActions.judge(cluster, again, resource);
         again.require(reason(Reason.Kind.CHANGED));
-        Unfencing.renew(cluster, resource, node);
+        UnfencingActions.renew(cluster, resource, node);
     }
 
     private void scheduleAnew(Node node, HistoryEntry entry) {
-        Unfencing.renew(cluster, resource, node);
+        UnfencingActions.renew(cluster, resource, node);
         ResourceActions.recurring(cluster, resource, entry.task(), entry.intervalMs(), node)
-                .set(Action.Flag.RESCHEDULE);
+                .set(GraphAction.Flag.RESCHEDULE);
     }
 
     /** A stop or demotion that is needed anyway does away with the reload. */
     private void reload(Node node) {
-        Unfencing.renew(cluster, resource, node);
-        if (!resource.is(Resource.Flag.MANAGED) || resource.is(Resource.Flag.FAILED)) {
+        UnfencingActions.renew(cluster, resource, node);
+        if (!resource.is(ScheduledResource.Flag.MANAGED) || resource.is(ScheduledResource.Flag.FAILED)) {
             return;
         }
-        if (resource.is(Resource.Flag.START_PENDING)) {
+        if (resource.is(ScheduledResource.Flag.START_PENDING)) {
             ResourceActions.require(cluster, resource, Task.STOP, node, reason(Reason.Kind.CHANGED));
             return;
         }
-        resource.set(Resource.Flag.RELOADABLE);
+        resource.set(ScheduledResource.Flag.RELOADABLE);
         var reload = ResourceActions.require(cluster, resource, Task.RELOAD, node,
                 reason(Reason.Kind.CHANGED));
         for (var task : List.of(Task.STOP, Task.DEMOTE)) {

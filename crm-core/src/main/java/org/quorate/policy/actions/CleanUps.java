@@ -1,13 +1,13 @@
 package org.quorate.policy.actions;
 
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FailCounts;
 import org.quorate.state.Reason;
@@ -22,7 +22,8 @@ public final class CleanUps {
 
     /** Forgets a resource on a node, after it is stopped and before it is started anew. */
     static void forget(Cluster cluster, Primitive resource, Node node, Reason why) {
-        if (resource.is(Resource.Flag.FAILED) || node.is(Node.Flag.UNCLEAN) || !node.is(Node.Flag.ONLINE)) {
+        if (resource.is(ScheduledResource.Flag.FAILED) || node.is(Node.Flag.UNCLEAN)
+                || !node.is(Node.Flag.ONLINE)) {
             return;
         }
         ResourceActions.require(cluster, resource, Task.DELETE, node, why);
@@ -32,8 +33,10 @@ public final class CleanUps {
     }
 
     /** Ends a recurring operation. */
-    static Action cancel(Cluster cluster, Resource resource, Recurring operation, Node node, Reason why) {
-        var key = Action.key(resource.id(), operation.task(), operation.intervalMs()) + "_" + Task.CANCEL;
+    static GraphAction cancel(Cluster cluster, ScheduledResource resource, Recurring operation, Node node,
+            Reason why) {
+        var key = GraphAction.key(resource.id(), operation.task(), operation.intervalMs()) + "_"
+                + Task.CANCEL;
         var cancel = cluster.actions().named(resource, Task.CANCEL, operation.intervalMs(), node, key);
         ResourceActions.judge(cluster, cancel, resource);
         cancel.require(why);
@@ -42,7 +45,8 @@ public final class CleanUps {
     }
 
     /** Makes a node forget the failures of a resource. */
-    public static Action clearFailCount(Cluster cluster, Resource resource, Node node, Reason why) {
+    public static GraphAction clearFailCount(Cluster cluster, ScheduledResource resource, Node node,
+            Reason why) {
         return ResourceActions.require(cluster, resource, Task.CLEAR_FAILCOUNT, node, why);
     }
 
@@ -50,7 +54,7 @@ public final class CleanUps {
     static void clearFailuresOfRemoved(Cluster cluster) {
         var failures = new FailCounts(cluster);
         for (var resource : cluster.resources()) {
-            if (resource instanceof Primitive primitive && primitive.is(Resource.Flag.REMOVED)) {
+            if (resource instanceof Primitive primitive && primitive.is(ScheduledResource.Flag.REMOVED)) {
                 cluster.nodes().stream().filter(node -> node.is(Node.Flag.ONLINE)
                         && failures.ofItself(primitive, node).value() > 0)
                         .forEach(node -> clearFailuresOfRemoved(cluster, primitive, node));

@@ -2,10 +2,10 @@ package org.quorate.policy.actions;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -14,7 +14,7 @@ final class InstancePoints {
 
     private InstancePoints() {}
 
-    static void add(Cluster cluster, Resource whole, List<? extends Resource> instances) {
+    static void add(Cluster cluster, ScheduledResource whole, List<? extends ScheduledResource> instances) {
         var primitives = instances.stream().flatMap(instance -> instance.primitives().stream()).toList();
         var starts = primitives.stream().anyMatch(InstancePoints::starts);
         var stops = primitives.stream().anyMatch(InstancePoints::stops);
@@ -23,12 +23,12 @@ final class InstancePoints {
         point(cluster, whole, Task.START, starts);
         var running = point(cluster, whole, Task.RUNNING, starts);
         if (!starts && !isActive) {
-            running.clear(Action.Flag.RUNNABLE);
+            running.clear(GraphAction.Flag.RUNNABLE);
         }
         var stop = point(cluster, whole, Task.STOP, stops);
         point(cluster, whole, Task.STOPPED, stops);
         if (!restarts) {
-            stop.set(Action.Flag.MIGRATABLE);
+            stop.set(GraphAction.Flag.MIGRATABLE);
         }
     }
 
@@ -42,7 +42,8 @@ final class InstancePoints {
         point(cluster, clone, Task.DEMOTED, demotes);
     }
 
-    private static Action point(Cluster cluster, Resource whole, String task, boolean takesPlace) {
+    private static GraphAction point(Cluster cluster, ScheduledResource whole, String task,
+            boolean takesPlace) {
         var point = ResourceActions.point(cluster, whole, task);
         if (takesPlace) {
             point.require(Reason.of(Reason.Kind.ROLE, "resource", whole.id()));
@@ -50,18 +51,19 @@ final class InstancePoints {
         return point;
     }
 
-    private static boolean starts(Resource primitive) {
-        return isRequired(primitive, Task.START, action -> action.is(Action.Flag.RUNNABLE));
+    private static boolean starts(ScheduledResource primitive) {
+        return isRequired(primitive, Task.START, action -> action.is(GraphAction.Flag.RUNNABLE));
     }
 
     /** A stop that nobody carries out is implied by the fencing of its node. */
-    private static boolean stops(Resource primitive) {
+    private static boolean stops(ScheduledResource primitive) {
         return isRequired(primitive, Task.STOP,
-                action -> action.is(Action.Flag.RUNNABLE) || action.is(Action.Flag.PSEUDO));
+                action -> action.is(GraphAction.Flag.RUNNABLE) || action.is(GraphAction.Flag.PSEUDO));
     }
 
-    private static boolean isRequired(Resource primitive, String task, Predicate<Action> happens) {
+    private static boolean isRequired(ScheduledResource primitive, String task,
+            Predicate<GraphAction> happens) {
         return primitive.actions().stream().anyMatch(action -> action.task().equals(task)
-                && !action.is(Action.Flag.OPTIONAL) && happens.test(action));
+                && !action.is(GraphAction.Flag.OPTIONAL) && happens.test(action));
     }
 }

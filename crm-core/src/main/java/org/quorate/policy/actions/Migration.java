@@ -1,13 +1,13 @@
 package org.quorate.policy.actions;
 
 import org.jspecify.annotations.Nullable;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -21,16 +21,18 @@ final class Migration {
 
     private Migration() {}
 
-    static boolean isPossible(Resource resource, @Nullable Node current) {
+    static boolean isPossible(ScheduledResource resource, @Nullable Node current) {
         var next = resource.assignedTo().orElse(null);
-        return resource.is(Resource.Flag.ALLOW_MIGRATE) && resource.is(Resource.Flag.MANAGED)
-                && !resource.is(Resource.Flag.FAILED) && !resource.is(Resource.Flag.START_PENDING)
+        return resource.is(ScheduledResource.Flag.ALLOW_MIGRATE)
+                && resource.is(ScheduledResource.Flag.MANAGED)
+                && !resource.is(ScheduledResource.Flag.FAILED)
+                && !resource.is(ScheduledResource.Flag.START_PENDING)
                 && current != null && !current.is(Node.Flag.UNCLEAN)
                 && next != null && !next.is(Node.Flag.UNCLEAN);
     }
 
     /** One that is under way goes on with its second half. */
-    static void add(Cluster cluster, Resource resource, Node source, Node target) {
+    static void add(Cluster cluster, ScheduledResource resource, Node source, Node target) {
         var start = ResourceActions.offer(cluster, resource, Task.START, target);
         var stop = ResourceActions.offer(cluster, resource, Task.STOP, source);
         var isUnderWay = resource.migrationTarget().isPresent();
@@ -40,19 +42,19 @@ final class Migration {
         }
         var from = ResourceActions.offer(cluster, resource, Task.MIGRATE_FROM, target);
         describe(from, source, target);
-        start.set(Action.Flag.MIGRATABLE);
-        start.set(Action.Flag.PSEUDO);
-        stop.set(Action.Flag.MIGRATABLE);
+        start.set(GraphAction.Flag.MIGRATABLE);
+        start.set(GraphAction.Flag.PSEUDO);
+        stop.set(GraphAction.Flag.MIGRATABLE);
         order(cluster, resource, isUnderWay);
     }
 
-    private static void describe(Action action, Node source, Node target) {
-        action.set(Action.Flag.MIGRATABLE);
+    private static void describe(GraphAction action, Node source, Node target) {
+        action.set(GraphAction.Flag.MIGRATABLE);
         action.tell("migrate_source", source.name());
         action.tell("migrate_target", target.name());
     }
 
-    private static void order(Cluster cluster, Resource resource, boolean isUnderWay) {
+    private static void order(Cluster cluster, ScheduledResource resource, boolean isUnderWay) {
         var orderings = cluster.orderings();
         var first = isUnderWay ? Task.MIGRATE_FROM : Task.MIGRATE_TO;
         orderings.add(Ordering.of(End.of(resource, Task.MONITOR), End.of(resource, first), Relation.ORDERED));

@@ -3,11 +3,11 @@ package org.quorate.policy.actions;
 import java.util.EnumSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -18,8 +18,9 @@ import org.quorate.policy.cluster.Task;
  * @param task the change that is told: {@code start}, {@code stop}, {@code promote}, {@code demote}
  * @param pre null where there is no telling before, as for what fencing implies
  */
-record NotificationPoints(String task, @Nullable Action pre, @Nullable Action preDone, Action post,
-        Action postDone) {
+record NotificationPoints(String task, @Nullable GraphAction pre, @Nullable GraphAction preDone,
+        GraphAction post,
+        GraphAction postDone) {
 
     static final String TYPE = "notify_type";
     static final String OPERATION = "notify_operation";
@@ -48,17 +49,18 @@ record NotificationPoints(String task, @Nullable Action pre, @Nullable Action pr
     }
 
     /** The points of a change, where its resource wants notifications. */
-    private static Optional<NotificationPoints> around(Cluster cluster, Resource resource, String task,
+    private static Optional<NotificationPoints> around(Cluster cluster, ScheduledResource resource,
+            String task,
             String done) {
         var begin = cluster.actions().find(resource.key(task), null);
         var end = cluster.actions().find(resource.key(done), null);
-        if (begin.isEmpty() || end.isEmpty() || !resource.is(Resource.Flag.NOTIFY)) {
+        if (begin.isEmpty() || end.isEmpty() || !resource.is(ScheduledResource.Flag.NOTIFY)) {
             return Optional.empty();
         }
         var pre = point(cluster, resource, begin.get(), Task.NOTIFY, "pre");
         var preDone = point(cluster, resource, begin.get(), Task.NOTIFIED, "confirmed-pre");
-        pre.set(Action.Flag.RUNNABLE);
-        preDone.set(Action.Flag.RUNNABLE);
+        pre.set(GraphAction.Flag.RUNNABLE);
+        preDone.set(GraphAction.Flag.RUNNABLE);
         cluster.actions().order(pre, preDone, EnumSet.of(Relation.ORDERED));
         cluster.actions().order(preDone, begin.get(), EnumSet.of(Relation.ORDERED));
         var points = after(cluster, resource, task, end.get());
@@ -67,15 +69,16 @@ record NotificationPoints(String task, @Nullable Action pre, @Nullable Action pr
     }
 
     /** Only the points after what ends a change. */
-    static NotificationPoints after(Cluster cluster, Resource resource, String task, Action end) {
+    static NotificationPoints after(Cluster cluster, ScheduledResource resource, String task,
+            GraphAction end) {
         var post = point(cluster, resource, end, Task.NOTIFY, "post");
         var postDone = point(cluster, resource, end, Task.NOTIFIED, "confirmed-post");
-        if (end.is(Action.Flag.RUNNABLE)) {
-            post.set(Action.Flag.RUNNABLE);
-            postDone.set(Action.Flag.RUNNABLE);
+        if (end.is(GraphAction.Flag.RUNNABLE)) {
+            post.set(GraphAction.Flag.RUNNABLE);
+            postDone.set(GraphAction.Flag.RUNNABLE);
         } else {
-            post.clear(Action.Flag.RUNNABLE);
-            postDone.clear(Action.Flag.RUNNABLE);
+            post.clear(GraphAction.Flag.RUNNABLE);
+            postDone.clear(GraphAction.Flag.RUNNABLE);
         }
         cluster.actions().order(end, post, EnumSet.of(Relation.FIRST_IMPLIES_THEN));
         cluster.actions().order(post, postDone, EnumSet.of(Relation.FIRST_IMPLIES_THEN));
@@ -83,7 +86,8 @@ record NotificationPoints(String task, @Nullable Action pre, @Nullable Action pr
     }
 
     /** The points that were made for a change. */
-    static Optional<NotificationPoints> find(Cluster cluster, Resource resource, String task, String done) {
+    static Optional<NotificationPoints> find(Cluster cluster, ScheduledResource resource, String task,
+            String done) {
         var pre = cluster.actions().find(key(resource.id(), "pre", task), null);
         var preDone = cluster.actions().find(key(resource.id(), "confirmed-pre", task), null);
         var post = cluster.actions().find(key(resource.id(), "post", done), null);
@@ -100,20 +104,22 @@ record NotificationPoints(String task, @Nullable Action pre, @Nullable Action pr
         return isIdle(pre) && isIdle(preDone) && isIdle(post) && isIdle(postDone);
     }
 
-    private static boolean isIdle(@Nullable Action point) {
-        return point == null || (point.is(Action.Flag.OPTIONAL) && !point.is(Action.Flag.ALWAYS_IN_GRAPH));
+    private static boolean isIdle(@Nullable GraphAction point) {
+        return point == null
+                || (point.is(GraphAction.Flag.OPTIONAL) && !point.is(GraphAction.Flag.ALWAYS_IN_GRAPH));
     }
 
     static String key(String resource, String type, String operation) {
         return resource + "_" + type + "_notify_" + operation + "_0";
     }
 
-    private static Action point(Cluster cluster, Resource resource, Action around, String task, String type) {
+    private static GraphAction point(Cluster cluster, ScheduledResource resource, GraphAction around,
+            String task, String type) {
         var point = cluster.actions().named(resource, task, 0, null,
                 key(resource.id(), type, around.task()));
-        point.set(Action.Flag.PSEUDO);
-        if (!around.is(Action.Flag.OPTIONAL)) {
-            around.reason().ifPresentOrElse(point::require, () -> point.clear(Action.Flag.OPTIONAL));
+        point.set(GraphAction.Flag.PSEUDO);
+        if (!around.is(GraphAction.Flag.OPTIONAL)) {
+            around.reason().ifPresentOrElse(point::require, () -> point.clear(GraphAction.Flag.OPTIONAL));
         }
         point.tell(TYPE, type);
         point.tell(OPERATION, around.task());

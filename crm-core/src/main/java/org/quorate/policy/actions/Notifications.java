@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
 import org.quorate.model.TextMap;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
@@ -15,7 +15,7 @@ import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -39,7 +39,7 @@ public final class Notifications {
         after = told(points.post(), variables);
     }
 
-    private static TextMap told(Action point, NotifyVariables variables) {
+    private static TextMap told(GraphAction point, NotifyVariables variables) {
         return variables.values().withAll(point.meta());
     }
 
@@ -47,7 +47,7 @@ public final class Notifications {
         cluster.resources().forEach(resource -> add(cluster, resource));
     }
 
-    private static void add(Cluster cluster, Resource resource) {
+    private static void add(Cluster cluster, ScheduledResource resource) {
         switch (resource) {
             case Clone clone -> addTo(cluster, clone);
             case Bundle bundle -> bundle.inside().ifPresent(inside -> addTo(cluster, inside));
@@ -58,7 +58,7 @@ public final class Notifications {
     }
 
     private static void addTo(Cluster cluster, Clone clone) {
-        if (!clone.is(Resource.Flag.NOTIFY)) {
+        if (!clone.is(ScheduledResource.Flag.NOTIFY)) {
             return;
         }
         var isChanging = changes(clone);
@@ -100,10 +100,10 @@ public final class Notifications {
 
     private static boolean changes(Clone clone) {
         return clone.primitives().stream().flatMap(instance -> instance.actions().stream())
-                .anyMatch(action -> isChange(action) && !action.is(Action.Flag.OPTIONAL));
+                .anyMatch(action -> isChange(action) && !action.is(GraphAction.Flag.OPTIONAL));
     }
 
-    private static boolean isChange(Action action) {
+    private static boolean isChange(GraphAction action) {
         return switch (action.task()) {
             case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE -> true;
             default -> false;
@@ -112,19 +112,20 @@ public final class Notifications {
 
     private static void require(NotificationPoints points) {
         if (points.pre() != null && points.preDone() != null) {
-            points.pre().clear(Action.Flag.OPTIONAL);
-            points.preDone().clear(Action.Flag.OPTIONAL);
+            points.pre().clear(GraphAction.Flag.OPTIONAL);
+            points.preDone().clear(GraphAction.Flag.OPTIONAL);
         }
-        points.post().clear(Action.Flag.OPTIONAL);
-        points.postDone().clear(Action.Flag.OPTIONAL);
+        points.post().clear(GraphAction.Flag.OPTIONAL);
+        points.postDone().clear(GraphAction.Flag.OPTIONAL);
     }
 
     /**
      * A stop that the fencing of its node implies is told, once the node is fenced, to the instances
      * elsewhere.
      */
-    public static void afterFencing(Cluster cluster, Action stop, Primitive resource, Action fence) {
-        if (!resource.is(Resource.Flag.NOTIFY)) {
+    public static void afterFencing(Cluster cluster, GraphAction stop, Primitive resource,
+            GraphAction fence) {
+        if (!resource.is(ScheduledResource.Flag.NOTIFY)) {
             return;
         }
         var points = NotificationPoints.after(cluster, resource, Task.STOP, fence);
@@ -157,7 +158,7 @@ public final class Notifications {
     /** The changes themselves get to know all that changes. */
     private static void explain(Primitive instance, NotifyVariables variables) {
         for (var action : instance.actions()) {
-            if (isChange(action) && !action.is(Action.Flag.OPTIONAL) && action.node().isPresent()) {
+            if (isChange(action) && !action.is(GraphAction.Flag.OPTIONAL) && action.node().isPresent()) {
                 action.tell(variables.values());
             }
         }
@@ -175,7 +176,7 @@ public final class Notifications {
             }
             tell(instance, node, points.pre(), points.preDone());
             if (points.task().equals(Task.DEMOTE) || stop.isEmpty()
-                    || stop.get().is(Action.Flag.OPTIONAL)) {
+                    || stop.get().is(GraphAction.Flag.OPTIONAL)) {
                 tellAfter(instance, node);
             }
         }
@@ -187,11 +188,12 @@ public final class Notifications {
         }
         var node = instance.assignedTo().get();
         var start = find(instance, Task.START, node);
-        if (start.filter(action -> !action.is(Action.Flag.RUNNABLE)).isPresent() && isDown(instance, node)) {
+        if (start.filter(action -> !action.is(GraphAction.Flag.RUNNABLE)).isPresent()
+                && isDown(instance, node)) {
             return;
         }
         var isStarting = points.task().equals(Task.START)
-                && start.filter(action -> !action.is(Action.Flag.OPTIONAL)).isPresent();
+                && start.filter(action -> !action.is(GraphAction.Flag.OPTIONAL)).isPresent();
         if (!isStarting) {
             tell(instance, node, points.pre(), points.preDone());
         }
@@ -201,16 +203,17 @@ public final class Notifications {
     /** Whether an instance does not run on a node, or stops there now. */
     private boolean isDown(Primitive instance, Node node) {
         return !instance.isActiveOn(node)
-                || find(instance, Task.STOP, node).filter(stop -> !stop.is(Action.Flag.OPTIONAL)).isPresent();
+                || find(instance, Task.STOP, node).filter(stop -> !stop.is(GraphAction.Flag.OPTIONAL))
+                        .isPresent();
     }
 
     /** The node is fenced; nobody is there to be told. */
-    private static boolean isImplied(Action stop, Node node) {
-        return stop.is(Action.Flag.PSEUDO)
+    private static boolean isImplied(GraphAction stop, Node node) {
+        return stop.is(GraphAction.Flag.PSEUDO)
                 && (node.is(Node.Flag.UNCLEAN) || node.is(Node.Flag.REMOTE_NEEDS_RESET));
     }
 
-    private Optional<Action> find(Primitive instance, String task, Node node) {
+    private Optional<GraphAction> find(Primitive instance, String task, Node node) {
         return cluster.actions().find(instance.key(task), node);
     }
 
@@ -227,16 +230,17 @@ public final class Notifications {
      * An instance is told of a stop once, whether it ends in the stop itself or in the fencing that implies
      * it.
      */
-    private void tell(Primitive instance, Node node, @Nullable Action point, @Nullable Action done) {
+    private void tell(Primitive instance, Node node, @Nullable GraphAction point,
+            @Nullable GraphAction done) {
         if (point == null || done == null || !node.is(Node.Flag.ONLINE)
-                || !point.is(Action.Flag.RUNNABLE)) {
+                || !point.is(GraphAction.Flag.RUNNABLE)) {
             return;
         }
         var meta = point == points.pre() ? before : after;
         var notify = cluster.actions().named(instance, Task.NOTIFY, 0, node, NotificationPoints
                 .key(instance.id(), meta.getOrDefault(NotificationPoints.TYPE, ""), points.task()));
-        if (!point.is(Action.Flag.OPTIONAL) && instance.is(Resource.Flag.MANAGED)) {
-            point.reason().ifPresentOrElse(notify::require, () -> notify.clear(Action.Flag.OPTIONAL));
+        if (!point.is(GraphAction.Flag.OPTIONAL) && instance.is(ScheduledResource.Flag.MANAGED)) {
+            point.reason().ifPresentOrElse(notify::require, () -> notify.clear(GraphAction.Flag.OPTIONAL));
         }
         ResourceActions.judge(cluster, notify, instance);
         if (notify.meta().isEmpty()) {

@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.model.Role;
 import org.quorate.model.TextMap;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -34,7 +34,7 @@ record NotifyVariables(TextMap values) {
 
         private final SortedMap<String, List<Entry>> byWord = new TreeMap<>();
 
-        void add(String word, Resource resource, String node) {
+        void add(String word, ScheduledResource resource, String node) {
             byWord.computeIfAbsent(word, _ -> new ArrayList<>()).add(new Entry(resource.id(), node));
         }
 
@@ -64,7 +64,7 @@ record NotifyVariables(TextMap values) {
 
     private static final List<String> CHANGES = List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
 
-    static NotifyVariables of(Cluster cluster, Resource clone) {
+    static NotifyVariables of(Cluster cluster, ScheduledResource clone) {
         var lists = new Lists();
         for (var instance : clone.primitives()) {
             addRole(lists, instance);
@@ -111,17 +111,18 @@ record NotifyVariables(TextMap values) {
     private static void addChanges(Lists lists, Primitive instance) {
         for (var action : instance.actions()) {
             var node = action.node();
-            if (node.isEmpty() || action.is(Action.Flag.OPTIONAL) || !CHANGES.contains(action.task())) {
+            if (node.isEmpty() || action.is(GraphAction.Flag.OPTIONAL) || !CHANGES.contains(action.task())) {
                 continue;
             }
             var isLost = action.task().equals(Task.STOP) && node.get().is(Node.Flag.UNCLEAN);
-            if (isLost || action.is(Action.Flag.RUNNABLE)) {
+            if (isLost || action.is(GraphAction.Flag.RUNNABLE)) {
                 lists.add(action.task(), instance, node.get().name());
             }
         }
     }
 
-    private static void addNodes(SortedMap<String, String> values, Cluster cluster, Resource resource) {
+    private static void addNodes(SortedMap<String, String> values, Cluster cluster,
+            ScheduledResource resource) {
         values.put("notify_available_uname",
                 join(resource.allowed().keySet().stream().map(Node::name).toList()));
         values.put("notify_all_uname", join(cluster.nodes().stream().map(Node::name).toList()));

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.quorate.model.Role;
 import org.quorate.model.TextMap;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
@@ -19,7 +19,7 @@ import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.faults.FenceMarks;
@@ -31,13 +31,13 @@ import org.quorate.state.Reason;
  */
 public final class Probes {
 
-    private static final TextMap EXPECT_STOPPED = TextMap.of(RecurringMonitors.EXPECTED_EXIT,
-            RecurringMonitors.NOT_RUNNING);
-    private static final TextMap EXPECT_PROMOTED = TextMap.of(RecurringMonitors.EXPECTED_EXIT,
-            RecurringMonitors.RUNNING_PROMOTED);
+    private static final TextMap EXPECT_STOPPED = TextMap.of(MonitorActions.EXPECTED_EXIT,
+            MonitorActions.NOT_RUNNING);
+    private static final TextMap EXPECT_PROMOTED = TextMap.of(MonitorActions.EXPECTED_EXIT,
+            MonitorActions.RUNNING_PROMOTED);
 
     private final Cluster cluster;
-    private final Map<Clone, List<Resource>> inOrder = new HashMap<>();
+    private final Map<Clone, List<ScheduledResource>> inOrder = new HashMap<>();
 
     private final Set<Primitive> probed = new LinkedHashSet<>();
 
@@ -69,7 +69,8 @@ public final class Probes {
     /** A remote node whose connection failed cannot tell what runs there. */
     private void fenceIfConnectionFailed(Node node) {
         node.connection()
-                .filter(connection -> node.kind() == Node.Kind.REMOTE && connection.is(Resource.Flag.FAILED))
+                .filter(connection -> node.kind() == Node.Kind.REMOTE
+                        && connection.is(ScheduledResource.Flag.FAILED))
                 .ifPresent(
                         connection -> FenceMarks.fence(cluster, node, Reason.of(Reason.Kind.FENCING, "node",
                                 node.name(), "resource", connection.id())));
@@ -81,7 +82,7 @@ public final class Probes {
                 .filter(value -> !value.equals("true") && !value.equals("1")).isPresent();
     }
 
-    private boolean probe(Resource resource, Node node) {
+    private boolean probe(ScheduledResource resource, Node node) {
         if (isNeverOn(resource, node)) {
             return false;
         }
@@ -97,18 +98,18 @@ public final class Probes {
     }
 
     /** Fence devices, connections and machines are not looked for inside machines. */
-    private static boolean isNeverOn(Resource resource, Node node) {
-        return node.isRemoteOrGuest() && (resource.is(Resource.Flag.FENCE_DEVICE)
+    private static boolean isNeverOn(ScheduledResource resource, Node node) {
+        return node.isRemoteOrGuest() && (resource.is(ScheduledResource.Flag.FENCE_DEVICE)
                 || (node.kind() == Node.Kind.GUEST && isGuest(resource))
                 || (resource instanceof Primitive primitive && primitive.remoteNode().isPresent()));
     }
 
-    private static boolean isGuest(Resource resource) {
+    private static boolean isGuest(ScheduledResource resource) {
         return resource.contained().stream().anyMatch(
                 inner -> inner instanceof Primitive primitive && primitive.remoteNode().isPresent());
     }
 
-    private boolean probeAll(List<Resource> resources, Node node) {
+    private boolean probeAll(List<ScheduledResource> resources, Node node) {
         var any = false;
         for (var resource : resources) {
             any |= probe(resource, node);
@@ -117,11 +118,11 @@ public final class Probes {
     }
 
     private boolean probeClone(Clone clone, Node node) {
-        if (clone.is(Resource.Flag.EXCLUSIVE_DISCOVERY) && !isMarked(clone, node)) {
+        if (clone.is(ScheduledResource.Flag.EXCLUSIVE_DISCOVERY) && !isMarked(clone, node)) {
             clone.allowed().remove(node);
             return false;
         }
-        if (clone.is(Resource.Flag.UNIQUE)) {
+        if (clone.is(ScheduledResource.Flag.UNIQUE)) {
             return probeAll(inOrder(clone), node);
         }
         var instances = inOrder(clone);
@@ -129,8 +130,8 @@ public final class Probes {
     }
 
     /** Where all instances are as good: the one that is known there, else the one that goes there. */
-    private static Resource representative(List<Resource> instances, Node node) {
-        Resource assigned = null;
+    private static ScheduledResource representative(List<ScheduledResource> instances, Node node) {
+        ScheduledResource assigned = null;
         for (var instance : instances) {
             if (isKnown(instance, node)) {
                 return instance;
@@ -142,13 +143,13 @@ public final class Probes {
         return assigned == null ? instances.getFirst() : assigned;
     }
 
-    private static boolean isKnown(Resource instance, Node node) {
+    private static boolean isKnown(ScheduledResource instance, Node node) {
         return instance instanceof Primitive
                 ? instance.isKnownOn(node)
                 : instance.primitives().stream().anyMatch(primitive -> primitive.isKnownOn(node));
     }
 
-    private static boolean isAssignedTo(Resource instance, Node node) {
+    private static boolean isAssignedTo(ScheduledResource instance, Node node) {
         return instance instanceof Primitive
                 ? instance.assignedTo().orElse(null) == node
                 : instance.primitives().stream()
@@ -156,37 +157,38 @@ public final class Probes {
     }
 
     /** By number, whatever order assignment has put them in. */
-    private List<Resource> inOrder(Clone clone) {
+    private List<ScheduledResource> inOrder(Clone clone) {
         return inOrder.computeIfAbsent(clone, _ -> {
             var sorted = new ArrayList<>(clone.children());
-            sorted.sort(Resource::compareNumbers);
+            sorted.sort(ScheduledResource::compareNumbers);
             return sorted;
         });
     }
 
-    private static boolean isMarked(Resource resource, Node node) {
+    private static boolean isMarked(ScheduledResource resource, Node node) {
         return resource.weight(node).map(Weight::discovery)
                 .filter(discovery -> discovery == Weight.Discovery.EXCLUSIVE).isPresent();
     }
 
     private boolean probePrimitive(Primitive resource, Node node) {
         var isInside = resource.container().isPresent() && resource.remoteNode().isEmpty();
-        if (isInside || resource.is(Resource.Flag.REMOVED) || resource.is(Resource.Flag.SURPLUS)
+        if (isInside || resource.is(ScheduledResource.Flag.REMOVED)
+                || resource.is(ScheduledResource.Flag.SURPLUS)
                 || resource.isKnownOn(node)
                 || !isDiscovered(resource, node) || isGuestGone(resource, node)) {
             return false;
         }
         var probe = ResourceActions.offer(cluster, resource, Task.MONITOR, node);
-        probe.clear(Action.Flag.OPTIONAL);
-        Unfencing.order(cluster, resource, probe, Relation.ORDERED);
+        probe.clear(GraphAction.Flag.OPTIONAL);
+        UnfencingActions.order(cluster, resource, probe, Relation.ORDERED);
         expect(resource, probe, node);
         orderBeforeStart(resource, probe);
         return true;
     }
 
     private static boolean isDiscovered(Primitive resource, Node node) {
-        var isExclusive = resource.is(Resource.Flag.EXCLUSIVE_DISCOVERY)
-                || resource.top().is(Resource.Flag.EXCLUSIVE_DISCOVERY);
+        var isExclusive = resource.is(ScheduledResource.Flag.EXCLUSIVE_DISCOVERY)
+                || resource.top().is(ScheduledResource.Flag.EXCLUSIVE_DISCOVERY);
         return isExclusive
                 ? isMarked(resource, node)
                 : resource.weight(node).map(Weight::discovery)
@@ -196,7 +198,7 @@ public final class Probes {
     /** Nothing runs in a machine that does not; what starts in it waits for the machine. */
     private boolean isGuestGone(Primitive resource, Node node) {
         var guest = node.kind() == Node.Kind.GUEST
-                ? node.connection().flatMap(Resource::container).orElse(null)
+                ? node.connection().flatMap(ScheduledResource::container).orElse(null)
                 : null;
         if (guest == null) {
             return false;
@@ -215,14 +217,14 @@ public final class Probes {
         return false;
     }
 
-    private static boolean willStop(Resource guest, Node node) {
+    private static boolean willStop(ScheduledResource guest, Node node) {
         return node.is(Node.Flag.REMOTE_NEEDS_RESET) || node.is(Node.Flag.UNCLEAN)
-                || guest.is(Resource.Flag.FAILED)
+                || guest.is(ScheduledResource.Flag.FAILED)
                 || (guest.isNextRoleKnown() && guest.nextRole() == Role.STOPPED)
                 || guest.assignedTo().filter(host -> !guest.isActiveOn(host)).isPresent();
     }
 
-    private static void expect(Primitive resource, Action probe, Node node) {
+    private static void expect(Primitive resource, GraphAction probe, Node node) {
         if (!resource.isActiveOn(node)) {
             probe.tell(EXPECT_STOPPED);
         } else if (resource.role() == Role.PROMOTED) {
@@ -231,16 +233,16 @@ public final class Probes {
     }
 
     /** Where it cannot be probed it is not started, but what runs already is not stopped for that. */
-    private void orderBeforeStart(Primitive resource, Action probe) {
+    private void orderBeforeStart(Primitive resource, GraphAction probe) {
         probed.add(resource);
         var started = started(resource);
-        if (!probe.is(Action.Flag.RUNNABLE) && isInactive(started)) {
+        if (!probe.is(GraphAction.Flag.RUNNABLE) && isInactive(started)) {
             cluster.orderings().add(Ordering.of(End.of(probe), End.of(started, Task.START), Relation.ORDERED,
                     Relation.UNRUNNABLE_FIRST_BLOCKS));
         }
     }
 
-    private static Resource started(Primitive resource) {
+    private static ScheduledResource started(Primitive resource) {
         return resource.top() instanceof Clone clone ? clone : resource;
     }
 
@@ -254,7 +256,7 @@ public final class Probes {
         });
     }
 
-    private static boolean isInactive(Resource resource) {
+    private static boolean isInactive(ScheduledResource resource) {
         return resource.active().isEmpty()
                 && resource.primitives().stream().allMatch(one -> one.active().isEmpty());
     }

@@ -2,11 +2,11 @@ package org.quorate.policy.actions;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Options.NoQuorum;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
@@ -21,11 +21,12 @@ public final class ResourceActions {
     private ResourceActions() {}
 
     /** An action that must be carried out. */
-    public static Action require(Cluster cluster, Resource resource, String task, @Nullable Node node,
+    public static GraphAction require(Cluster cluster, ScheduledResource resource, String task,
+            @Nullable Node node,
             Reason why) {
         var action = cluster.actions().get(resource, task, 0, node);
         if (isLeftAlone(action, resource)) {
-            action.set(Action.Flag.OPTIONAL);
+            action.set(GraphAction.Flag.OPTIONAL);
         } else {
             action.require(why);
         }
@@ -34,17 +35,19 @@ public final class ResourceActions {
     }
 
     /** The action, which other rules may come to require. */
-    public static Action offer(Cluster cluster, Resource resource, String task, @Nullable Node node) {
+    public static GraphAction offer(Cluster cluster, ScheduledResource resource, String task,
+            @Nullable Node node) {
         var action = cluster.actions().get(resource, task, 0, node);
         if (isLeftAlone(action, resource)) {
-            action.set(Action.Flag.OPTIONAL);
+            action.set(GraphAction.Flag.OPTIONAL);
         }
         judge(cluster, action, resource);
         return action;
     }
 
     /** A recurring operation; it is offered and, unless it is being done already, to be required. */
-    public static Action recurring(Cluster cluster, Resource resource, String task, long intervalMs,
+    public static GraphAction recurring(Cluster cluster, ScheduledResource resource, String task,
+            long intervalMs,
             Node node) {
         var action = cluster.actions().get(resource, task, intervalMs, node);
         judge(cluster, action, resource);
@@ -52,42 +55,42 @@ public final class ResourceActions {
     }
 
     /** A point in the order that belongs to a container. */
-    public static Action point(Cluster cluster, Resource resource, String task) {
+    public static GraphAction point(Cluster cluster, ScheduledResource resource, String task) {
         var action = cluster.actions().get(resource, task, 0, null);
-        action.set(Action.Flag.PSEUDO);
-        action.set(Action.Flag.RUNNABLE);
+        action.set(GraphAction.Flag.PSEUDO);
+        action.set(GraphAction.Flag.RUNNABLE);
         return action;
     }
 
-    private static boolean isLeftAlone(Action action, Resource resource) {
-        return action.node().isPresent() && !action.is(Action.Flag.PSEUDO)
-                && !resource.is(Resource.Flag.MANAGED);
+    private static boolean isLeftAlone(GraphAction action, ScheduledResource resource) {
+        return action.node().isPresent() && !action.is(GraphAction.Flag.PSEUDO)
+                && !resource.is(ScheduledResource.Flag.MANAGED);
     }
 
-    static void judge(Cluster cluster, Action action, Resource resource) {
-        if (action.is(Action.Flag.PSEUDO)) {
+    static void judge(Cluster cluster, GraphAction action, ScheduledResource resource) {
+        if (action.is(GraphAction.Flag.PSEUDO)) {
             return;
         }
         var node = action.node().orElse(null);
         if (node == null) {
-            action.clear(Action.Flag.RUNNABLE);
+            action.clear(GraphAction.Flag.RUNNABLE);
         } else if (!takesWork(node) && !action.task().equals(Task.LRM_DELETE)) {
-            action.clear(Action.Flag.RUNNABLE);
+            action.clear(GraphAction.Flag.RUNNABLE);
             fenceWhereStopIsOwed(cluster, action, resource, node);
         } else if (node.is(Node.Flag.PENDING) && !action.task().equals(Task.LRM_DELETE)) {
-            action.clear(Action.Flag.RUNNABLE);
+            action.clear(GraphAction.Flag.RUNNABLE);
         } else if (needsQuorum(action, resource)) {
             switch (verdict(cluster, resource)) {
-                case MAY_RUN -> action.set(Action.Flag.RUNNABLE);
-                case MUST_NOT -> action.clear(Action.Flag.RUNNABLE);
+                case MAY_RUN -> action.set(GraphAction.Flag.RUNNABLE);
+                case MUST_NOT -> action.clear(GraphAction.Flag.RUNNABLE);
                 case AS_IT_WAS -> {
                     // What could not run when it was asked for without a node cannot run now either.
                 }
             }
         } else if (FenceMarks.isReachableGuestOrOther(cluster, node)) {
-            action.set(Action.Flag.RUNNABLE);
+            action.set(GraphAction.Flag.RUNNABLE);
         } else {
-            action.clear(Action.Flag.RUNNABLE);
+            action.clear(GraphAction.Flag.RUNNABLE);
         }
     }
 
@@ -97,17 +100,19 @@ public final class ResourceActions {
                 || (node.kind() == Node.Kind.GUEST && !node.is(Node.Flag.REMOTE_NEEDS_RESET));
     }
 
-    private static void fenceWhereStopIsOwed(Cluster cluster, Action action, Resource resource, Node node) {
-        if (resource.is(Resource.Flag.MANAGED) && action.task().equals(Task.STOP)
+    private static void fenceWhereStopIsOwed(Cluster cluster, GraphAction action, ScheduledResource resource,
+            Node node) {
+        if (resource.is(ScheduledResource.Flag.MANAGED) && action.task().equals(Task.STOP)
                 && !node.is(Node.Flag.UNCLEAN)) {
             FenceMarks.fence(cluster, node, Reason.of(Reason.Kind.FENCING, "node", node.name(), "resource",
                     resource.id()));
         }
     }
 
-    private static boolean needsQuorum(Action action, Resource resource) {
+    private static boolean needsQuorum(GraphAction action, ScheduledResource resource) {
         var rises = action.task().equals(Task.START) || action.task().equals(Task.PROMOTE);
-        return rises && (resource.is(Resource.Flag.NEEDS_QUORUM) || resource.is(Resource.Flag.NEEDS_FENCING));
+        return rises && (resource.is(ScheduledResource.Flag.NEEDS_QUORUM)
+                || resource.is(ScheduledResource.Flag.NEEDS_FENCING));
     }
 
     /** What quorum, or the lack of it, says of a start or promotion. */
@@ -116,7 +121,7 @@ public final class ResourceActions {
     }
 
     /** While frozen, what runs in its role is not judged anew (as Pacemaker's scheduler does it). */
-    private static QuorumVerdict verdict(Cluster cluster, Resource resource) {
+    private static QuorumVerdict verdict(Cluster cluster, ScheduledResource resource) {
         if (cluster.hasQuorum()) {
             return QuorumVerdict.MAY_RUN;
         }
@@ -132,7 +137,7 @@ public final class ResourceActions {
         return cluster.noQuorum() == NoQuorum.FREEZE ? QuorumVerdict.AS_IT_WAS : QuorumVerdict.MAY_RUN;
     }
 
-    private static boolean mayStayUnpromoted(Resource resource) {
+    private static boolean mayStayUnpromoted(ScheduledResource resource) {
         if (resource.role() != Role.PROMOTED && resource.role() != Role.UNPROMOTED) {
             return false;
         }
@@ -142,8 +147,8 @@ public final class ResourceActions {
         return true;
     }
 
-    private static boolean isActive(Resource resource) {
+    private static boolean isActive(ScheduledResource resource) {
         return resource.active().stream().anyMatch(node -> node.is(Node.Flag.UNCLEAN)
-                || node.is(Node.Flag.ONLINE) || !resource.is(Resource.Flag.MANAGED));
+                || node.is(Node.Flag.ONLINE) || !resource.is(ScheduledResource.Flag.MANAGED));
     }
 }

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.ActiveNode;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -65,13 +65,13 @@ final class RoleChanges {
             causes.add(Cause.MOVE);
         }
         mayMigrate &= !losesMigration(mayMigrate);
-        if (resource.is(Resource.Flag.START_PENDING)) {
-            ResourceActions.offer(cluster, resource, Task.START, next).set(Action.Flag.ALWAYS_IN_GRAPH);
+        if (resource.is(ScheduledResource.Flag.START_PENDING)) {
+            ResourceActions.offer(cluster, resource, Task.START, next).set(GraphAction.Flag.ALWAYS_IN_GRAPH);
         }
         findRestart(moves);
         restart();
         changeRole();
-        RecurringMonitors.add(cluster, resource);
+        MonitorActions.add(cluster, resource);
         if (mayMigrate && current != null && next != null) {
             Migration.add(cluster, resource, current, next);
         }
@@ -80,7 +80,7 @@ final class RoleChanges {
     private void endMigration(Node node) {
         var stop = ResourceActions.require(cluster, resource, Task.STOP, node,
                 reason(Reason.Kind.FAILED, "operation", Task.MIGRATE_TO));
-        stop.set(Action.Flag.ENDS_MIGRATION);
+        stop.set(GraphAction.Flag.ENDS_MIGRATION);
     }
 
     /**
@@ -93,13 +93,13 @@ final class RoleChanges {
         var target = resource.migrationTarget();
         if (source.isPresent() && target.isPresent() && mayMigrate && active.all() == 2
                 && current == source.get() && next == target.get()) {
-            resource.clear(Resource.Flag.UNEXPECTEDLY_ACTIVE);
+            resource.clear(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE);
             return false;
         }
         if (source.isPresent() || target.isPresent()) {
             causes.add(Cause.LOST_MIGRATION);
             resource.migrating(null, null);
-            resource.clear(Resource.Flag.UNEXPECTEDLY_ACTIVE);
+            resource.clear(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE);
             return true;
         }
         findTooMany();
@@ -108,16 +108,16 @@ final class RoleChanges {
 
     /** What may start elsewhere before its node is fenced does not count as active there. */
     private void findTooMany() {
-        var count = resource.is(Resource.Flag.NEEDS_FENCING) ? active.all() : active.clean();
+        var count = resource.is(ScheduledResource.Flag.NEEDS_FENCING) ? active.all() : active.clean();
         if (count <= 1) {
-            resource.clear(Resource.Flag.UNEXPECTEDLY_ACTIVE);
+            resource.clear(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE);
             return;
         }
         switch (resource.multipleActive()) {
             case STOP_START -> causes.add(Cause.TOO_MANY);
             case STOP_UNEXPECTED -> {
                 causes.add(Cause.TOO_MANY);
-                resource.set(Resource.Flag.UNEXPECTEDLY_ACTIVE);
+                resource.set(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE);
             }
             case STOP_ONLY, BLOCK -> {
                 // Its assignment and its being blocked say all.
@@ -129,16 +129,17 @@ final class RoleChanges {
         if (moves) {
             return;
         }
-        if (resource.is(Resource.Flag.FAILED)) {
-            if (resource.is(Resource.Flag.TO_BE_STOPPED_BY_FAILURE)) {
+        if (resource.is(ScheduledResource.Flag.FAILED)) {
+            if (resource.is(ScheduledResource.Flag.TO_BE_STOPPED_BY_FAILURE)) {
                 causes.add(Cause.FAILURE);
             } else if (resource.nextRole() == Role.PROMOTED) {
                 causes.add(Cause.FAILED_PROMOTED);
             }
-        } else if (resource.is(Resource.Flag.BLOCKED)) {
+        } else if (resource.is(ScheduledResource.Flag.BLOCKED)) {
             causes.add(Cause.BLOCKED);
         } else if (isAboveStarted(resource.role()) && current != null && next != null
-                && !ResourceActions.offer(cluster, resource, Task.START, next).is(Action.Flag.OPTIONAL)) {
+                && !ResourceActions.offer(cluster, resource, Task.START, next)
+                        .is(GraphAction.Flag.OPTIONAL)) {
             causes.add(Cause.CHANGED);
         }
     }
@@ -157,8 +158,8 @@ final class RoleChanges {
             role = step(role, Role.STOPPED, need, current);
         }
         while (resource.role().compareTo(resource.nextRole()) <= 0 && role != resource.role()
-                && !resource.is(Resource.Flag.BLOCKED)) {
-            var promotes = Steps.after(role, resource.role()) == Role.PROMOTED
+                && !resource.is(ScheduledResource.Flag.BLOCKED)) {
+            var promotes = RoleSteps.after(role, resource.role()) == Role.PROMOTED
                     && causes.contains(Cause.FAILED_PROMOTED);
             role = step(role, resource.role(), promotes ? Need.REQUIRED : need, next);
         }
@@ -173,7 +174,7 @@ final class RoleChanges {
     }
 
     private Role step(Role from, Role to, Need need, @Nullable Node node) {
-        switch (Steps.task(from, to)) {
+        switch (RoleSteps.task(from, to)) {
             case Task.STOP -> stop(need);
             case Task.DEMOTE -> demote(need);
             case Task.START -> start(need, node);
@@ -182,7 +183,7 @@ final class RoleChanges {
                 // Nothing to do between roles that are one to the agent.
             }
         }
-        return Steps.after(from, to);
+        return RoleSteps.after(from, to);
     }
 
     private void stop(Need need) {
@@ -203,11 +204,11 @@ final class RoleChanges {
         if (next == null) {
             stop.explain(reason(Reason.Kind.NO_NODE));
         }
-        if (!resource.is(Resource.Flag.MANAGED)) {
-            stop.clear(Action.Flag.RUNNABLE);
+        if (!resource.is(ScheduledResource.Flag.MANAGED)) {
+            stop.clear(GraphAction.Flag.RUNNABLE);
         }
-        if (resource.is(Resource.Flag.NEEDS_UNFENCING)) {
-            cluster.actions().order(stop, Unfencing.of(cluster, node),
+        if (resource.is(ScheduledResource.Flag.NEEDS_UNFENCING)) {
+            cluster.actions().order(stop, UnfencingActions.of(cluster, node),
                     EnumSet.of(Relation.THEN_IMPLIES_FIRST));
         }
     }
@@ -222,34 +223,35 @@ final class RoleChanges {
 
     private void start(Need need, @Nullable Node node) {
         var start = ResourceActions.offer(cluster, resource, Task.START, node);
-        Unfencing.order(cluster, resource, start, Relation.FIRST_IMPLIES_THEN);
-        if (start.is(Action.Flag.RUNNABLE) && need == Need.REQUIRED) {
+        UnfencingActions.order(cluster, resource, start, Relation.FIRST_IMPLIES_THEN);
+        if (start.is(GraphAction.Flag.RUNNABLE) && need == Need.REQUIRED) {
             start.require(why());
         }
         if (node != null && isExpected(node)) {
-            start.set(Action.Flag.PSEUDO);
+            start.set(GraphAction.Flag.PSEUDO);
         }
     }
 
     /** Only what is or can be started is promoted. */
     private void promote(Need need, @Nullable Node node) {
-        var canStart = required(Task.START, node).map(start -> start.is(Action.Flag.RUNNABLE)).orElse(true);
+        var canStart = required(Task.START, node).map(start -> start.is(GraphAction.Flag.RUNNABLE))
+                .orElse(true);
         if (canStart) {
             var promote = make(need, Task.PROMOTE, node);
-            Unfencing.order(cluster, resource, promote, Relation.FIRST_IMPLIES_THEN);
+            UnfencingActions.order(cluster, resource, promote, Relation.FIRST_IMPLIES_THEN);
             if (node != null && isExpected(node)) {
-                promote.set(Action.Flag.PSEUDO);
+                promote.set(GraphAction.Flag.PSEUDO);
             }
         } else {
-            required(Task.PROMOTE, node).ifPresent(promote -> promote.clear(Action.Flag.RUNNABLE));
+            required(Task.PROMOTE, node).ifPresent(promote -> promote.clear(GraphAction.Flag.RUNNABLE));
         }
     }
 
-    private Optional<Action> required(String task, @Nullable Node node) {
+    private Optional<GraphAction> required(String task, @Nullable Node node) {
         return cluster.actions().find(resource.key(task), node);
     }
 
-    private Action make(Need need, String task, @Nullable Node node) {
+    private GraphAction make(Need need, String task, @Nullable Node node) {
         return need == Need.REQUIRED
                 ? ResourceActions.require(cluster, resource, task, node, why())
                 : ResourceActions.offer(cluster, resource, task, node);
@@ -257,7 +259,7 @@ final class RoleChanges {
 
     /** The node where one that is active too often is left running while it is stopped elsewhere. */
     private boolean isExpected(Node node) {
-        return isRestarting && resource.is(Resource.Flag.UNEXPECTEDLY_ACTIVE)
+        return isRestarting && resource.is(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE)
                 && resource.nextRole() != Role.STOPPED && next == node;
     }
 

@@ -12,18 +12,18 @@ final class ActionNames {
     /** Spreads what differs little over all bits: 2^32 divided by the golden ratio. */
     private static final int SPREAD = 0x9E3779B9;
 
-    private @Nullable Action[] actions = new Action[FIRST_SIZE];
+    private @Nullable GraphAction[] actions = new GraphAction[FIRST_SIZE];
     private @Nullable Node[] nodes = new Node[FIRST_SIZE];
     private int size;
 
     /** @param node null where none was named */
     @Nullable
-    Action get(String key, @Nullable Node node) {
+    GraphAction get(String key, @Nullable Node node) {
         return actions[place(key, node)];
     }
 
     /** Instead of the one before, if any. */
-    void put(@Nullable Node node, Action action) {
+    void put(@Nullable Node node, GraphAction action) {
         int place = place(action.key(), node);
         if (actions[place] == null) {
             size++;
@@ -52,7 +52,7 @@ final class ActionNames {
     private void grow() {
         var oldActions = actions;
         var oldNodes = nodes;
-        actions = new Action[oldActions.length * 2];
+        actions = new GraphAction[oldActions.length * 2];
         nodes = new Node[oldNodes.length * 2];
         size = 0;
         for (int i = 0; i < oldActions.length; i++) {

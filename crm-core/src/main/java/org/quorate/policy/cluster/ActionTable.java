@@ -15,16 +15,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ActionTable {
 
-    private final List<Action> all = new ArrayList<>();
-    private final List<Action> ofNodes = new ArrayList<>();
+    private final List<GraphAction> all = new ArrayList<>();
+    private final List<GraphAction> ofNodes = new ArrayList<>();
     private final ActionNames byName = new ActionNames();
     private final Set<String> singletons = new HashSet<>();
 
     /** The action of that name, made where it does not exist yet. */
-    public Action get(@Nullable Resource resource, String task, long intervalMs, @Nullable Node node) {
+    public GraphAction get(@Nullable ScheduledResource resource, String task, long intervalMs,
+            @Nullable Node node) {
         var key = resource != null && intervalMs == 0
                 ? resource.key(task)
-                : Action.key(resource == null ? "" : resource.id(), task, intervalMs);
+                : GraphAction.key(resource == null ? "" : resource.id(), task, intervalMs);
         return named(resource, task, intervalMs, node, key);
     }
 
@@ -32,7 +33,8 @@ public final class ActionTable {
      * The same under a key of its own, for actions of the cluster ({@code all_stopped},
      * {@code stonith-n1-reboot}).
      */
-    public Action named(@Nullable Resource resource, String task, long intervalMs, @Nullable Node node,
+    public GraphAction named(@Nullable ScheduledResource resource, String task, long intervalMs,
+            @Nullable Node node,
             String key) {
         var found = byName.get(key, node);
         if (found != null) {
@@ -47,7 +49,7 @@ public final class ActionTable {
     }
 
     /** Whoever does not say where means the one that there is, wherever it is; of several the newest. */
-    private static @Nullable Action anywhere(@Nullable Resource resource, String key) {
+    private static @Nullable GraphAction anywhere(@Nullable ScheduledResource resource, String key) {
         if (resource != null) {
             for (var action : resource.actions().reversed()) {
                 if (action.key().equals(key)) {
@@ -61,9 +63,9 @@ public final class ActionTable {
     /**
      * An action that was asked for before it was known where: it takes place on the first node that is named.
      */
-    private @Nullable Action placeless(String key, Node node) {
+    private @Nullable GraphAction placeless(String key, Node node) {
         var found = byName.get(key, null);
-        if (found == null || found.is(Action.Flag.PSEUDO) || found.node().isPresent()) {
+        if (found == null || found.is(GraphAction.Flag.PSEUDO) || found.node().isPresent()) {
             return null;
         }
         found.node(node);
@@ -71,9 +73,10 @@ public final class ActionTable {
     }
 
     /** A new action, whether or not there is one of that name. */
-    public Action add(@Nullable Resource resource, String task, long intervalMs, @Nullable Node node,
+    public GraphAction add(@Nullable ScheduledResource resource, String task, long intervalMs,
+            @Nullable Node node,
             String key) {
-        var action = new Action(all.size() + 1, resource, task, intervalMs, key);
+        var action = new GraphAction(all.size() + 1, resource, task, intervalMs, key);
         action.node(node);
         all.add(action);
         if (resource == null) {
@@ -84,7 +87,7 @@ public final class ActionTable {
         return action;
     }
 
-    public Optional<Action> find(String key, @Nullable Node node) {
+    public Optional<GraphAction> find(String key, @Nullable Node node) {
         return Optional.ofNullable(byName.get(key, node));
     }
 
@@ -94,7 +97,7 @@ public final class ActionTable {
      *
      * @return whether that is news
      */
-    public boolean order(Action first, Action then, Set<Relation> relations) {
+    public boolean order(GraphAction first, GraphAction then, Set<Relation> relations) {
         if (first == then || relations.isEmpty()) {
             return false;
         }
@@ -102,12 +105,12 @@ public final class ActionTable {
         if (isOrdered(first, then, bits)) {
             return false;
         }
-        Action.link(new Action.Link(first, then, bits));
+        GraphAction.link(new GraphAction.Link(first, then, bits));
         return true;
     }
 
     /** Few actions have many links, and next to none of them are linked to each other. */
-    private static boolean isOrdered(Action first, Action then, int relations) {
+    private static boolean isOrdered(GraphAction first, GraphAction then, int relations) {
         var thens = first.thens();
         var firsts = then.firsts();
         var links = thens.size() < firsts.size() ? thens : firsts;
@@ -121,12 +124,12 @@ public final class ActionTable {
     }
 
     /** Those of no resource, such as fencings, in order of their making. */
-    public List<Action> ofNodes() {
+    public List<GraphAction> ofNodes() {
         return Collections.unmodifiableList(ofNodes);
     }
 
     /** In order of their making. */
-    public List<Action> all() {
+    public List<GraphAction> all() {
         return Collections.unmodifiableList(all);
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ActiveNode(@Nullable Node node, int all, int clean) {
 
-    public static ActiveNode of(Resource resource) {
+    public static ActiveNode of(ScheduledResource resource) {
         Node chosen = null;
         var clean = 0;
         var active = resource.active();
@@ -24,12 +24,12 @@ public record ActiveNode(@Nullable Node node, int all, int clean) {
         return new ActiveNode(chosen, active.size(), clean);
     }
 
-    private static Node better(Resource resource, @Nullable Node chosen, Node node) {
+    private static Node better(ScheduledResource resource, @Nullable Node chosen, Node node) {
         var source = resource.migrationSource();
         if (source.isPresent()) {
             return source.get() == node || chosen == null ? node : chosen;
         }
-        var needsFencing = resource.is(Resource.Flag.NEEDS_FENCING);
+        var needsFencing = resource.is(ScheduledResource.Flag.NEEDS_FENCING);
         if (chosen == null || (!needsFencing && isInOrder(node) && !isInOrder(chosen))) {
             return node;
         }

@@ -10,12 +10,12 @@ import org.quorate.cib.Element;
  * Containers with an address each and, inside, a resource. Its children are, per replica: the address, the
  * container, the connection; and once, the clone made of what runs inside.
  */
-public final class Bundle extends Resource {
+public final class Bundle extends ScheduledResource {
 
     /** One container of the bundle with what belongs to it. */
     public record Replica(int index, Primitive container, @Nullable Primitive address,
             @Nullable Primitive connection,
-            @Nullable Resource inner, @Nullable Node node) {}
+            @Nullable ScheduledResource inner, @Nullable Node node) {}
 
     private final List<Replica> replicas = new ArrayList<>();
     private @Nullable Clone inside;

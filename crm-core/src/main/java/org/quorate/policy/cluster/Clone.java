@@ -3,7 +3,7 @@ package org.quorate.policy.cluster;
 import org.quorate.cib.Element;
 
 /** Instances of a primitive or a group, on several nodes; its children are the instances. */
-public final class Clone extends Resource {
+public final class Clone extends ScheduledResource {
 
     /**
      * Limits of a clone.

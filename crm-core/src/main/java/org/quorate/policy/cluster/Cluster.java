@@ -29,8 +29,8 @@ public final class Cluster {
     /** In order of name. */
     private final List<Node> nodes = new ArrayList<>();
     private final Map<String, Node> nodesByName = new HashMap<>();
-    private final LinkedHashSet<Resource> resources = new LinkedHashSet<>();
-    private final Map<String, Resource> byId = new HashMap<>();
+    private final LinkedHashSet<ScheduledResource> resources = new LinkedHashSet<>();
+    private final Map<String, ScheduledResource> byId = new HashMap<>();
     private final SortedMap<String, Ticket> tickets = new TreeMap<>();
     private final SortedMap<String, List<String>> tags = new TreeMap<>();
     private final List<Colocation> colocations = new ArrayList<>();
@@ -95,24 +95,24 @@ public final class Cluster {
     }
 
     /** The outermost resources in order of definition, then those found only in the status section. */
-    public Collection<Resource> resources() {
+    public Collection<ScheduledResource> resources() {
         return Collections.unmodifiableCollection(resources);
     }
 
     /** Adds an outermost resource; everything inside is found by id from then on. */
-    public void add(Resource resource) {
+    public void add(ScheduledResource resource) {
         resources.add(resource);
         index(resource);
     }
 
     /** Makes what was put into a container after the container was added known by id. */
-    public void index(Resource resource) {
+    public void index(ScheduledResource resource) {
         byId.putIfAbsent(resource.id(), resource);
         resource.children().forEach(this::index);
     }
 
     /** Any resource, also inside others, also by an instance's id such as {@code db:0}. */
-    public Optional<Resource> resource(String id) {
+    public Optional<ScheduledResource> resource(String id) {
         return Optional.ofNullable(byId.get(id));
     }
 
@@ -130,7 +130,7 @@ public final class Cluster {
         return resources.stream().anyMatch(resource -> any(resource, test));
     }
 
-    private static boolean any(Resource resource, Predicate<Primitive> test) {
+    private static boolean any(ScheduledResource resource, Predicate<Primitive> test) {
         return (resource instanceof Primitive primitive && test.test(primitive))
                 || resource.children().stream().anyMatch(child -> any(child, test));
     }

@@ -13,7 +13,7 @@ import org.quorate.model.Score;
  * @param nodeAttribute whose equal values make nodes "the same"; {@code #uname} by default
  * @param hasInfluence whether the dependent's wishes move the primary
  */
-public record Colocation(String id, Resource dependent, Resource primary, Score score,
+public record Colocation(String id, ScheduledResource dependent, ScheduledResource primary, Score score,
         @Nullable Role dependentRole,
         @Nullable Role primaryRole, String nodeAttribute, boolean hasInfluence) {
 

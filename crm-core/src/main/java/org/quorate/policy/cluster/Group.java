@@ -3,7 +3,7 @@ package org.quorate.policy.cluster;
 import org.quorate.cib.Element;
 
 /** Members that run together, in order. */
-public final class Group extends Resource {
+public final class Group extends ScheduledResource {
 
     private boolean isOrdered = true;
     private boolean isColocated = true;

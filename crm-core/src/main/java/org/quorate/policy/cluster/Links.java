@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
-import org.quorate.policy.cluster.Action.Link;
+import org.quorate.policy.cluster.GraphAction.Link;
 
 /**
  * The links of an action on one side of it, in the order in which they were made. Most actions have none or

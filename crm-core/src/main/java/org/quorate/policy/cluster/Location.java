@@ -12,7 +12,7 @@ import org.quorate.model.Score;
  *
  * @param role in which it holds, null for any
  */
-public record Location(String id, Resource resource, @Nullable Role role, Weight.Discovery discovery,
+public record Location(String id, ScheduledResource resource, @Nullable Role role, Weight.Discovery discovery,
         SequencedMap<Node, Score> scores) {
 
     public Location {

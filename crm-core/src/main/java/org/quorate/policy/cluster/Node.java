@@ -55,9 +55,9 @@ public final class Node implements Comparable<Node> {
     private long flags;
     private final SortedMap<String, String> attributes = new TreeMap<>();
     private final SortedMap<String, Integer> capacity = new TreeMap<>();
-    private final List<Resource> running = new ArrayList<>();
-    private final List<Resource> assigned = new ArrayList<>();
-    private @Nullable Resource connection;
+    private final List<ScheduledResource> running = new ArrayList<>();
+    private final List<ScheduledResource> assigned = new ArrayList<>();
+    private @Nullable ScheduledResource connection;
     private Score score = Score.ZERO;
     private int number;
 
@@ -119,21 +119,21 @@ public final class Node implements Comparable<Node> {
     }
 
     /** The primitives that are active there, by the status section. */
-    public List<Resource> running() {
+    public List<ScheduledResource> running() {
         return running;
     }
 
     /** The primitives assigned there so far. */
-    public List<Resource> assigned() {
+    public List<ScheduledResource> assigned() {
         return assigned;
     }
 
     /** The resource that connects a remote or guest node to the cluster. */
-    public Optional<Resource> connection() {
+    public Optional<ScheduledResource> connection() {
         return Optional.ofNullable(connection);
     }
 
-    public void connectBy(Resource resource) {
+    public void connectBy(ScheduledResource resource) {
         connection = resource;
     }
 

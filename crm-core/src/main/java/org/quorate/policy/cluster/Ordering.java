@@ -26,17 +26,18 @@ public record Ordering(End first, End then, Set<Relation> relations, String cons
      *
      * @param resource null where only an action is meant
      * @param task of that resource, or of the action
-     * @param key {@code resource_task_interval}, as in {@link Action#key}
+     * @param key {@code resource_task_interval}, as in {@link GraphAction#key}
      * @param action null until it is looked up
      */
-    public record End(@Nullable Resource resource, String task, String key, @Nullable Action action) {
+    public record End(@Nullable ScheduledResource resource, String task, String key,
+            @Nullable GraphAction action) {
 
-        public static End of(Action action) {
+        public static End of(GraphAction action) {
             return new End(action.resource().orElse(null), action.task(), action.key(), action);
         }
 
         /** A task that does not recur. */
-        public static End of(Resource resource, String task) {
+        public static End of(ScheduledResource resource, String task) {
             return new End(resource, task, resource.key(task), null);
         }
     }

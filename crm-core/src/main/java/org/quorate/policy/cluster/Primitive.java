@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
 
 /** One service run by an agent; also one instance of a clone, or a part of a bundle. */
-public final class Primitive extends Resource {
+public final class Primitive extends ScheduledResource {
 
     private final List<OperationSpec> operations = new ArrayList<>();
     private final Agent agent;

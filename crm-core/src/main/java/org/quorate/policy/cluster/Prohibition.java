@@ -43,7 +43,8 @@ public final class Prohibition {
                 .filter(member -> Optional.ofNullable(member.allowed().get(node))
                         .filter(weight -> weight.score().isMinusInfinite())
                         .flatMap(Prohibition::direct).isPresent())
-                .map(Resource::id).findFirst().orElse(with);
-        return Reason.of(Reason.Kind.GROUP, "with", first, "group", group.map(Resource::id).orElse("?"));
+                .map(ScheduledResource::id).findFirst().orElse(with);
+        return Reason.of(Reason.Kind.GROUP, "with", first, "group",
+                group.map(ScheduledResource::id).orElse("?"));
     }
 }

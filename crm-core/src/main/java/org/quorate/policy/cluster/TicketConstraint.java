@@ -8,7 +8,7 @@ import org.quorate.model.Role;
  *
  * @param role in which the ticket is needed, null for any
  */
-public record TicketConstraint(String id, Resource resource, @Nullable Role role, Ticket ticket,
+public record TicketConstraint(String id, ScheduledResource resource, @Nullable Role role, Ticket ticket,
         LossPolicy lossPolicy) {
 
     /** What happens when the ticket is lost. */

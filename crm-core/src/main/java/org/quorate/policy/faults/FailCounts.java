@@ -14,8 +14,8 @@ import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.OperationSpec;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /**
  * How often resources have failed on nodes, by the attributes {@code fail-count-RSC#OP_INTERVAL} and
@@ -72,7 +72,7 @@ public final class FailCounts {
         return tally(resource, node).count;
     }
 
-    private static boolean isPartOfBundle(Resource resource) {
+    private static boolean isPartOfBundle(ScheduledResource resource) {
         return resource.parent().filter(parent -> parent instanceof Bundle).isPresent();
     }
 
@@ -116,7 +116,7 @@ public final class FailCounts {
     private static String failName(Primitive resource) {
         return resource.is(Flag.UNIQUE)
                 ? resource.historyName()
-                : Resource.withoutNumber(resource.historyName());
+                : ScheduledResource.withoutNumber(resource.historyName());
     }
 
     private static Map<String, Tally> read(Node node) {

@@ -1,6 +1,6 @@
 package org.quorate.policy.faults;
 
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Task;
@@ -24,14 +24,14 @@ public final class FenceActions {
      * The fencing of a node as the cluster does it by default ({@code poweroff} is an old word for off);
      * optional until something requires it.
      */
-    public static Action of(Cluster cluster, Node node) {
+    public static GraphAction of(Cluster cluster, Node node) {
         return of(cluster, node, switch (cluster.options().value("fencing-action")) {
             case OFF, "poweroff" -> OFF;
             default -> REBOOT;
         });
     }
 
-    public static Action of(Cluster cluster, Node node, String kind) {
+    public static GraphAction of(Cluster cluster, Node node, String kind) {
         var key = Task.FENCE + "-" + node.name() + "-" + kind;
         var action = cluster.actions().named(null, Task.FENCE, 0, node, key);
         action.tellFirst(KIND, kind);

@@ -4,8 +4,8 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Options.NoQuorum;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.state.Reason;
 
 /** Says of nodes that they must be fenced, and whether they can be. */
@@ -31,7 +31,7 @@ public final class FenceMarks {
     }
 
     private static void fenceGuest(Node node) {
-        node.connection().flatMap(Resource::container)
+        node.connection().flatMap(ScheduledResource::container)
                 .filter(machine -> !machine.is(Flag.FAILED) && machine.is(Flag.MANAGED))
                 .ifPresent(machine -> {
                     node.set(Node.Flag.REMOTE_NEEDS_RESET);
@@ -55,7 +55,7 @@ public final class FenceMarks {
     }
 
     /** A connection into a resource that is configured no longer: its node is gone with that resource. */
-    private static boolean wasGuest(Resource connection) {
+    private static boolean wasGuest(ScheduledResource connection) {
         return connection.is(Flag.REMOVED) && connection.is(Flag.REMOVED_GUEST)
                 && connection.container().isEmpty();
     }
@@ -75,8 +75,9 @@ public final class FenceMarks {
 
     /** A guest is stopped where its machine's nodes are there, or can be fenced. */
     private static boolean canStopGuest(Cluster cluster, Node node) {
-        return node.connection().flatMap(Resource::container).map(Resource::active).stream().flatMap(
-                hosts -> hosts.stream())
+        return node.connection().flatMap(ScheduledResource::container).map(ScheduledResource::active).stream()
+                .flatMap(
+                        hosts -> hosts.stream())
                 .allMatch(host -> host.is(Node.Flag.ONLINE) || canFence(cluster, host));
     }
 

@@ -4,14 +4,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.policy.actions.Notifications;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -24,15 +24,15 @@ final class FencingOrderings {
 
     private final Cluster cluster;
     private final Node target;
-    private final Action fence;
+    private final GraphAction fence;
 
-    private FencingOrderings(Cluster cluster, Node target, Action fence) {
+    private FencingOrderings(Cluster cluster, Node target, GraphAction fence) {
         this.cluster = cluster;
         this.target = target;
         this.fence = fence;
     }
 
-    static void add(Cluster cluster, Node target, Action fence) {
+    static void add(Cluster cluster, Node target, GraphAction fence) {
         var orderings = new FencingOrderings(cluster, target, fence);
         for (var primitive : cluster.primitives()) {
             if (primitive.is(Flag.MANAGED)) {
@@ -58,7 +58,7 @@ final class FencingOrderings {
     }
 
     /** A migration needs what a start needs; one that is half done has only its second half left. */
-    private static boolean beginsMigration(Primitive resource, Action action) {
+    private static boolean beginsMigration(Primitive resource, GraphAction action) {
         return action.task().equals(Task.MIGRATE_TO)
                 || (action.task().equals(Task.MIGRATE_FROM) && resource.migrationTarget().isPresent());
     }
@@ -76,7 +76,7 @@ final class FencingOrderings {
         if (stops.isEmpty()) {
             return;
         }
-        var whole = isOrdered(resource) ? latestStop(resource.top()) : Optional.<Action>empty();
+        var whole = isOrdered(resource) ? latestStop(resource.top()) : Optional.<GraphAction>empty();
         for (var stop : stops) {
             imply(stop);
             if (isOrdered(resource)) {
@@ -104,10 +104,10 @@ final class FencingOrderings {
         }
     }
 
-    private void imply(Action action) {
-        action.set(Action.Flag.PSEUDO);
-        action.set(Action.Flag.RUNNABLE);
-        action.set(Action.Flag.IMPLIED_BY_FENCING);
+    private void imply(GraphAction action) {
+        action.set(GraphAction.Flag.PSEUDO);
+        action.set(GraphAction.Flag.RUNNABLE);
+        action.set(GraphAction.Flag.IMPLIED_BY_FENCING);
         action.explain(Reason.of(Reason.Kind.FENCING, "node", target.name()));
     }
 
@@ -119,7 +119,7 @@ final class FencingOrderings {
         return resource.is(Flag.NEEDS_FENCING) || target.kind() == Node.Kind.GUEST;
     }
 
-    private List<Action> actions(Primitive resource, String task) {
+    private List<GraphAction> actions(Primitive resource, String task) {
         if (resource.actions(task).isEmpty()) {
             return List.of();
         }
@@ -129,16 +129,16 @@ final class FencingOrderings {
     }
 
     /** Of a primitive the one that was thought of last, be it on another node: that one waits too. */
-    private static Optional<Action> latestStop(Resource resource) {
+    private static Optional<GraphAction> latestStop(ScheduledResource resource) {
         return resource.actions().stream().filter(action -> action.task().equals(Task.STOP))
                 .reduce((_, later) -> later);
     }
 
-    private static boolean isBundled(Resource resource) {
+    private static boolean isBundled(ScheduledResource resource) {
         return resource.top().parent().filter(Bundle.class::isInstance).isPresent();
     }
 
-    private void order(Action first, Action then, Relation... relations) {
+    private void order(GraphAction first, GraphAction then, Relation... relations) {
         cluster.actions().order(first, then, EnumSet.copyOf(List.of(relations)));
     }
 }

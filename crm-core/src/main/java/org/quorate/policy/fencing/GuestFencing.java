@@ -2,11 +2,11 @@ package org.quorate.policy.fencing;
 
 import java.util.EnumSet;
 import java.util.Optional;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceActions;
 import org.quorate.state.Reason;
@@ -29,8 +29,8 @@ final class GuestFencing {
         var isRestarted = machine.flatMap(resource -> first(resource, Task.START)).isPresent();
         var fence = FenceActions.of(cluster, node, isRestarted ? FenceActions.REBOOT : FenceActions.OFF);
         fence.require(Reason.of(Reason.Kind.FENCING, "node", node.name()));
-        fence.set(Action.Flag.PSEUDO);
-        fence.set(Action.Flag.RUNNABLE);
+        fence.set(GraphAction.Flag.PSEUDO);
+        fence.set(GraphAction.Flag.RUNNABLE);
         machine.flatMap(resource -> first(resource, Task.STOP)).ifPresentOrElse(
                 stop -> followStop(cluster, stop, fence),
                 () -> first(connection, Task.STOP).ifPresent(
@@ -39,8 +39,8 @@ final class GuestFencing {
     }
 
     /** Where the machine's own stop is done by fencing, that fencing is what counts. */
-    private static void followStop(Cluster cluster, Action stop, Action fence) {
-        var cause = stop.is(Action.Flag.PSEUDO)
+    private static void followStop(Cluster cluster, GraphAction stop, GraphAction fence) {
+        var cause = stop.is(GraphAction.Flag.PSEUDO)
                 ? stop.node().map(host -> FenceActions.of(cluster, host)).orElse(stop)
                 : stop;
         if (cause != stop) {
@@ -50,7 +50,7 @@ final class GuestFencing {
                 EnumSet.of(Relation.UNRUNNABLE_FIRST_BLOCKS, Relation.FIRST_IMPLIES_THEN));
     }
 
-    private static Optional<Action> first(Resource resource, String task) {
+    private static Optional<GraphAction> first(ScheduledResource resource, String task) {
         return resource.actions(task).stream().findFirst();
     }
 }

@@ -1,11 +1,11 @@
 package org.quorate.policy.fencing;
 
 import java.util.EnumSet;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -14,7 +14,7 @@ final class Shutdowns {
 
     private Shutdowns() {}
 
-    static Action of(Cluster cluster, Node node) {
+    static GraphAction of(Cluster cluster, Node node) {
         var shutdown = cluster.actions().named(null, Task.SHUTDOWN, 0, node,
                 Task.SHUTDOWN + "-" + node.name());
         shutdown.require(Reason.of(Reason.Kind.NODE_LEAVING, "node", node.name()));
@@ -34,8 +34,9 @@ final class Shutdowns {
     }
 
     /** What nobody will stop must not hold the node up; what is blocked must. */
-    private static boolean isWaitedFor(Resource resource) {
-        return !resource.is(Resource.Flag.MAINTENANCE)
-                && (resource.is(Resource.Flag.MANAGED) || resource.is(Resource.Flag.BLOCKED));
+    private static boolean isWaitedFor(ScheduledResource resource) {
+        return !resource.is(ScheduledResource.Flag.MAINTENANCE)
+                && (resource.is(ScheduledResource.Flag.MANAGED)
+                        || resource.is(ScheduledResource.Flag.BLOCKED));
     }
 }

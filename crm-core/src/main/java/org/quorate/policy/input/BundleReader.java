@@ -9,15 +9,15 @@ import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
-import org.quorate.policy.input.ResourceReader.Place;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
+import org.quorate.policy.input.ResourceUnpacker.Place;
 
 /**
  * Makes what a bundle consists of: for each replica address, container, connection and node; the clone
  * inside.
  */
-record BundleReader(Cluster cluster, ResourceReader reader, BundleSpec spec, Bundle bundle) {
+record BundleReader(Cluster cluster, ResourceUnpacker reader, BundleSpec spec, Bundle bundle) {
 
     void read() {
         bundle.limits(spec.counts().perHost(), spec.counts().promoted());
@@ -25,7 +25,7 @@ record BundleReader(Cluster cluster, ResourceReader reader, BundleSpec spec, Bun
             bundle.clear(Flag.UNIQUE);
         }
         var inside = inside();
-        var instances = inside == null ? List.<Resource>of() : List.copyOf(inside.children());
+        var instances = inside == null ? List.<ScheduledResource>of() : List.copyOf(inside.children());
         if (inside != null) {
             bundle.children().remove(inside);
             passOn(inside, instances);
@@ -50,7 +50,7 @@ record BundleReader(Cluster cluster, ResourceReader reader, BundleSpec spec, Bun
     }
 
     /** What is told of the primitive inside holds for the clone around it, and the bundle. */
-    private void passOn(Clone inside, List<Resource> instances) {
+    private void passOn(Clone inside, List<ScheduledResource> instances) {
         for (var instance : instances) {
             instance.set(Flag.EXCLUSIVE_DISCOVERY);
             if (instance.is(Flag.NOTIFY)) {
@@ -63,7 +63,7 @@ record BundleReader(Cluster cluster, ResourceReader reader, BundleSpec spec, Bun
         }
     }
 
-    private void addReplica(int index, @Nullable Resource inner) {
+    private void addReplica(int index, @Nullable ScheduledResource inner) {
         var parts = new BundleParts(spec);
         var place = Place.OUTERMOST.inside(bundle);
         var addresses = spec.addresses();
@@ -98,7 +98,7 @@ record BundleReader(Cluster cluster, ResourceReader reader, BundleSpec spec, Bun
     }
 
     /** What is inside has the container to itself; so what it needs is what its container needs. */
-    private static void moveUtilization(Resource inner, Primitive container) {
+    private static void moveUtilization(ScheduledResource inner, Primitive container) {
         container.utilization().clear();
         for (var primitive : new ArrayList<>(inner.primitives())) {
             container.utilization().putAll(primitive.utilization());

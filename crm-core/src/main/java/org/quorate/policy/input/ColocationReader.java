@@ -8,8 +8,8 @@ import org.quorate.model.Role;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Colocation;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.input.ConstraintSets.End;
 import org.quorate.rules.Words;
 
@@ -19,7 +19,7 @@ record ColocationReader(Cluster cluster, ResourceNames names, ConstraintSets set
     private static final String BY_NODE = "#uname";
 
     /** A resource in a role, null for any. */
-    private record Partner(Resource resource, @Nullable Role role) {}
+    private record Partner(ScheduledResource resource, @Nullable Role role) {}
 
     void read(Element constraint) {
         var found = sets.of(constraint, new End("rsc", "rsc-role", "role"),

@@ -11,8 +11,8 @@ import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 
 /**
@@ -52,7 +52,7 @@ public final class Input {
         if (definitions.stream().anyMatch(Input::namesUnfencing)) {
             cluster.useUnfencing();
         }
-        var reader = new ResourceReader(cluster);
+        var reader = new ResourceUnpacker(cluster);
         definitions.stream().map(reader::read).flatMap(Optional::stream)
                 .sorted((one, other) -> Integer.compare(other.priority(), one.priority()))
                 .forEach(cluster::add);
@@ -91,7 +91,7 @@ public final class Input {
         }
     }
 
-    private static void weigh(Cluster cluster, Resource resource) {
+    private static void weigh(Cluster cluster, ScheduledResource resource) {
         if (cluster.options().isSymmetric()) {
             resource.allowed().reserve(cluster.nodes().size());
             for (var node : cluster.nodes()) {
@@ -105,7 +105,7 @@ public final class Input {
     }
 
     /** A connection into a container cannot lead through another. */
-    private static Weight first(Resource resource, Node node) {
+    private static Weight first(ScheduledResource resource, Node node) {
         var isBound = resource.is(Flag.REMOTE_CONNECTION) && resource.parent().isPresent();
         var weight = new Weight(node,
                 isBound && node.isRemoteOrGuest() ? Score.MINUS_INFINITY : node.score());

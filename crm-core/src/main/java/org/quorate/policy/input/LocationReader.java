@@ -16,7 +16,7 @@ import org.quorate.model.Score;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Location;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Weight.Discovery;
 import org.quorate.rules.Rules;
 
@@ -39,7 +39,7 @@ final class LocationReader {
     }
 
     /** A resource that a constraint is for, with how its name matched where a pattern named it. */
-    private record Target(Resource resource, String role, String score, @Nullable Matcher match) {}
+    private record Target(ScheduledResource resource, String role, String score, @Nullable Matcher match) {}
 
     void read(Element constraint) {
         if (!isInForce(constraint)) {
@@ -51,7 +51,7 @@ final class LocationReader {
     /** Old constraints bound their lifetime by rules. */
     private boolean isInForce(Element constraint) {
         var lifetimes = constraint.children("lifetime");
-        var rules = new RuleReader(references);
+        var rules = new RuleUnpacker(references);
         return lifetimes.stream().allMatch(lifetime -> lifetime.children("rule").stream()
                 .anyMatch(rule -> Rules.holds(rules.rule(rule), ResourceFacts.none(), cluster.now())));
     }
@@ -122,7 +122,7 @@ final class LocationReader {
         cluster.locations().add(location);
         location.resource().locations().add(location);
         if (location.discovery() == Discovery.EXCLUSIVE) {
-            location.resource().set(Resource.Flag.EXCLUSIVE_DISCOVERY);
+            location.resource().set(ScheduledResource.Flag.EXCLUSIVE_DISCOVERY);
         }
     }
 
@@ -157,8 +157,8 @@ final class LocationReader {
         return scores;
     }
 
-    private RuleReader reader(Target target, Node node) {
-        return new RuleReader(references, name -> expanded(name, target.match()),
+    private RuleUnpacker reader(Target target, Node node) {
+        return new RuleUnpacker(references, name -> expanded(name, target.match()),
                 (source, text) -> value(target.resource(), node, source, text));
     }
 
@@ -180,7 +180,7 @@ final class LocationReader {
         });
     }
 
-    private Optional<String> value(Resource resource, Node node, String source, String text) {
+    private Optional<String> value(ScheduledResource resource, Node node, String source, String text) {
         return switch (source) {
             case "param" -> Optional.ofNullable(new Parameters(sets).of(resource, node).get(text));
             case "meta" -> resource.meta(text);

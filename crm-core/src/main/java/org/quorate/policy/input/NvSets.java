@@ -23,12 +23,12 @@ public final class NvSets {
     private static final String AS_DEFAULT = "#default";
 
     private final References references;
-    private final RuleReader rules;
+    private final RuleUnpacker rules;
     private final Instant now;
 
     public NvSets(Cib cib, Instant now) {
         references = new References(cib);
-        rules = new RuleReader(references);
+        rules = new RuleUnpacker(references);
         this.now = now;
     }
 

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.cib.Element;
 import org.quorate.model.Score;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.input.ConstraintSets.End;
 import org.quorate.rules.Words;
 
@@ -134,7 +134,8 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         }
     }
 
-    private void addInverse(Element constraint, Resource first, Resource then, Set<Relation> relations) {
+    private void addInverse(Element constraint, ScheduledResource first, ScheduledResource then,
+            Set<Relation> relations) {
         var firstAction = constraint.attribute("first-action", "start");
         var undoFirst = inverse(firstAction);
         var undoThen = inverse(constraint.attribute("then-action", firstAction));
@@ -148,7 +149,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
     }
 
     /** How many instances of a clone are enough for what comes after it; 0 for the clone as a whole. */
-    private static int enough(Resource first, Element constraint) {
+    private static int enough(ScheduledResource first, Element constraint) {
         if (!(first instanceof Clone clone)) {
             return 0;
         }
@@ -158,20 +159,21 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         return constraint.attribute("require-all").filter(word -> !Words.isTrue(word)).isPresent() ? 1 : 0;
     }
 
-    private Action point(String name, int enough) {
+    private GraphAction point(String name, int enough) {
         var point = cluster.actions().named(null, name, 0, null, name);
-        point.set(Action.Flag.PSEUDO);
-        point.set(Action.Flag.MIN_RUNNABLE);
+        point.set(GraphAction.Flag.PSEUDO);
+        point.set(GraphAction.Flag.MIN_RUNNABLE);
         point.requiredFirsts(enough);
         return point;
     }
 
-    private void addToPoint(Element constraint, Resource first, String action, Action point) {
+    private void addToPoint(Element constraint, ScheduledResource first, String action, GraphAction point) {
         add(constraint, Ordering.End.of(first, action), Ordering.End.of(point),
                 EnumSet.of(Relation.MIN_RUNNABLE, Relation.FIRST_IMPLIES_THEN_GRAPHED));
     }
 
-    private void addFromPoint(Element constraint, Action point, Ordering.End then, Set<Relation> relations) {
+    private void addFromPoint(Element constraint, GraphAction point, Ordering.End then,
+            Set<Relation> relations) {
         var all = EnumSet.copyOf(relations);
         all.add(Relation.UNRUNNABLE_FIRST_BLOCKS);
         add(constraint, Ordering.End.of(point), then, all);
@@ -207,7 +209,8 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
     /** An action whose inverse is ordered. */
     private record Undone(String action, Set<Relation> relations) {}
 
-    private void addInverseInside(Element constraint, Resource first, Resource then, Undone undone) {
+    private void addInverseInside(Element constraint, ScheduledResource first, ScheduledResource then,
+            Undone undone) {
         inverse(undone.action()).ifPresent(undo -> add(constraint, Ordering.End.of(then, undo),
                 Ordering.End.of(first, undo), undone.relations()));
     }

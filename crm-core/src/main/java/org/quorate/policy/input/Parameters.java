@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 
 /** The parameters of a resource's agent, rules evaluated: its own, else those of what it stands in. */
 public final class Parameters {
@@ -25,13 +25,13 @@ public final class Parameters {
      *
      * @param node on which the agent runs, null where that does not matter
      */
-    public SortedMap<String, String> of(Resource resource, @Nullable Node node) {
+    public SortedMap<String, String> of(ScheduledResource resource, @Nullable Node node) {
         var result = new TreeMap<String, String>();
         fill(result, resource, node);
         return result;
     }
 
-    private void fill(SortedMap<String, String> result, Resource resource, @Nullable Node node) {
+    private void fill(SortedMap<String, String> result, ScheduledResource resource, @Nullable Node node) {
         sets.fill(result, resource.xml(), "instance_attributes", ResourceFacts.of(resource.xml(), node));
         resource.parent().ifPresent(parent -> fill(result, parent, node));
     }

@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 
 /** What constraints may name: resources, and templates and tags, which stand for several. */
 final class ResourceNames {
@@ -22,7 +22,7 @@ final class ResourceNames {
      * By the names that nodes know members of clones by: such a name stands for the clone. As long as none
      * has recorded it, nothing is called so; nor ever a group in a clone, or where instances are told apart.
      */
-    private final Map<String, Resource> inClones = new HashMap<>();
+    private final Map<String, ScheduledResource> inClones = new HashMap<>();
     private final SequencedMap<String, List<String>> templates = new LinkedHashMap<>();
 
     ResourceNames(Cluster cluster) {
@@ -31,7 +31,7 @@ final class ResourceNames {
         cluster.cib().section("resources").children().forEach(this::indexTemplates);
     }
 
-    private void index(Resource resource) {
+    private void index(ScheduledResource resource) {
         switch (resource) {
             case Clone clone -> clone.children().forEach(instance -> indexInstance(instance, clone));
             case Bundle bundle -> bundle.inside().ifPresent(this::index);
@@ -41,7 +41,7 @@ final class ResourceNames {
         }
     }
 
-    private void indexInstance(Resource resource, Clone clone) {
+    private void indexInstance(ScheduledResource resource, Clone clone) {
         if (resource instanceof Primitive primitive) {
             inClones.putIfAbsent(primitive.historyName(), clone);
         }
@@ -56,7 +56,7 @@ final class ResourceNames {
                 .forEach(this::indexTemplates);
     }
 
-    Optional<Resource> resource(String name) {
+    Optional<ScheduledResource> resource(String name) {
         return cluster.resource(name).or(() -> Optional.ofNullable(inClones.get(name)));
     }
 
@@ -70,8 +70,8 @@ final class ResourceNames {
     }
 
     /** The resources that a set names, in order; one that is not there is warned of and left out. */
-    List<Resource> of(Element set, String constraint) {
-        var result = new ArrayList<Resource>();
+    List<ScheduledResource> of(Element set, String constraint) {
+        var result = new ArrayList<ScheduledResource>();
         for (var reference : set.children("resource_ref")) {
             for (var name : members(reference.id()).orElse(List.of(reference.id()))) {
                 named(name, constraint).ifPresent(result::add);
@@ -81,7 +81,7 @@ final class ResourceNames {
     }
 
     /** The resource; empty, with a warning, where there is none. */
-    Optional<Resource> named(String name, String constraint) {
+    Optional<ScheduledResource> named(String name, String constraint) {
         var found = resource(name);
         if (found.isEmpty()) {
             cluster.warnings().add("constraint " + constraint + " names '" + name

@@ -7,15 +7,15 @@ import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Options.NoQuorum;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
-import org.quorate.policy.cluster.Resource.MultipleActive;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
+import org.quorate.policy.cluster.ScheduledResource.MultipleActive;
 import org.quorate.rules.Words;
 
 /** From a resource's meta-attributes to its flags and numbers. */
 record ResourceSettings(Cluster cluster) {
 
-    void apply(Resource resource) {
+    void apply(ScheduledResource resource) {
         manage(resource);
         set(resource, Flag.NOTIFY, isOn(resource, "notify"));
         set(resource, Flag.CRITICAL, resource.meta("critical").map(Words::isTrue).orElse(true));
@@ -38,7 +38,7 @@ record ResourceSettings(Cluster cluster) {
                 });
     }
 
-    private static void set(Resource resource, Flag flag, boolean holds) {
+    private static void set(ScheduledResource resource, Flag flag, boolean holds) {
         if (holds) {
             resource.set(flag);
         } else {
@@ -46,15 +46,15 @@ record ResourceSettings(Cluster cluster) {
         }
     }
 
-    private static boolean isOn(Resource resource, String name) {
+    private static boolean isOn(ScheduledResource resource, String name) {
         return resource.meta(name).filter(Words::isTrue).isPresent();
     }
 
-    private static Optional<Score> score(Resource resource, String name) {
+    private static Optional<Score> score(ScheduledResource resource, String name) {
         return resource.meta(name).flatMap(Score::parseLeading);
     }
 
-    private void manage(Resource resource) {
+    private void manage(ScheduledResource resource) {
         var isManaged = resource.meta("is-managed").filter(word -> !word.equalsIgnoreCase("default"))
                 .map(Words::isTrue).orElse(true);
         var inMaintenance = cluster.options().isMaintenance() || isOn(resource, "maintenance");
@@ -63,7 +63,7 @@ record ResourceSettings(Cluster cluster) {
     }
 
     /** Everything is one of its kind, but for the instances of anonymous clones. */
-    private static boolean isUnique(Resource resource) {
+    private static boolean isUnique(ScheduledResource resource) {
         if (!isInClone(resource)) {
             return true;
         }
@@ -72,7 +72,7 @@ record ResourceSettings(Cluster cluster) {
                         () -> score(resource, "clone-node-max").filter(max -> max.value() > 1).isPresent());
     }
 
-    private static boolean isInClone(Resource resource) {
+    private static boolean isInClone(ScheduledResource resource) {
         return resource instanceof Clone || resource.parent().filter(ResourceSettings::isInClone).isPresent();
     }
 
@@ -85,7 +85,7 @@ record ResourceSettings(Cluster cluster) {
         }
     }
 
-    private void require(Resource resource) {
+    private void require(ScheduledResource resource) {
         var isDevice = resource.is(Flag.FENCE_DEVICE);
         var wanted = resource.meta("requires").orElse("").toLowerCase(Locale.ROOT);
         var requires = switch (wanted) {
@@ -111,7 +111,7 @@ record ResourceSettings(Cluster cluster) {
         }
     }
 
-    private String byDefault(Resource resource) {
+    private String byDefault(ScheduledResource resource) {
         if (!(resource instanceof Primitive)) {
             return cluster.options().isFencingEnabled() ? "fencing" : "quorum";
         }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
 import org.quorate.model.Role;
 import org.quorate.policy.cluster.Cluster;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Ticket;
 import org.quorate.policy.cluster.TicketConstraint;
 import org.quorate.policy.cluster.TicketConstraint.LossPolicy;
@@ -34,7 +34,7 @@ record TicketReader(Cluster cluster, References references, ResourceNames names)
         return Role.parse(word).filter(role -> role != Role.STARTED).orElse(null);
     }
 
-    private void add(Element constraint, Resource resource, @Nullable Role role, Ticket ticket) {
+    private void add(Element constraint, ScheduledResource resource, @Nullable Role role, Ticket ticket) {
         resource.tickets().add(new TicketConstraint(constraint.id(), resource, role, ticket,
                 policy(constraint.attribute("loss-policy", ""), role)));
     }

@@ -17,7 +17,7 @@ import org.quorate.policy.cluster.ActiveNode;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 
 /**
  * Tells by digests whether the parameters with which an operation was carried out are still those of the
@@ -185,7 +185,7 @@ public final class Digests {
             return false;
         }
         var kept = new TreeMap<>(settings.parameters(resource, node));
-        if (resource.is(Resource.Flag.FENCE_DEVICE) && isFromBefore316(recorded)) {
+        if (resource.is(ScheduledResource.Flag.FENCE_DEVICE) && isFromBefore316(recorded)) {
             kept.keySet().removeIf(name -> name.startsWith("pcmk_") || FENCE_PARAMETERS.contains(name));
         }
         recorded.attribute("op-secure-params").ifPresent(list -> kept.keySet().removeAll(words(list)));

@@ -14,7 +14,7 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.OperationSpec;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.input.NvSets;
 import org.quorate.policy.input.ResourceFacts;
@@ -111,7 +111,7 @@ public final class OperationSettings {
     private Optional<String> timeoutOfFenceDevice(Primitive resource, String task, long intervalMs,
             @Nullable Node node) {
         var isProbe = task.equals(Task.MONITOR) && intervalMs == 0;
-        if (!resource.is(Resource.Flag.FENCE_DEVICE) || (!isProbe && !task.equals(Task.START))) {
+        if (!resource.is(ScheduledResource.Flag.FENCE_DEVICE) || (!isProbe && !task.equals(Task.START))) {
             return Optional.empty();
         }
         return Optional.ofNullable(parameters(resource, node).get("pcmk_monitor_timeout"));
@@ -125,7 +125,7 @@ public final class OperationSettings {
         }
         var values = new TreeMap<String, String>();
         var dependsOnNode = false;
-        for (Resource owner = resource; owner != null; owner = owner.parent().orElse(null)) {
+        for (ScheduledResource owner = resource; owner != null; owner = owner.parent().orElse(null)) {
             sets.fill(values, owner.xml(), PARAMETERS, ResourceFacts.of(resource.xml(), node));
             dependsOnNode |= hasRule(owner.xml());
         }

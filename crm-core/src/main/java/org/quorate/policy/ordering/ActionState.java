@@ -2,9 +2,9 @@ package org.quorate.policy.ordering;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 
 /** Whether an action must and can be carried out, as an ordering sees it. */
 enum ActionState {
@@ -25,9 +25,9 @@ enum ActionState {
         this.isMigratable = isMigratable;
     }
 
-    static ActionState of(Action action) {
-        return of(action.is(Action.Flag.OPTIONAL), action.is(Action.Flag.RUNNABLE),
-                action.is(Action.Flag.MIGRATABLE));
+    static ActionState of(GraphAction action) {
+        return of(action.is(GraphAction.Flag.OPTIONAL), action.is(GraphAction.Flag.RUNNABLE),
+                action.is(GraphAction.Flag.MIGRATABLE));
     }
 
     static ActionState of(boolean isOptional, boolean isRunnable, boolean isMigratable) {
@@ -51,7 +51,7 @@ enum ActionState {
     }
 
     /** The action of a resource that does that, on a node where one is given. */
-    static Optional<Action> first(Resource resource, String task, @Nullable Node node) {
+    static Optional<GraphAction> first(ScheduledResource resource, String task, @Nullable Node node) {
         var actions = resource.actions(task);
         for (int i = 0, size = actions.size(); i < size; i++) {
             var action = actions.get(i);

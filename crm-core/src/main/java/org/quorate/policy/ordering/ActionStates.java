@@ -3,13 +3,13 @@ package org.quorate.policy.ordering;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -19,15 +19,15 @@ import org.quorate.policy.cluster.Task;
  */
 final class ActionStates {
 
-    private final Consumer<Action> onChange;
+    private final Consumer<GraphAction> onChange;
 
     /** @param onChange told of every action that turns out to be other than it was */
-    ActionStates(Consumer<Action> onChange) {
+    ActionStates(Consumer<GraphAction> onChange) {
         this.onChange = onChange;
     }
 
     /** For an ordering with an action on that node: whether a clone can run is asked for all nodes. */
-    ActionState forOrdering(Action action, @Nullable Node node) {
+    ActionState forOrdering(GraphAction action, @Nullable Node node) {
         var resource = action.resource().orElse(null);
         if (resource == null) {
             return ActionState.of(action);
@@ -40,7 +40,7 @@ final class ActionStates {
         return anywhere.isRunnable() ? there.withRunnable() : there;
     }
 
-    ActionState of(Action action, Resource resource, @Nullable Node node) {
+    ActionState of(GraphAction action, ScheduledResource resource, @Nullable Node node) {
         return switch (resource) {
             case Primitive _ -> ActionState.of(action);
             case Group group -> ofGroup(action, group, node);
@@ -50,7 +50,7 @@ final class ActionStates {
     }
 
     /** What runs inside is promoted and told of changes; the containers are started and stopped. */
-    private static List<? extends Resource> partners(Action action, Bundle bundle) {
+    private static List<? extends ScheduledResource> partners(GraphAction action, Bundle bundle) {
         var isInside = switch (action.task()) {
             case Task.NOTIFY, Task.NOTIFIED, Task.PROMOTE, Task.PROMOTED, Task.DEMOTE, Task.DEMOTED -> true;
             default -> false;
@@ -60,7 +60,7 @@ final class ActionStates {
                 : bundle.replicas().stream().map(Bundle.Replica::container).toList();
     }
 
-    private ActionState ofGroup(Action action, Group group, @Nullable Node node) {
+    private ActionState ofGroup(GraphAction action, Group group, @Nullable Node node) {
         var isOptional = true;
         var isRunnable = true;
         for (var member : group.children()) {
@@ -73,17 +73,17 @@ final class ActionStates {
             var state = of(found.get(), member, node);
             if (isOptional && !state.isOptional()) {
                 isOptional = false;
-                clear(action, Action.Flag.OPTIONAL);
+                clear(action, GraphAction.Flag.OPTIONAL);
             }
             if (!task.equals(action.task()) && isRunnable && !state.isRunnable()) {
                 isRunnable = false;
-                clear(action, Action.Flag.RUNNABLE);
+                clear(action, GraphAction.Flag.RUNNABLE);
             }
         }
         return ActionState.of(isOptional, isRunnable, false);
     }
 
-    private ActionState ofInstances(Action action, List<? extends Resource> instances,
+    private ActionState ofInstances(GraphAction action, List<? extends ScheduledResource> instances,
             @Nullable Node node) {
         if (instances.isEmpty()) {
             return ActionState.OPTIONAL_RUNNABLE;
@@ -101,15 +101,15 @@ final class ActionStates {
             isRunnable |= state.isRunnable();
         }
         if (!isOptional) {
-            clear(action, Action.Flag.OPTIONAL);
+            clear(action, GraphAction.Flag.OPTIONAL);
         }
         if (!isRunnable && node == null) {
-            clear(action, Action.Flag.RUNNABLE);
+            clear(action, GraphAction.Flag.RUNNABLE);
         }
         return ActionState.of(isOptional, isRunnable, false);
     }
 
-    private void clear(Action action, Action.Flag flag) {
+    private void clear(GraphAction action, GraphAction.Flag flag) {
         if (action.is(flag)) {
             action.clear(flag);
             onChange.accept(action);

@@ -8,7 +8,7 @@ import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /** Of two resources that must never be together one leaves a node before the other comes there. */
@@ -31,7 +31,8 @@ final class AntiColocationOrderings {
         order(cluster, colocation.primary(), leaving(primary), colocation.dependent(), coming(dependent));
     }
 
-    private static void order(Cluster cluster, Resource first, List<String> leaving, Resource then,
+    private static void order(Cluster cluster, ScheduledResource first, List<String> leaving,
+            ScheduledResource then,
             List<String> coming) {
         for (var leave : leaving) {
             for (var come : coming) {

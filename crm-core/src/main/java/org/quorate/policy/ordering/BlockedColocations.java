@@ -1,10 +1,10 @@
 package org.quorate.policy.ordering;
 
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.Action;
-import org.quorate.policy.cluster.Action.Flag;
+import org.quorate.policy.cluster.GraphAction;
+import org.quorate.policy.cluster.GraphAction.Flag;
 import org.quorate.policy.cluster.Colocation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -21,7 +21,7 @@ final class BlockedColocations {
     }
 
     /** Draws what follows for others from an action that cannot run, once none of its whole can. */
-    void block(Action action) {
+    void block(GraphAction action) {
         var isStart = action.task().equals(Task.START);
         var resource = action.resource().orElse(null);
         if (action.is(Flag.RUNNABLE) || resource == null
@@ -49,7 +49,7 @@ final class BlockedColocations {
         return colocation.roleOfPrimary().filter(role -> role == Role.PROMOTED).isPresent();
     }
 
-    private void block(Resource dependent, String task, Colocation because) {
+    private void block(ScheduledResource dependent, String task, Colocation because) {
         for (var action : dependent.actions(task)) {
             if (action.is(Flag.RUNNABLE)) {
                 action.clear(Flag.RUNNABLE);

@@ -4,8 +4,8 @@ import java.util.EnumSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.Action;
-import org.quorate.policy.cluster.Action.Flag;
+import org.quorate.policy.cluster.GraphAction;
+import org.quorate.policy.cluster.GraphAction.Flag;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
@@ -13,7 +13,7 @@ import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -28,7 +28,7 @@ final class ContainerConsequences {
      * @param state of the first action, as the ordering sees it
      * @param node to which it is limited, null for all
      */
-    record Before(Action first, ActionState state, @Nullable Node node) {}
+    record Before(GraphAction first, ActionState state, @Nullable Node node) {}
 
     private enum Side {
         FIRST, THEN
@@ -44,7 +44,7 @@ final class ContainerConsequences {
         this.propagation = propagation;
     }
 
-    Changed draw(Before before, Action then, Relation relation) {
+    Changed draw(Before before, GraphAction then, Relation relation) {
         var resource = then.resource().orElse(null);
         if (resource == null || isMereOrder(before.first, relation)) {
             return Changed.NOTHING;
@@ -59,13 +59,13 @@ final class ContainerConsequences {
     }
 
     /** Nothing follows from it but an order between the instances of two containers that are interleaved. */
-    private static boolean isMereOrder(Action first, Relation relation) {
+    private static boolean isMereOrder(GraphAction first, Relation relation) {
         return relation == Relation.ORDERED
                 && first.resource().filter(Remapping::isCollective).isEmpty();
     }
 
-    private Changed drawForOne(Before before, Action then, Relation relation) {
-        var changed = Consequences.draw(before.first, then, before.state, relation);
+    private Changed drawForOne(Before before, GraphAction then, Relation relation) {
+        var changed = RelationEffects.draw(before.first, then, before.state, relation);
         if (changed.then()) {
             propagation.revisit(then);
             propagation.revisitThens(then);
@@ -73,7 +73,7 @@ final class ContainerConsequences {
         return changed;
     }
 
-    private Changed drawForMembers(Before before, Action then, Group group, Relation relation) {
+    private Changed drawForMembers(Before before, GraphAction then, Group group, Relation relation) {
         var changed = drawForOne(before, then, relation);
         for (var member : group.children()) {
             var action = ActionState.first(member, then.task(), before.node);
@@ -84,7 +84,7 @@ final class ContainerConsequences {
         return changed;
     }
 
-    private static boolean canInterleave(Action first, Resource resource, Action then) {
+    private static boolean canInterleave(GraphAction first, ScheduledResource resource, GraphAction then) {
         var one = first.resource().orElse(null);
         if (one == null || one == resource || !Remapping.isCollective(one)) {
             return false;
@@ -93,7 +93,7 @@ final class ContainerConsequences {
         return isInterleaved(isFall ? one : resource);
     }
 
-    private static boolean isInterleaved(Resource collective) {
+    private static boolean isInterleaved(ScheduledResource collective) {
         return switch (collective) {
             case Clone clone -> clone.isInterleaved();
             case Bundle bundle -> bundle.meta("interleave").filter("true"::equalsIgnoreCase).isPresent();
@@ -101,15 +101,16 @@ final class ContainerConsequences {
         };
     }
 
-    private Changed drawInterleaved(Before before, Action then, Resource resource, Relation relation) {
+    private Changed drawInterleaved(Before before, GraphAction then, ScheduledResource resource,
+            Relation relation) {
         var whole = before.first.resource().orElseThrow();
-        var task = Remapping.ofInstances(before.first, Instances.of(whole).getFirst());
+        var task = Remapping.ofInstances(before.first, InterleavedInstances.of(whole).getFirst());
         var when = before.first.task().equals(Task.STOPPED) || before.first.task().equals(Task.DEMOTED)
-                ? Instances.When.NOW
-                : Instances.When.NEXT;
+                ? InterleavedInstances.When.NOW
+                : InterleavedInstances.When.NEXT;
         var changed = Changed.NOTHING;
-        for (var instance : Instances.of(resource)) {
-            var partner = Instances.compatible(instance, whole, when);
+        for (var instance : InterleavedInstances.of(resource)) {
+            var partner = InterleavedInstances.compatible(instance, whole, when);
             if (partner.isEmpty()) {
                 changed = changed.and(drawForLonely(instance, relation, when));
                 continue;
@@ -123,7 +124,7 @@ final class ContainerConsequences {
         return changed;
     }
 
-    private Changed drawBetween(Action first, Action then, Before before, Relation relation) {
+    private Changed drawBetween(GraphAction first, GraphAction then, Before before, Relation relation) {
         var isNew = cluster.actions().order(first, then, EnumSet.of(relation));
         var state = first.resource().map(resource -> states.of(first, resource, before.node))
                 .orElseGet(() -> ActionState.of(first));
@@ -138,10 +139,11 @@ final class ContainerConsequences {
     /**
      * An instance without a partner goes down all the same, but must not come up where the partner is needed.
      */
-    private Changed drawForLonely(Resource instance, Relation relation, Instances.When when) {
+    private Changed drawForLonely(ScheduledResource instance, Relation relation,
+            InterleavedInstances.When when) {
         var needsPartner = relation == Relation.UNRUNNABLE_FIRST_BLOCKS
                 || relation == Relation.FIRST_IMPLIES_THEN;
-        if (when == Instances.When.NOW || !needsPartner) {
+        if (when == InterleavedInstances.When.NOW || !needsPartner) {
             return Changed.NOTHING;
         }
         var changed = Changed.NOTHING;
@@ -177,28 +179,30 @@ final class ContainerConsequences {
      * behind
      * for promotions and demotions.
      */
-    private static Optional<Action> find(Side side, Before before, Resource instance, String task) {
+    private static Optional<GraphAction> find(Side side, Before before, ScheduledResource instance,
+            String task) {
         var isOfInside = switch (before.first.task()) {
             case Task.STOP, Task.STOPPED -> false;
             default -> side == Side.FIRST;
         } || (side == Side.THEN && (task.equals(Task.PROMOTE) || task.equals(Task.DEMOTE)
                 || task.equals(Task.PROMOTED) || task.equals(Task.DEMOTED)));
-        var inside = isOfInside ? inside(instance) : Optional.<Resource>empty();
+        var inside = isOfInside ? inside(instance) : Optional.<ScheduledResource>empty();
         return inside.isPresent()
                 ? ActionState.first(inside.get(), task, null)
                 : ActionState.first(instance, task, before.node);
     }
 
-    private static Optional<Resource> inside(Resource container) {
+    private static Optional<ScheduledResource> inside(ScheduledResource container) {
         return container.parent().filter(Bundle.class::isInstance).map(Bundle.class::cast)
                 .flatMap(bundle -> bundle.replicas().stream()
                         .filter(replica -> replica.container() == container).findFirst())
                 .flatMap(replica -> Optional.ofNullable(replica.inner()));
     }
 
-    private Changed drawForInstances(Before before, Action then, Resource resource, Relation relation) {
+    private Changed drawForInstances(Before before, GraphAction then, ScheduledResource resource,
+            Relation relation) {
         var changed = drawForOne(before, then, relation);
-        for (var instance : Instances.of(resource)) {
+        for (var instance : InterleavedInstances.of(resource)) {
             var action = ActionState.first(instance, then.task(), before.node);
             if (action.isPresent() && states.of(action.get(), instance, before.node).isRunnable()) {
                 changed = changed.and(draw(before, action.get(), relation));

@@ -1,11 +1,11 @@
 package org.quorate.policy.ordering;
 
-import org.quorate.policy.cluster.Action;
-import org.quorate.policy.cluster.Action.Flag;
+import org.quorate.policy.cluster.GraphAction;
+import org.quorate.policy.cluster.GraphAction.Flag;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /** Which actions are carried out, and which orderings hold between them. */
@@ -14,12 +14,12 @@ public final class Inclusion {
     private Inclusion() {}
 
     /** Whether an action is carried out, or stands in the graph as a point in the order. */
-    public static boolean isCarriedOut(Action action) {
+    public static boolean isCarriedOut(GraphAction action) {
         if (!action.is(Flag.RUNNABLE) || (action.is(Flag.OPTIONAL) && !action.is(Flag.ALWAYS_IN_GRAPH))) {
             return false;
         }
         var resource = action.resource().orElse(null);
-        if (resource != null && !resource.is(Resource.Flag.MANAGED)
+        if (resource != null && !resource.is(ScheduledResource.Flag.MANAGED)
                 && !action.task().equals(Task.MONITOR) && action.intervalMs() == 0) {
             return false;
         }
@@ -31,14 +31,14 @@ public final class Inclusion {
         return node != null && takesWork(action, node);
     }
 
-    private static boolean takesWork(Action action, Node node) {
+    private static boolean takesWork(GraphAction action, Node node) {
         return action.task().equals(Task.LRM_DELETE)
                 || (node.kind() == Node.Kind.GUEST && !node.is(Node.Flag.REMOTE_NEEDS_RESET))
                 || (node.is(Node.Flag.ONLINE) && !node.is(Node.Flag.UNCLEAN));
     }
 
     /** Whether an ordering of an action behind another one holds in the end. */
-    public static boolean holds(Action then, Action.Link link) {
+    public static boolean holds(GraphAction then, GraphAction.Link link) {
         var first = link.first();
         if (link.isVoid() || !isCarriedOut(first) || isDropped(first, link)
                 || isFailedAndLeftAlone(first, then)) {
@@ -56,14 +56,14 @@ public final class Inclusion {
     }
 
     /** What is migrated is not stopped, so that what waits for the stop alone does not wait. */
-    private static boolean isDropped(Action first, Action.Link link) {
+    private static boolean isDropped(GraphAction first, GraphAction.Link link) {
         return (link.has(Relation.IF_FIRST_UNMIGRATABLE) && first.is(Flag.MIGRATABLE))
                 || (link.isOnly(Relation.ORDERED) && first.is(Flag.MIGRATABLE)
                         && first.task().equals(Task.STOP));
     }
 
     /** Room is needed where a resource goes, be it by migration. */
-    private static boolean holdsForLoad(Action then, Action first) {
+    private static boolean holdsForLoad(GraphAction then, GraphAction first) {
         var resource = then.resource();
         var place = resource.isPresent() && then.task().equals(Task.MIGRATE_TO)
                 ? resource.get().assignedTo()
@@ -75,10 +75,10 @@ public final class Inclusion {
     }
 
     /** What is failed and not managed does not keep a clone from stopping. */
-    private static boolean isFailedAndLeftAlone(Action first, Action then) {
+    private static boolean isFailedAndLeftAlone(GraphAction first, GraphAction then) {
         var failed = first.resource().orElse(null);
-        return first.task().equals(Task.STOP) && failed != null && failed.is(Resource.Flag.FAILED)
-                && !failed.is(Resource.Flag.MANAGED)
+        return first.task().equals(Task.STOP) && failed != null && failed.is(ScheduledResource.Flag.FAILED)
+                && !failed.is(ScheduledResource.Flag.MANAGED)
                 && then.resource().filter(resource -> resource != failed && resource instanceof Clone)
                         .isPresent();
     }

@@ -1,8 +1,8 @@
 package org.quorate.policy.ordering;
 
 import org.quorate.model.Role;
-import org.quorate.policy.actions.Unfencing;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.actions.UnfencingActions;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /** The orderings that hold inside every resource and between it and what it stands in. */
@@ -30,7 +30,7 @@ public final class InternalOrderings {
         cluster.resources().forEach(orderings::add);
     }
 
-    void add(Resource resource) {
+    void add(ScheduledResource resource) {
         switch (resource) {
             case Primitive primitive -> addPrimitive(primitive);
             case Group group -> new InternalOrderingsOfGroup(this).add(group);
@@ -40,12 +40,12 @@ public final class InternalOrderings {
     }
 
     private void addPrimitive(Primitive resource) {
-        if (!resource.is(Resource.Flag.MANAGED)) {
+        if (!resource.is(ScheduledResource.Flag.MANAGED)) {
             return;
         }
         between(resource, Task.STOP, resource, Task.START, Relation.ORDERED, Relation.FIRST_IMPLIES_THEN,
                 Relation.INTERMEDIATE_STOP);
-        if (resource.top().is(Resource.Flag.PROMOTABLE) || resource.role() == Role.PROMOTED) {
+        if (resource.top().is(ScheduledResource.Flag.PROMOTABLE) || resource.role() == Role.PROMOTED) {
             between(resource, Task.DEMOTE, resource, Task.STOP, Relation.PROMOTED_THEN_IMPLIES_FIRST);
             between(resource, Task.START, resource, Task.PROMOTE, Relation.UNRUNNABLE_FIRST_BLOCKS);
         }
@@ -58,12 +58,12 @@ public final class InternalOrderings {
 
     /** What is stopped and started again goes around the unfencing of its node. */
     private void addUnfencing(Primitive resource) {
-        if (!cluster.isUnfencingUsed() || resource.is(Resource.Flag.FENCE_DEVICE)
-                || !resource.is(Resource.Flag.NEEDS_UNFENCING)) {
+        if (!cluster.isUnfencingUsed() || resource.is(ScheduledResource.Flag.FENCE_DEVICE)
+                || !resource.is(ScheduledResource.Flag.NEEDS_UNFENCING)) {
             return;
         }
         for (var node : resource.allowed().keySet()) {
-            var unfence = End.of(Unfencing.of(cluster, node));
+            var unfence = End.of(UnfencingActions.of(cluster, node));
             order(End.of(resource, Task.STOP), unfence, Relation.ORDERED, Relation.IF_ON_SAME_NODE);
             order(unfence, End.of(resource, Task.START), Relation.FIRST_IMPLIES_SAME_NODE_THEN,
                     Relation.IF_ON_SAME_NODE);
@@ -89,14 +89,14 @@ public final class InternalOrderings {
     private End roomMade(Node node) {
         var key = "load_stopped_" + node.name();
         var made = cluster.actions().named(null, key, 0, node, key);
-        made.set(Action.Flag.PSEUDO);
-        made.set(Action.Flag.RUNNABLE);
-        made.clear(Action.Flag.OPTIONAL);
+        made.set(GraphAction.Flag.PSEUDO);
+        made.set(GraphAction.Flag.RUNNABLE);
+        made.clear(GraphAction.Flag.OPTIONAL);
         return End.of(made);
     }
 
     /** What runs in a machine comes after it; so does the connection to it. */
-    private void addContainer(Primitive resource, Resource container) {
+    private void addContainer(Primitive resource, ScheduledResource container) {
         var isConnection = resource.remoteNode().isPresent();
         if (isConnection) {
             between(container, Task.MONITOR, resource, Task.STOP, Relation.ORDERED);
@@ -109,15 +109,16 @@ public final class InternalOrderings {
     }
 
     /** Whether it carries a node of the cluster, which orders what runs there by itself. */
-    private static boolean isMachine(Resource container) {
+    private static boolean isMachine(ScheduledResource container) {
         return connects(container) || container.contained().stream().anyMatch(InternalOrderings::connects);
     }
 
-    private static boolean connects(Resource resource) {
+    private static boolean connects(ScheduledResource resource) {
         return resource instanceof Primitive primitive && primitive.remoteNode().isPresent();
     }
 
-    void between(Resource first, String task, Resource then, String thenTask, Relation... relations) {
+    void between(ScheduledResource first, String task, ScheduledResource then, String thenTask,
+            Relation... relations) {
         order(End.of(first, task), End.of(then, thenTask), relations);
     }
 

@@ -3,7 +3,7 @@ package org.quorate.policy.ordering;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -58,7 +58,7 @@ final class InternalOrderingsOfBundle {
         }
     }
 
-    private void around(Bundle bundle, Resource inside, String begin, String done) {
+    private void around(Bundle bundle, ScheduledResource inside, String begin, String done) {
         orderings.between(bundle, begin, inside, begin, Relation.THEN_IMPLIES_FIRST_GRAPHED);
         orderings.between(inside, done, bundle, done, Relation.FIRST_IMPLIES_THEN_GRAPHED);
     }

@@ -3,7 +3,7 @@ package org.quorate.policy.ordering;
 import java.util.List;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /** A clone starts, its instances do, it is started; the same for stopping, promoting and demoting. */
@@ -24,7 +24,7 @@ final class InternalOrderingsOfClone {
             orderings.between(clone, Task.RUNNING, clone, Task.PROMOTE, Relation.UNRUNNABLE_FIRST_BLOCKS);
         }
         if (clone.isOrdered()) {
-            clone.children().sort(Resource::compareNumbers);
+            clone.children().sort(ScheduledResource::compareNumbers);
         }
         for (var i = 0; i < clone.children().size(); i++) {
             var instance = clone.children().get(i);
@@ -40,7 +40,7 @@ final class InternalOrderingsOfClone {
         }
     }
 
-    private void addBefore(Resource instance, List<Resource> later) {
+    private void addBefore(ScheduledResource instance, List<ScheduledResource> later) {
         for (var other : later) {
             orderings.between(instance, Task.START, other, Task.START, Relation.ORDERED);
             orderings.between(other, Task.STOP, instance, Task.STOP, Relation.ORDERED);
@@ -49,7 +49,7 @@ final class InternalOrderingsOfClone {
 
     private void addPromotions(Clone clone) {
         addRestart(orderings, clone);
-        Resource previous = null;
+        ScheduledResource previous = null;
         for (var instance : clone.children()) {
             around(clone, instance, Task.DEMOTE, Task.DEMOTED);
             around(clone, instance, Task.PROMOTE, Task.PROMOTED);
@@ -61,7 +61,7 @@ final class InternalOrderingsOfClone {
         }
     }
 
-    private void around(Clone clone, Resource instance, String begin, String done) {
+    private void around(Clone clone, ScheduledResource instance, String begin, String done) {
         orderings.between(clone, begin, instance, begin, Relation.THEN_IMPLIES_FIRST_GRAPHED);
         orderings.between(instance, begin, clone, done, Relation.FIRST_IMPLIES_THEN_GRAPHED);
     }
@@ -70,7 +70,7 @@ final class InternalOrderingsOfClone {
      * All are demoted before any is stopped, all are stopped before any is started, all are started before
      * any is promoted.
      */
-    static void addRestart(InternalOrderings orderings, Resource promotable) {
+    static void addRestart(InternalOrderings orderings, ScheduledResource promotable) {
         orderings.between(promotable, Task.STOPPED, promotable, Task.START, Relation.ORDERED);
         orderings.between(promotable, Task.STOPPED, promotable, Task.PROMOTE, Relation.ORDERED);
         for (var task : List.of(Task.STOP, Task.START, Task.PROMOTE)) {

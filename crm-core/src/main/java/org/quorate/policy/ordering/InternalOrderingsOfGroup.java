@@ -4,15 +4,15 @@ import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /** Members of a group start one after the other and stop the other way round. */
 final class InternalOrderingsOfGroup {
 
     private final InternalOrderings orderings;
-    private @Nullable Resource previous;
-    private @Nullable Resource lastActive;
+    private @Nullable ScheduledResource previous;
+    private @Nullable ScheduledResource lastActive;
 
     InternalOrderingsOfGroup(InternalOrderings orderings) {
         this.orderings = orderings;
@@ -24,7 +24,7 @@ final class InternalOrderingsOfGroup {
         orderings.between(group, Task.START, group, Task.RUNNING, Relation.UNRUNNABLE_FIRST_BLOCKS);
         for (var member : group.children()) {
             orderings.add(member);
-            var isPromotable = group.top().is(Resource.Flag.PROMOTABLE);
+            var isPromotable = group.top().is(ScheduledResource.Flag.PROMOTABLE);
             addRises(group, member, Task.START, Task.RUNNING);
             addFalls(group, member, Task.STOP, Task.STOPPED);
             if (isPromotable) {
@@ -40,14 +40,14 @@ final class InternalOrderingsOfGroup {
     }
 
     /** The group begins, the member rises, the group is done. */
-    private void addRises(Group group, Resource member, String begin, String done) {
+    private void addRises(Group group, ScheduledResource member, String begin, String done) {
         orderings.between(member, begin, group, done, Relation.UNRUNNABLE_FIRST_BLOCKS,
                 Relation.FIRST_IMPLIES_THEN, Relation.FIRST_IMPLIES_THEN_GRAPHED);
         orderings.between(group, begin, member, begin, Relation.THEN_IMPLIES_FIRST_GRAPHED);
     }
 
     /** The first member is the last to stop: only its stop says that the group is stopped. */
-    private void addFalls(Group group, Resource member, String begin, String done) {
+    private void addFalls(Group group, ScheduledResource member, String begin, String done) {
         var relations = EnumSet.of(Relation.THEN_IMPLIES_FIRST_GRAPHED);
         var isLast = group.isOrdered() && previous == null;
         if (isLast) {
@@ -58,7 +58,7 @@ final class InternalOrderingsOfGroup {
                 isLast ? Relation.FIRST_IMPLIES_THEN : Relation.FIRST_IMPLIES_THEN_GRAPHED);
     }
 
-    private void addAfter(Resource before, Resource member, boolean isPromotable) {
+    private void addAfter(ScheduledResource before, ScheduledResource member, boolean isPromotable) {
         orderings.between(before, Task.START, member, Task.START, Relation.FIRST_IMPLIES_THEN,
                 Relation.UNRUNNABLE_FIRST_BLOCKS);
         orderings.between(member, Task.STOP, before, Task.STOP, Relation.ORDERED,
@@ -76,7 +76,7 @@ final class InternalOrderingsOfGroup {
     }
 
     /** What is active of a group that has gaps stops in order too. */
-    private void addPartlyActive(Group group, Resource member) {
+    private void addPartlyActive(Group group, ScheduledResource member) {
         if (!isActive(member)) {
             return;
         }
@@ -86,7 +86,7 @@ final class InternalOrderingsOfGroup {
         lastActive = member;
     }
 
-    private static boolean isActive(Resource resource) {
+    private static boolean isActive(ScheduledResource resource) {
         return !resource.active().isEmpty();
     }
 }

@@ -2,11 +2,11 @@ package org.quorate.policy.ordering;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -36,16 +36,16 @@ final class InvalidOrderings {
         }
     }
 
-    private static boolean mayHaveInvalid(Resource resource) {
+    private static boolean mayHaveInvalid(ScheduledResource resource) {
         return !resource.contained().isEmpty() || !resource.actions(Task.MIGRATE_TO).isEmpty();
     }
 
-    private static boolean mayHaveInvalid(Action then) {
+    private static boolean mayHaveInvalid(GraphAction then) {
         return then.task().equals(Task.MIGRATE_TO)
                 || then.resource().filter(resource -> !resource.contained().isEmpty()).isPresent();
     }
 
-    private static boolean isInvalid(Action then, Action.Link link) {
+    private static boolean isInvalid(GraphAction then, GraphAction.Link link) {
         var first = link.first();
         if (!link.has(Relation.GUEST_ALLOWED) && first.resource().isPresent()
                 && then.resource().isPresent() && first.node().isPresent()
@@ -57,13 +57,14 @@ final class InvalidOrderings {
                 && leadsTo(then, then, link, new HashSet<>());
     }
 
-    private static boolean carries(Resource machine, Node node) {
-        return !machine.contained().isEmpty() && node.connection().flatMap(Resource::container)
+    private static boolean carries(ScheduledResource machine, Node node) {
+        return !machine.contained().isEmpty() && node.connection().flatMap(ScheduledResource::container)
                 .filter(container -> container == machine).isPresent();
     }
 
     /** Whether what comes before an action comes after it too. */
-    private static boolean leadsTo(Action start, Action then, Action.Link link, Set<Action> seen) {
+    private static boolean leadsTo(GraphAction start, GraphAction then, GraphAction.Link link,
+            Set<GraphAction> seen) {
         var first = link.first();
         if (seen.contains(first) || !Inclusion.holds(then, link)) {
             return false;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -24,7 +24,7 @@ final class MigrationOrderings {
         var first = ordering.first().resource();
         var then = ordering.then().resource();
         if (first == null || then == null || first == then || isInside(first, then) || isInside(then, first)
-                || !then.is(Resource.Flag.ALLOW_MIGRATE)) {
+                || !then.is(ScheduledResource.Flag.ALLOW_MIGRATE)) {
             return List.of();
         }
         if (isOf(ordering, Task.START, Task.START)) {
@@ -43,9 +43,9 @@ final class MigrationOrderings {
                 : List.of();
     }
 
-    private static boolean isInside(Resource inner, Resource outer) {
+    private static boolean isInside(ScheduledResource inner, ScheduledResource outer) {
         for (@Nullable
-        Resource up = inner.parent().orElse(null); up != null; up = up.parent().orElse(null)) {
+        ScheduledResource up = inner.parent().orElse(null); up != null; up = up.parent().orElse(null)) {
             if (up == outer) {
                 return true;
             }
@@ -58,17 +58,19 @@ final class MigrationOrderings {
                 && ordering.then().key().endsWith("_" + then + "_0");
     }
 
-    private static List<Ordering> afterStart(Ordering ordering, Resource first, Resource then) {
+    private static List<Ordering> afterStart(Ordering ordering, ScheduledResource first,
+            ScheduledResource then) {
         var start = between(ordering, End.of(first, Task.START), End.of(then, Task.MIGRATE_TO),
                 unlessMigrating(ordering, first));
-        return first.is(Resource.Flag.ALLOW_MIGRATE)
+        return first.is(ScheduledResource.Flag.ALLOW_MIGRATE)
                 ? List.of(between(ordering, End.of(first, Task.MIGRATE_FROM), End.of(then, Task.MIGRATE_TO),
                         ordering.relations()), start)
                 : List.of(start);
     }
 
     /** A migration that is half done has only its second half left to wait. */
-    private static List<Ordering> afterEnd(Ordering ordering, Resource first, Resource then, String task,
+    private static List<Ordering> afterEnd(Ordering ordering, ScheduledResource first, ScheduledResource then,
+            String task,
             Set<Relation> relations) {
         var begin = between(ordering, End.of(first, task), End.of(then, Task.MIGRATE_TO), relations);
         return then.migrationTarget().isPresent()
@@ -77,10 +79,10 @@ final class MigrationOrderings {
                 : List.of(begin);
     }
 
-    private static Set<Relation> unlessMigrating(Ordering ordering, Resource first) {
+    private static Set<Relation> unlessMigrating(Ordering ordering, ScheduledResource first) {
         var relations = EnumSet.noneOf(Relation.class);
         relations.addAll(ordering.relations());
-        if (first.is(Resource.Flag.ALLOW_MIGRATE)) {
+        if (first.is(ScheduledResource.Flag.ALLOW_MIGRATE)) {
             relations.add(Relation.IF_FIRST_UNMIGRATABLE);
         }
         return relations;

@@ -5,14 +5,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /** Turns orderings into links between actions, and draws their consequences until nothing changes. */
@@ -55,7 +55,7 @@ public final class Orderings {
      * leads to,
      * it is one that cannot run; but nobody waits for a migration that is not to be.
      */
-    private List<Action> firsts(Ordering ordering) {
+    private List<GraphAction> firsts(Ordering ordering) {
         var first = ordering.first();
         if (first.action() != null) {
             return List.of(first.action());
@@ -72,7 +72,7 @@ public final class Orderings {
             return List.of();
         }
         var missing = cluster.actions().get(resource, task, 0, null);
-        missing.clear(Action.Flag.RUNNABLE);
+        missing.clear(GraphAction.Flag.RUNNABLE);
         return List.of(missing);
     }
 
@@ -80,12 +80,12 @@ public final class Orderings {
         return task.equals(Task.MIGRATE_TO) || task.equals(Task.MIGRATE_FROM);
     }
 
-    private List<Action> thens(Ordering ordering) {
+    private List<GraphAction> thens(Ordering ordering) {
         var then = ordering.then();
         return then.action() != null ? List.of(then.action()) : find(then);
     }
 
-    private static List<Action> find(End end) {
+    private static List<GraphAction> find(End end) {
         var resource = end.resource();
         if (resource == null) {
             return List.of();
@@ -94,7 +94,7 @@ public final class Orderings {
         if (done.isEmpty()) {
             return List.of();
         }
-        var found = new ArrayList<Action>(done.size());
+        var found = new ArrayList<GraphAction>(done.size());
         for (var action : done) {
             if (action.key().equals(end.key())) {
                 found.add(action);
@@ -104,21 +104,21 @@ public final class Orderings {
     }
 
     /** The highest role that it has now, anywhere. */
-    static Role role(Resource resource) {
+    static Role role(ScheduledResource resource) {
         return switch (resource) {
             case Primitive primitive -> primitive.role();
             case Bundle bundle -> highest(bundle.replicas().stream().map(Bundle.Replica::container).toList());
-            case Resource container -> highest(container.children());
+            case ScheduledResource container -> highest(container.children());
         };
     }
 
-    private static Role highest(List<? extends Resource> resources) {
+    private static Role highest(List<? extends ScheduledResource> resources) {
         return resources.stream().map(Orderings::role).max(Role::compareTo).orElse(Role.STOPPED);
     }
 
     /** The stop that ends a migration left half done does not make what follows it necessary. */
-    private static Set<Relation> relations(Ordering ordering, Action first) {
-        if (first.is(Action.Flag.ENDS_MIGRATION)
+    private static Set<Relation> relations(Ordering ordering, GraphAction first) {
+        if (first.is(GraphAction.Flag.ENDS_MIGRATION)
                 && first.resource().orElse(null) == ordering.then().resource()) {
             var relations = EnumSet.noneOf(Relation.class);
             relations.addAll(ordering.relations());

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.Relations;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -26,7 +26,7 @@ import org.quorate.policy.cluster.Task;
 final class ProbeOrderings {
 
     private final Cluster cluster;
-    private final Map<Resource, List<Action>> probes = new HashMap<>();
+    private final Map<ScheduledResource, List<GraphAction>> probes = new HashMap<>();
 
     private ProbeOrderings(Cluster cluster) {
         this.cluster = cluster;
@@ -40,24 +40,24 @@ final class ProbeOrderings {
     static void add(Cluster cluster, List<Ordering> all) {
         var orderings = new ProbeOrderings(cluster);
         for (var resource : cluster.primitives()) {
-            var restarts = new HashMap<Action, List<Action>>();
+            var restarts = new HashMap<GraphAction, List<GraphAction>>();
             orderings.probes(resource).forEach(probe -> orderings.addAfter(probe, restarts));
         }
         all.forEach(orderings::addAfterStop);
     }
 
-    private List<Action> probes(Resource resource) {
+    private List<GraphAction> probes(ScheduledResource resource) {
         return probes.computeIfAbsent(resource, one -> actions(one, Task.MONITOR));
     }
 
     /** Those that do not recur, the first made first. */
-    private static List<Action> actions(Resource resource, String task) {
+    private static List<GraphAction> actions(ScheduledResource resource, String task) {
         var done = resource.actions(task);
         if (done.isEmpty()) {
             return List.of();
         }
         var key = resource.key(task);
-        var found = new ArrayList<Action>(done.size());
+        var found = new ArrayList<GraphAction>(done.size());
         for (var i = done.size() - 1; i >= 0; i--) {
             if (done.get(i).key().equals(key)) {
                 found.add(done.get(i));
@@ -67,7 +67,7 @@ final class ProbeOrderings {
     }
 
     /** @param restarts what is known already of what waits for probes of the same resource */
-    private void addAfter(Action probe, Map<Action, List<Action>> restarts) {
+    private void addAfter(GraphAction probe, Map<GraphAction, List<GraphAction>> restarts) {
         // What is ordered on the way stands behind those that are there now.
         var thens = probe.thens();
         for (int i = 0, size = thens.size(); i < size; i++) {
@@ -86,9 +86,9 @@ final class ProbeOrderings {
     }
 
     /** Where a probe cannot run no further instance is started; those that run are left alone. */
-    private void addBlockedStarts(Action probe, Action.Link link) {
+    private void addBlockedStarts(GraphAction probe, GraphAction.Link link) {
         var clone = link.then().resource().orElse(null);
-        if (!(clone instanceof Clone) || probe.is(Action.Flag.RUNNABLE) || !isStart(link.then())
+        if (!(clone instanceof Clone) || probe.is(GraphAction.Flag.RUNNABLE) || !isStart(link.then())
                 || link.has(Relation.UNRUNNABLE_FIRST_BLOCKS) || !isIn(probe, clone)) {
             return;
         }
@@ -102,22 +102,23 @@ final class ProbeOrderings {
         }
     }
 
-    private static boolean isStart(Action action) {
+    private static boolean isStart(GraphAction action) {
         return action.task().equals(Task.START);
     }
 
-    private static boolean isIn(Action action, Resource top) {
+    private static boolean isIn(GraphAction action, ScheduledResource top) {
         return action.resource().filter(resource -> resource.top() == top).isPresent();
     }
 
     /** What a start forces to restart stops only when it is known whether there will be a start. */
-    private static void findRestarts(Action probe, Action after, Set<Action> seen, List<Action> stops) {
+    private static void findRestarts(GraphAction probe, GraphAction after, Set<GraphAction> seen,
+            List<GraphAction> stops) {
         if (!seen.add(after)) {
             return;
         }
         var resource = after.resource().orElse(null);
         if (resource instanceof Primitive && probe.resource().orElse(null) != resource) {
-            actions(resource, Task.STOP).stream().filter(stop -> !stop.is(Action.Flag.PSEUDO))
+            actions(resource, Task.STOP).stream().filter(stop -> !stop.is(GraphAction.Flag.PSEUDO))
                     .forEach(stops::add);
         }
         var partner = partner(probe, resource);
@@ -130,21 +131,23 @@ final class ProbeOrderings {
     }
 
     /** Of an interleaved clone only the instance beside what is probed is of interest. */
-    private static @Nullable Resource partner(Action probe, @Nullable Resource after) {
+    private static @Nullable ScheduledResource partner(GraphAction probe, @Nullable ScheduledResource after) {
         if (!(after instanceof Clone clone) || !clone.isInterleaved()) {
             return null;
         }
-        return probe.resource().flatMap(one -> Instances.compatible(one, clone, Instances.When.NEXT))
+        return probe.resource()
+                .flatMap(one -> InterleavedInstances.compatible(one, clone, InterleavedInstances.When.NEXT))
                 .orElse(null);
     }
 
     /** Whether an action of a group or clone leads on to a member of it. */
-    private static boolean isMember(Action probe, @Nullable Resource container, Action next,
-            @Nullable Resource partner) {
+    private static boolean isMember(GraphAction probe, @Nullable ScheduledResource container,
+            GraphAction next,
+            @Nullable ScheduledResource partner) {
         var member = next.resource().orElse(null);
         if (container == null || container instanceof Primitive || member == null
                 || member instanceof Clone || container != member.parent().orElse(null)
-                || probe.resource().flatMap(Resource::parent).orElse(null) == container) {
+                || probe.resource().flatMap(ScheduledResource::parent).orElse(null) == container) {
             return false;
         }
         return !(container instanceof Clone clone) || !clone.isInterleaved() || partner == member;
@@ -169,7 +172,7 @@ final class ProbeOrderings {
         }
         var waiting = thenAction != null
                 ? List.of(thenAction)
-                : then != null ? actions(then, ordering.then().task()) : List.<Action>of();
+                : then != null ? actions(then, ordering.then().task()) : List.<GraphAction>of();
         var relations = Relations.of(kept(ordering.relations()));
         for (var probe : probes) {
             waiting.forEach(action -> cluster.actions().order(probe, action, relations));

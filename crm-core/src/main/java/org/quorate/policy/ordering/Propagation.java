@@ -4,14 +4,14 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.policy.cluster.Action;
-import org.quorate.policy.cluster.Action.Flag;
+import org.quorate.policy.cluster.GraphAction;
+import org.quorate.policy.cluster.GraphAction.Flag;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -32,7 +32,7 @@ final class Propagation {
     private final ContainerConsequences consequences;
     private final BlockedColocations colocations;
     private final ActionStates states;
-    private final ArrayDeque<Action> waiting = new ArrayDeque<>();
+    private final ArrayDeque<GraphAction> waiting = new ArrayDeque<>();
     /** By their ids. */
     private final BitSet queued = new BitSet();
 
@@ -61,30 +61,30 @@ final class Propagation {
     }
 
     /** Has an action looked at again, now or later. */
-    void revisit(Action action) {
+    void revisit(GraphAction action) {
         if (!queued.get(action.id())) {
             queued.set(action.id());
             waiting.addLast(action);
         }
     }
 
-    void revisitThens(Action action) {
+    void revisitThens(GraphAction action) {
         var thens = action.thens();
         for (var i = thens.size() - 1; i >= 0; i--) {
             revisit(thens.get(i).then());
         }
     }
 
-    private void revisitAround(Action action) {
+    private void revisitAround(GraphAction action) {
         revisit(action);
         revisitThens(action);
     }
 
-    void blockColocated(Action action) {
+    void blockColocated(GraphAction action) {
         colocations.block(action);
     }
 
-    private void visit(Action then) {
+    private void visit(GraphAction then) {
         var before = ActionState.of(then);
         if (then.is(Flag.MIN_RUNNABLE)) {
             countRunnable(then);
@@ -116,7 +116,7 @@ final class Propagation {
     }
 
     /** It can run if enough of what comes before it can. */
-    private void countRunnable(Action then) {
+    private void countRunnable(GraphAction then) {
         var runnable = then.firsts().stream().filter(link -> link.has(Relation.MIN_RUNNABLE))
                 .filter(link -> states.forOrdering(link.first(), then.node().orElse(null)).isRunnable())
                 .count();
@@ -127,7 +127,7 @@ final class Propagation {
         }
     }
 
-    private Changed visit(Action then, Action.Link link) {
+    private Changed visit(GraphAction then, GraphAction.Link link) {
         var first = link.first();
         if (link.isVoid()) {
             return Changed.NOTHING;
@@ -156,9 +156,9 @@ final class Propagation {
     }
 
     /** Where an action takes place; for the start of a group, where the group will be. */
-    private static @Nullable Node node(Action action) {
+    private static @Nullable Node node(GraphAction action) {
         if (action.task().equals(Task.START) && action.resource().orElse(null) instanceof Group group) {
-            var location = Instances.location(group, Instances.When.NEXT);
+            var location = InterleavedInstances.location(group, InterleavedInstances.When.NEXT);
             if (location != null) {
                 return location;
             }
@@ -166,21 +166,21 @@ final class Propagation {
         return action.node().orElse(null);
     }
 
-    private static void cancel(Action first) {
+    private static void cancel(GraphAction first) {
         first.set(Flag.OPTIONAL);
         if (first.task().equals(Task.RELOAD)) {
-            first.resource().ifPresent(resource -> resource.clear(Resource.Flag.RELOADABLE));
+            first.resource().ifPresent(resource -> resource.clear(ScheduledResource.Flag.RELOADABLE));
         }
     }
 
     /** Two resources of which neither stands in the other: the first is a whole to the second. */
-    private static boolean isBetweenResources(Action first, Action then) {
+    private static boolean isBetweenResources(GraphAction first, GraphAction then) {
         var one = first.resource().orElse(null);
         var other = then.resource().orElse(null);
         return one != null && other != null && one != other && !isInside(other, one);
     }
 
-    private static boolean isInside(Resource inner, Resource outer) {
+    private static boolean isInside(ScheduledResource inner, ScheduledResource outer) {
         for (var up = inner.parent(); up.isPresent(); up = up.get().parent()) {
             if (up.get() == outer) {
                 return true;
@@ -189,7 +189,7 @@ final class Propagation {
         return false;
     }
 
-    private Changed draw(Action first, Action then, Action.Link link, ActionState firstState,
+    private Changed draw(GraphAction first, GraphAction then, GraphAction.Link link, ActionState firstState,
             ActionState thenState) {
         if (link.isMereOrderBehindPrimitive()) {
             return Changed.NOTHING;
@@ -211,7 +211,8 @@ final class Propagation {
     }
 
     /** What makes actions necessary. */
-    private Changed drawStrong(Action first, Action then, Action.Link link, ActionState state) {
+    private Changed drawStrong(GraphAction first, GraphAction then, GraphAction.Link link,
+            ActionState state) {
         var changed = Changed.NOTHING;
         var node = then.node().orElse(null);
         if (link.has(Relation.FIRST_IMPLIES_SAME_NODE_THEN)) {
@@ -234,7 +235,7 @@ final class Propagation {
         }
         if (link.has(Relation.THEN_IMPLIES_FIRST)) {
             if (first.resource().isPresent()) {
-                changed = changed.and(Consequences.draw(first, then, state, Relation.THEN_IMPLIES_FIRST));
+                changed = changed.and(RelationEffects.draw(first, then, state, Relation.THEN_IMPLIES_FIRST));
             } else if (!state.isOptional() && first.is(Flag.RUNNABLE)) {
                 first.clear(Flag.RUNNABLE);
                 changed = changed.and(Changed.FIRST);
@@ -248,7 +249,7 @@ final class Propagation {
     }
 
     /** What makes actions impossible, or no migrations. */
-    private Changed drawWeak(Action first, Action then, Action.Link link, ActionState state) {
+    private Changed drawWeak(GraphAction first, GraphAction then, GraphAction.Link link, ActionState state) {
         var changed = Changed.NOTHING;
         var before = new ContainerConsequences.Before(first, state, then.node().orElse(null));
         if (link.has(Relation.NESTED_REMOTE_PROBE) && then.resource().isPresent()) {
@@ -276,12 +277,12 @@ final class Propagation {
     }
 
     /** What is blocked, and not managed either, never stops; nothing waits for it forever. */
-    private static boolean isBlockedStop(Action first, Action.Link link) {
+    private static boolean isBlockedStop(GraphAction first, GraphAction.Link link) {
         return first.task().equals(Task.STOP) && !first.is(Flag.RUNNABLE)
                 && (link.has(Relation.FIRST_IMPLIES_THEN)
                         || link.has(Relation.THEN_IMPLIES_FIRST)
                         || link.has(Relation.INTERMEDIATE_STOP))
-                && first.resource().filter(resource -> resource.is(Resource.Flag.BLOCKED)
-                        && !resource.is(Resource.Flag.MANAGED)).isPresent();
+                && first.resource().filter(resource -> resource.is(ScheduledResource.Flag.BLOCKED)
+                        && !resource.is(ScheduledResource.Flag.MANAGED)).isPresent();
     }
 }

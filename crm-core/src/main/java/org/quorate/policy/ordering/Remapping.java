@@ -1,11 +1,11 @@
 package org.quorate.policy.ordering;
 
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -17,7 +17,7 @@ final class Remapping {
     private Remapping() {}
 
     /** The action itself; for a container, the point at which it is done, and told where it notifies. */
-    static Action done(Action action) {
+    static GraphAction done(GraphAction action) {
         var resource = action.resource().orElse(null);
         if (resource == null || resource instanceof Primitive || action.intervalMs() > 0
                 || action.task().equals(Task.NOTIFY) || action.task().equals(Task.NOTIFIED)) {
@@ -33,8 +33,8 @@ final class Remapping {
         return task.isEmpty() ? action : done(action, resource, task);
     }
 
-    private static Action done(Action action, Resource resource, String task) {
-        var isNotified = resource.is(Resource.Flag.NOTIFY) && !(resource instanceof Group);
+    private static GraphAction done(GraphAction action, ScheduledResource resource, String task) {
+        var isNotified = resource.is(ScheduledResource.Flag.NOTIFY) && !(resource instanceof Group);
         var candidates = resource.actions(isNotified ? Task.NOTIFIED : task);
         if (candidates.isEmpty()) {
             return action;
@@ -51,7 +51,7 @@ final class Remapping {
     }
 
     /** What a primitive does when a container has done something. */
-    static String atomic(Resource resource, String task) {
+    static String atomic(ScheduledResource resource, String task) {
         if (!(resource instanceof Primitive)) {
             return task;
         }
@@ -65,7 +65,7 @@ final class Remapping {
     }
 
     /** What the instances do when their container is at that point; of a notification, what is told. */
-    static String ofInstances(Action action, Resource instance) {
+    static String ofInstances(GraphAction action, ScheduledResource instance) {
         var task = action.task();
         if (task.equals(Task.NOTIFY) || task.equals(Task.NOTIFIED)) {
             var told = action.key().substring(action.key().indexOf("_notify_") + "_notify_".length());
@@ -74,7 +74,7 @@ final class Remapping {
         return atomic(instance, task);
     }
 
-    static boolean isCollective(Resource resource) {
+    static boolean isCollective(ScheduledResource resource) {
         return resource instanceof Clone || resource instanceof Bundle;
     }
 }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.ActiveNode;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.policy.operation.OperationSettings;
@@ -54,7 +54,7 @@ public final class RemoteOrderings {
         }
     }
 
-    private void add(Action action) {
+    private void add(GraphAction action) {
         var resource = action.resource().orElse(null);
         if (resource == null) {
             return;
@@ -64,7 +64,7 @@ public final class RemoteOrderings {
             return;
         }
         var node = action.node().orElse(null);
-        if (node == null || !node.isRemoteOrGuest() || action.is(Action.Flag.PSEUDO)
+        if (node == null || !node.isRemoteOrGuest() || action.is(GraphAction.Flag.PSEUDO)
                 || node.connection().isEmpty()) {
             return;
         }
@@ -79,12 +79,12 @@ public final class RemoteOrderings {
         }
     }
 
-    private static boolean isConnection(Resource resource) {
+    private static boolean isConnection(ScheduledResource resource) {
         return resource instanceof Primitive primitive && primitive.remoteNode().isPresent();
     }
 
     /** What moves to a remote node stops elsewhere only once the node is reached. */
-    private void keepUntilConnected(Resource resource, Node node, Resource connection) {
+    private void keepUntilConnected(ScheduledResource resource, Node node, ScheduledResource connection) {
         for (var other : List.copyOf(resource.actions())) {
             if (other.task().equals(Task.STOP) && !other.isOn(node)) {
                 order(End.of(connection, Task.START), End.of(other), Relation.ORDERED);
@@ -92,8 +92,9 @@ public final class RemoteOrderings {
         }
     }
 
-    private void addToGuest(Action action, Node node, Resource connection, Resource machine) {
-        var hasFailed = machine.is(Resource.Flag.FAILED);
+    private void addToGuest(GraphAction action, Node node, ScheduledResource connection,
+            ScheduledResource machine) {
+        var hasFailed = machine.is(ScheduledResource.Flag.FAILED);
         if (hasFailed) {
             fence(node, machine);
         }
@@ -117,7 +118,7 @@ public final class RemoteOrderings {
         }
     }
 
-    private void addToRemote(Action action, Node node, Resource connection) {
+    private void addToRemote(GraphAction action, Node node, ScheduledResource connection) {
         var state = state(node, connection);
         switch (action.task()) {
             case Task.START, Task.PROMOTE -> {
@@ -137,7 +138,7 @@ public final class RemoteOrderings {
         }
     }
 
-    private void addStop(Action stop, Node node, Resource connection, Connection state) {
+    private void addStop(GraphAction stop, Node node, ScheduledResource connection, Connection state) {
         if (state == Connection.FAILED) {
             fence(node, connection);
         } else if (state == Connection.ALIVE || connection.nextRole() == Role.STOPPED) {
@@ -147,7 +148,7 @@ public final class RemoteOrderings {
         }
     }
 
-    private void addOther(Action action, Node node, Resource connection, Connection state) {
+    private void addOther(GraphAction action, Node node, ScheduledResource connection, Connection state) {
         if (action.intervalMs() > 0) {
             afterStart(connection, action, Relation.FIRST_IMPLIES_THEN);
             return;
@@ -162,7 +163,7 @@ public final class RemoteOrderings {
         }
     }
 
-    private Connection state(Node node, Resource connection) {
+    private Connection state(Node node, ScheduledResource connection) {
         var host = Optional.ofNullable(ActiveNode.of(connection).node());
         if (connection.nextRole() == Role.STOPPED || connection.assignedTo().isEmpty()) {
             return ending(node, connection, host);
@@ -178,11 +179,11 @@ public final class RemoteOrderings {
         return isMigrating ? Connection.RESTING : Connection.ALIVE;
     }
 
-    private Connection ending(Node node, Resource connection, Optional<Node> host) {
+    private Connection ending(Node node, ScheduledResource connection, Optional<Node> host) {
         if (host.filter(on -> on.is(Node.Flag.UNCLEAN)).isPresent()) {
             return Connection.FAILED;
         }
-        if (!connection.is(Resource.Flag.FAILED)) {
+        if (!connection.is(ScheduledResource.Flag.FAILED)) {
             return Connection.STOPPED;
         }
         var isRetriedLater = connection.nextRole() == Role.STOPPED
@@ -191,24 +192,24 @@ public final class RemoteOrderings {
         return isRetriedLater ? Connection.UNKNOWN : Connection.FAILED;
     }
 
-    private boolean reconnects(Resource connection) {
+    private boolean reconnects(ScheduledResource connection) {
         return connection instanceof Primitive primitive && settings.parameters(primitive, null)
                 .containsKey("reconnect_interval");
     }
 
-    private void fence(Node node, Resource cause) {
+    private void fence(Node node, ScheduledResource cause) {
         FenceMarks.fence(cluster, node,
                 Reason.of(Reason.Kind.FENCING, "node", node.name(), "resource", cause.id()));
     }
 
     /** Without the connection nothing can be done there, but a monitor that is to end ends with it. */
-    private void afterStart(Resource first, Action then, Relation... more) {
+    private void afterStart(ScheduledResource first, GraphAction then, Relation... more) {
         var blocks = !then.task().equals(Task.CANCEL);
         order(End.of(first, Task.START), End.of(then),
                 with(blocks ? Relation.UNRUNNABLE_FIRST_BLOCKS : Relation.ORDERED, more));
     }
 
-    private void beforeStop(Action first, Resource then, Relation... more) {
+    private void beforeStop(GraphAction first, ScheduledResource then, Relation... more) {
         order(End.of(first), End.of(then, Task.STOP), with(Relation.ORDERED, more));
     }
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.quorate.policy.cluster.Action;
-import org.quorate.policy.cluster.Action.Flag;
+import org.quorate.policy.cluster.GraphAction;
+import org.quorate.policy.cluster.GraphAction.Flag;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
@@ -17,7 +17,7 @@ import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Prohibition;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -34,17 +34,17 @@ final class Because {
 
     private final Cluster cluster;
     /** By what comes second; read when the first is asked for. */
-    private final Map<Resource, List<Order>> orders = new HashMap<>();
+    private final Map<ScheduledResource, List<Order>> orders = new HashMap<>();
     private boolean areOrdersRead;
 
     /** A constraint by which something waits for the first. */
-    private record Order(String constraint, Resource first) {}
+    private record Order(String constraint, ScheduledResource first) {}
 
     Because(Cluster cluster) {
         this.cluster = cluster;
     }
 
-    Optional<Reason> of(Action action) {
+    Optional<Reason> of(GraphAction action) {
         var noted = noted(action);
         var resource = action.resource();
         if (resource.isEmpty() || noted.filter(reason -> isOfAnother(reason, resource.get())).isEmpty()) {
@@ -56,23 +56,23 @@ final class Because {
         return CHANGES.contains(action.task()) ? binding(resource.get()).or(() -> noted) : noted;
     }
 
-    private static Optional<Reason> noted(Action action) {
+    private static Optional<Reason> noted(GraphAction action) {
         if (action.reason().isPresent() || action.is(Flag.PSEUDO)) {
             return action.reason();
         }
-        return ofKind(action).or(() -> action.firsts().stream().map(Action.Link::first)
-                .filter(first -> !first.is(Flag.OPTIONAL)).map(Action::reason).flatMap(Optional::stream)
+        return ofKind(action).or(() -> action.firsts().stream().map(GraphAction.Link::first)
+                .filter(first -> !first.is(Flag.OPTIONAL)).map(GraphAction::reason).flatMap(Optional::stream)
                 .findFirst())
                 .or(() -> Optional.of(Reason.of(Reason.Kind.ORDER, "action", action.key())));
     }
 
-    private static Optional<Reason> ofKind(Action action) {
-        var resource = action.resource().map(Resource::id).orElse("");
+    private static Optional<Reason> ofKind(GraphAction action) {
+        var resource = action.resource().map(ScheduledResource::id).orElse("");
         var node = action.node().map(Node::name).orElse("");
         return switch (action.task()) {
             case Task.START, Task.MIGRATE_FROM -> reason(Reason.Kind.NOT_RUNNING, resource, node);
             case Task.PROMOTE, Task.DEMOTE -> reason(Reason.Kind.ROLE, resource, node);
-            case Task.STOP -> action.resource().flatMap(Resource::assignedTo).isEmpty()
+            case Task.STOP -> action.resource().flatMap(ScheduledResource::assignedTo).isEmpty()
                     ? forbidden(action).or(() -> reason(Reason.Kind.NO_NODE, resource, node))
                     : Optional.empty();
             case Task.MONITOR -> action.intervalMs() == 0
@@ -84,7 +84,7 @@ final class Because {
     }
 
     /** What forbids it the node on which it stops. */
-    private static Optional<Reason> forbidden(Action action) {
+    private static Optional<Reason> forbidden(GraphAction action) {
         return action.resource().filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .flatMap(primitive -> action.node().map(node -> primitive.allowed().get(node))
                         .flatMap(weight -> Prohibition.of(primitive, weight)));
@@ -96,16 +96,16 @@ final class Because {
 
     // ----- what another did
 
-    private static boolean isOfAnother(Reason reason, Resource resource) {
+    private static boolean isOfAnother(Reason reason, ScheduledResource resource) {
         var action = ACTION.matcher(reason.facts().getOrDefault("action", ""));
         var named = action.matches() ? action.group(1) : reason.facts().getOrDefault("resource", "");
         return !named.isEmpty() && outwards(resource).stream().noneMatch(one -> one.id().equals(named)
-                || Resource.withoutNumber(one.id()).equals(Resource.withoutNumber(named)));
+                || ScheduledResource.withoutNumber(one.id()).equals(ScheduledResource.withoutNumber(named)));
     }
 
     /** The resource, and all that it is in. */
-    private static List<Resource> outwards(Resource resource) {
-        var all = new ArrayList<Resource>();
+    private static List<ScheduledResource> outwards(ScheduledResource resource) {
+        var all = new ArrayList<ScheduledResource>();
         for (var one = Optional.of(resource); one.isPresent(); one = one.get().parent()) {
             all.add(one.get());
         }
@@ -113,7 +113,7 @@ final class Because {
     }
 
     /** The first constraint or group by which it follows something that changes. */
-    private Optional<Reason> binding(Resource resource) {
+    private Optional<Reason> binding(ScheduledResource resource) {
         for (var own : outwards(resource)) {
             var found = ordered(own).or(() -> grouped(own)).or(() -> colocated(own));
             if (found.isPresent()) {
@@ -123,7 +123,7 @@ final class Because {
         return Optional.empty();
     }
 
-    private Optional<Reason> ordered(Resource own) {
+    private Optional<Reason> ordered(ScheduledResource own) {
         if (!areOrdersRead) {
             areOrdersRead = true;
             cluster.orderings().forEach(this::read);
@@ -145,7 +145,7 @@ final class Because {
         }
     }
 
-    private static Reason reason(Order order, Resource then) {
+    private static Reason reason(Order order, ScheduledResource then) {
         boolean startsAnew = order.first().primitives().stream()
                 .allMatch(one -> one.assignedTo().isPresent());
         var facts = new TreeMap<>(Map.of("constraint", order.constraint(), "first", order.first().id(),
@@ -156,26 +156,27 @@ final class Because {
         return new Reason(Reason.Kind.ORDER, facts);
     }
 
-    private static boolean isChanged(Resource resource) {
+    private static boolean isChanged(ScheduledResource resource) {
         return resource.primitives().stream()
                 .flatMap(one -> CHANGES.stream().flatMap(task -> one.actions(task)
                         .stream()))
                 .anyMatch(action -> !action.is(Flag.OPTIONAL));
     }
 
-    private static Optional<Reason> grouped(Resource own) {
+    private static Optional<Reason> grouped(ScheduledResource own) {
         var group = own.parent().filter(Group.class::isInstance);
         if (group.isEmpty()) {
             return Optional.empty();
         }
         var before = group.get().children().subList(0, group.get().children().indexOf(own));
         return before.reversed().stream().filter(Because::isChanged).findFirst()
-                .map(first -> Reason.of(Reason.Kind.GROUP, "group", Resource.withoutNumber(group.get().id()),
+                .map(first -> Reason.of(Reason.Kind.GROUP, "group",
+                        ScheduledResource.withoutNumber(group.get().id()),
                         "with",
-                        Resource.withoutNumber(first.id())));
+                        ScheduledResource.withoutNumber(first.id())));
     }
 
-    private Optional<Reason> colocated(Resource own) {
+    private Optional<Reason> colocated(ScheduledResource own) {
         return cluster.colocations().stream()
                 .filter(one -> one.isConfigured() && one.dependent() == own && isChanged(one.primary()))
                 .findFirst()

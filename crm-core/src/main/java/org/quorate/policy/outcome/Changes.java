@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;
-import org.quorate.policy.cluster.Action;
-import org.quorate.policy.cluster.Action.Flag;
+import org.quorate.policy.cluster.GraphAction;
+import org.quorate.policy.cluster.GraphAction.Flag;
 import org.quorate.policy.cluster.ActiveNode;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceActions;
 import org.quorate.state.Reason;
@@ -43,13 +43,13 @@ final class Changes {
         return changes.changes;
     }
 
-    private void addFencing(Action fence) {
+    private void addFencing(GraphAction fence) {
         var kind = fence.meta().getOrDefault(FenceActions.KIND, "");
         changes.add(new Change("Fence", "", new Place(fence.node().map(Node::name).orElse(""), ""),
                 new Place("", kind), false, fence.reason()));
     }
 
-    private void add(Resource resource) {
+    private void add(ScheduledResource resource) {
         switch (resource) {
             case Primitive primitive -> new OfPrimitive(primitive).add();
             case Bundle bundle -> {
@@ -64,7 +64,7 @@ final class Changes {
         }
     }
 
-    private void addIfPresent(@Nullable Resource resource) {
+    private void addIfPresent(@Nullable ScheduledResource resource) {
         if (resource != null) {
             add(resource);
         }
@@ -78,10 +78,10 @@ final class Changes {
         private final @Nullable Node next;
         private final Role before;
         private final Role after;
-        private final @Nullable Action start;
-        private final @Nullable Action stop;
-        private final @Nullable Action promote;
-        private final @Nullable Action demote;
+        private final @Nullable GraphAction start;
+        private final @Nullable GraphAction stop;
+        private final @Nullable GraphAction promote;
+        private final @Nullable GraphAction demote;
 
         OfPrimitive(Primitive resource) {
             this.resource = resource;
@@ -95,14 +95,14 @@ final class Changes {
             demote = action(Task.DEMOTE, next);
         }
 
-        private @Nullable Action findStop() {
+        private @Nullable GraphAction findStop() {
             var found = action(Task.STOP, start == null || !start.is(Flag.RUNNABLE) ? null : current);
-            return found == null && resource.is(Resource.Flag.STOP_EVERYWHERE)
+            return found == null && resource.is(ScheduledResource.Flag.STOP_EVERYWHERE)
                     ? action(Task.STOP, null)
                     : found;
         }
 
-        private @Nullable Action action(String task, @Nullable Node node) {
+        private @Nullable GraphAction action(String task, @Nullable Node node) {
             var key = resource.key(task);
             for (var action : resource.actions(task).reversed()) {
                 if (action.key().equals(key)
@@ -113,7 +113,7 @@ final class Changes {
             return null;
         }
 
-        private boolean isRequired(@Nullable Action action) {
+        private boolean isRequired(@Nullable GraphAction action) {
             return action != null && !action.is(Flag.OPTIONAL);
         }
 
@@ -122,7 +122,7 @@ final class Changes {
         }
 
         void add() {
-            if (!resource.is(Resource.Flag.MANAGED) || (current == null && next == null)) {
+            if (!resource.is(ScheduledResource.Flag.MANAGED) || (current == null && next == null)) {
                 return;
             }
             if (before == after) {
@@ -137,7 +137,7 @@ final class Changes {
             if (arrival != null && current != null && arrival.is(Flag.RUNNABLE)
                     && !arrival.is(Flag.OPTIONAL)) {
                 add("Migrate", arrival, start);
-            } else if (resource.is(Resource.Flag.RELOADABLE)) {
+            } else if (resource.is(ScheduledResource.Flag.RELOADABLE)) {
                 add("Reload", start, action(Task.RELOAD, next));
             } else if (!isRequired(start)) {
                 if (isRequired(demote) && isRequired(promote)) {
@@ -146,8 +146,8 @@ final class Changes {
             } else if (start != null && !start.is(Flag.RUNNABLE)) {
                 addStop(current, stop == null ? start : stop);
             } else if (isMoving()) {
-                add(resource.is(Resource.Flag.FAILED) ? "Recover" : "Move", start, stop);
-            } else if (resource.is(Resource.Flag.FAILED)) {
+                add(resource.is(ScheduledResource.Flag.FAILED) ? "Recover" : "Move", start, stop);
+            } else if (resource.is(ScheduledResource.Flag.FAILED)) {
                 add("Recover", start, stop);
             } else {
                 add("Restart", start, stop);
@@ -158,12 +158,12 @@ final class Changes {
             var cannotStart = start != null && !start.is(Flag.RUNNABLE);
             if (stop != null && (after == Role.STOPPED || cannotStart)) {
                 resource.active().forEach(node -> addStop(node, action(Task.STOP, node)));
-            } else if (stop != null && resource.is(Resource.Flag.FAILED)
-                    && resource.is(Resource.Flag.TO_BE_STOPPED_BY_FAILURE)) {
+            } else if (stop != null && resource.is(ScheduledResource.Flag.FAILED)
+                    && resource.is(ScheduledResource.Flag.TO_BE_STOPPED_BY_FAILURE)) {
                 add("Recover", stop, stop);
             } else if (isMoving()) {
                 add("Move", stop, stop);
-            } else if (resource.is(Resource.Flag.RELOADABLE)) {
+            } else if (resource.is(ScheduledResource.Flag.RELOADABLE)) {
                 add("Reload", start, action(Task.RELOAD, next));
             } else if (isRequired(stop)) {
                 add("Restart", start, stop);
@@ -176,14 +176,14 @@ final class Changes {
             }
         }
 
-        private void addStop(@Nullable Node node, @Nullable Action cause) {
+        private void addStop(@Nullable Node node, @Nullable GraphAction cause) {
             if (node != null) {
                 changes.add(new Change("Stop", Names.shown(resource), place(node, before), NOWHERE,
                         cause != null && !cause.is(Flag.RUNNABLE), reason(cause)));
             }
         }
 
-        private void add(String verb, @Nullable Action action, @Nullable Action cause) {
+        private void add(String verb, @Nullable GraphAction action, @Nullable GraphAction cause) {
             var from = current == null
                     ? new Place("", hasRoles() ? before.word() : "")
                     : place(current, before);
@@ -192,7 +192,7 @@ final class Changes {
                             action != null && !action.is(Flag.RUNNABLE), reason(cause)));
         }
 
-        private Optional<Reason> reason(@Nullable Action cause) {
+        private Optional<Reason> reason(@Nullable GraphAction cause) {
             return Optional.ofNullable(cause).flatMap(because::of);
         }
 

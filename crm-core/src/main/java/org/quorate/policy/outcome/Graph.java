@@ -7,8 +7,8 @@ import java.util.BitSet;
 import java.util.List;
 import org.quorate.policy.Plan.Step;
 import org.quorate.policy.Plan.What;
-import org.quorate.policy.cluster.Action.Link;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction.Link;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.Task;
@@ -19,10 +19,10 @@ import org.quorate.policy.ordering.Inclusion;
 final class Graph {
 
     /** In the order of their ids. */
-    private final List<Action> actions = new ArrayList<>();
+    private final List<GraphAction> actions = new ArrayList<>();
     /** Of each id; none for what is not carried out. */
     private final List<Inputs> inputs = new ArrayList<>();
-    private List<Action> order = List.of();
+    private List<GraphAction> order = List.of();
 
     private Graph() {}
 
@@ -43,7 +43,7 @@ final class Graph {
         }
     }
 
-    static Graph of(List<Action> all) {
+    static Graph of(List<GraphAction> all) {
         var graph = new Graph();
         graph.inputs.add(Inputs.NONE);
         for (var action : all) {
@@ -54,7 +54,7 @@ final class Graph {
         return graph;
     }
 
-    private void add(Action action) {
+    private void add(GraphAction action) {
         if (!Inclusion.isCarriedOut(action)) {
             inputs.add(Inputs.NONE);
             return;
@@ -63,7 +63,7 @@ final class Graph {
         inputs.add(action.firsts().isEmpty() ? Inputs.NONE : new Inputs(holding(action)));
     }
 
-    private static List<Link> holding(Action action) {
+    private static List<Link> holding(GraphAction action) {
         var links = new ArrayList<Link>(action.firsts().size());
         for (var link : action.firsts()) {
             if (Inclusion.holds(action, link)) {
@@ -78,11 +78,11 @@ final class Graph {
         return order.stream().map(action -> step(action, because, inputs(action), naming)).toList();
     }
 
-    private Inputs inputs(Action action) {
+    private Inputs inputs(GraphAction action) {
         return inputs.get(action.id());
     }
 
-    private static Step step(Action action, Because because, Inputs inputs, Naming naming) {
+    private static Step step(GraphAction action, Because because, Inputs inputs, Naming naming) {
         return new Step(action.id(), what(action, naming), because.of(action), sorted(inputs.ids),
                 naming.meta(action));
     }
@@ -96,13 +96,13 @@ final class Graph {
         };
     }
 
-    private static What what(Action action, Naming naming) {
+    private static What what(GraphAction action, Naming naming) {
         var task = action.task().equals(Task.FENCE) ? "fence" : action.task();
         return new What(task, naming.shown(action), action.node().map(Node::name).orElse(""),
-                action.intervalMs(), detail(action), action.is(Action.Flag.PSEUDO));
+                action.intervalMs(), detail(action), action.is(GraphAction.Flag.PSEUDO));
     }
 
-    private static String detail(Action action) {
+    private static String detail(GraphAction action) {
         var meta = action.meta();
         return switch (action.task()) {
             case Task.FENCE -> meta.getOrDefault(FenceActions.KIND, "");
@@ -114,10 +114,10 @@ final class Graph {
     }
 
     /** One sequence in which they can be carried out: of those that can be next, the one made first. */
-    private List<Action> order() {
+    private List<GraphAction> order() {
         var thens = new Thens(inputs);
         var waitsFor = new int[inputs.size()];
-        var byId = new Action[inputs.size()];
+        var byId = new GraphAction[inputs.size()];
         var ready = new BitSet(inputs.size());
         for (var action : actions) {
             int id = action.id();
@@ -125,7 +125,7 @@ final class Graph {
             waitsFor[id] = inputs(action).ids.length;
             ready.set(id, waitsFor[id] == 0);
         }
-        var done = new ArrayList<Action>(actions.size());
+        var done = new ArrayList<GraphAction>(actions.size());
         for (int id = ready.nextSetBit(0); id >= 0;) {
             ready.clear(id);
             done.add(byId[id]);
@@ -205,7 +205,7 @@ final class Graph {
         }
     }
 
-    private static boolean isKept(Action then, Link link) {
+    private static boolean isKept(GraphAction then, Link link) {
         var first = link.first();
         return first.task().equals(Task.FENCE)
                 || (first.resource().isPresent() && first.resource().equals(then.resource()));
@@ -233,8 +233,8 @@ final class Graph {
     }
 
     /** Whether a link lies on a circle: the first, by its inputs, waits for then. */
-    private boolean isBetween(Action first, Action then) {
-        var waiting = new ArrayDeque<Action>(List.of(first));
+    private boolean isBetween(GraphAction first, GraphAction then) {
+        var waiting = new ArrayDeque<GraphAction>(List.of(first));
         var seen = new BitSet(inputs.size());
         while (!waiting.isEmpty()) {
             var next = waiting.removeFirst();

@@ -4,8 +4,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.TextMap;
 import org.quorate.policy.Plan;
-import org.quorate.policy.cluster.Action;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.GraphAction;
+import org.quorate.policy.cluster.ScheduledResource;
 
 /**
  * How the steps of a plan name resources. Many actions of one resource follow each other, its probes above
@@ -13,21 +13,21 @@ import org.quorate.policy.cluster.Resource;
  */
 final class Naming {
 
-    private @Nullable Resource last;
+    private @Nullable ScheduledResource last;
     private String shown = "";
     private @Nullable String number;
     private @Nullable Map<String, String> told;
     private TextMap meta = TextMap.NONE;
 
     /** Empty for an action of no resource. */
-    String shown(Action action) {
+    String shown(GraphAction action) {
         look(action);
         return shown;
     }
 
     /** What its agent is told, with the number of the instance where its name does not tell. */
     @SuppressWarnings("ReferenceEquality")
-    Map<String, String> meta(Action action) {
+    Map<String, String> meta(GraphAction action) {
         look(action);
         if (number == null) {
             return action.meta();
@@ -39,7 +39,7 @@ final class Naming {
         return meta;
     }
 
-    private void look(Action action) {
+    private void look(GraphAction action) {
         var resource = action.resource().orElse(null);
         if (resource == last) {
             return;

@@ -10,8 +10,8 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
 
@@ -24,9 +24,9 @@ final class Assigner {
     private final Strategy strategy;
     private final NodeOrder nodeOrder;
     private final ColocationLists colocations;
-    private final ColocatedScores colocatedScores;
+    private final ColocatedPreferences colocatedScores;
     private final FailureThresholds thresholds;
-    private final Map<Resource, Integer> ranks = new HashMap<>();
+    private final Map<ScheduledResource, Integer> ranks = new HashMap<>();
     private final PrimitiveAssignment primitives;
     private final CloneAssignment clones;
     private final BundleAssignment bundles;
@@ -36,7 +36,7 @@ final class Assigner {
         strategy = Strategy.of(cluster.options());
         nodeOrder = new NodeOrder(strategy);
         colocations = new ColocationLists(cluster);
-        colocatedScores = new ColocatedScores(colocations);
+        colocatedScores = new ColocatedPreferences(colocations);
         thresholds = new FailureThresholds(cluster);
         primitives = new PrimitiveAssignment(this);
         clones = new CloneAssignment(this);
@@ -59,7 +59,7 @@ final class Assigner {
         return colocations;
     }
 
-    ColocatedScores colocatedScores() {
+    ColocatedPreferences colocatedScores() {
         return colocatedScores;
     }
 
@@ -68,11 +68,11 @@ final class Assigner {
     }
 
     /** Which of its kind a resource comes before: its priority, changed by how much it is to be promoted. */
-    int rank(Resource resource) {
+    int rank(ScheduledResource resource) {
         return ranks.getOrDefault(resource, resource.priority());
     }
 
-    void rank(Resource resource, int changed) {
+    void rank(ScheduledResource resource, int changed) {
         ranks.put(resource, changed);
     }
 
@@ -81,7 +81,7 @@ final class Assigner {
      *
      * @return the node of a primitive, the first member's of a group, else none
      */
-    Optional<Node> assign(Resource resource, @Nullable Node preferred, OnFailure onFailure) {
+    Optional<Node> assign(ScheduledResource resource, @Nullable Node preferred, OnFailure onFailure) {
         return switch (resource) {
             case Primitive primitive -> primitives.assign(primitive, preferred, onFailure);
             case Group group -> assignGroup(group, preferred, onFailure);

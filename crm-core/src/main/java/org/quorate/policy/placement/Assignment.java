@@ -9,8 +9,8 @@ import java.util.Map;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
 
@@ -35,18 +35,18 @@ public final class Assignment {
     }
 
     /** Those of bundles come with their bundles. */
-    private static List<Resource> connections(Cluster cluster) {
+    private static List<ScheduledResource> connections(Cluster cluster) {
         return cluster.resources().stream().filter(resource -> resource.is(Flag.REMOTE_CONNECTION)).toList();
     }
 
-    private static Collection<Resource> inOrder(Assigner assigner) {
+    private static Collection<ScheduledResource> inOrder(Assigner assigner) {
         var resources = assigner.cluster().resources();
         if (assigner.strategy() == Strategy.DEFAULT) {
             return resources;
         }
         var sorted = new ArrayList<>(resources);
         var nodes = assigner.nodeOrder().sorted(assigner.cluster().nodes());
-        sorted.sort(Comparator.<Resource>comparingInt(Resource::priority).reversed()
+        sorted.sort(Comparator.<ScheduledResource>comparingInt(ScheduledResource::priority).reversed()
                 .thenComparing(new ByScores(assigner, nodes)));
         return sorted;
     }
@@ -55,13 +55,13 @@ public final class Assignment {
      * The one that is better off where it is first; else the one with the higher score on the first node that
      * differs.
      */
-    private static final class ByScores implements Comparator<Resource> {
+    private static final class ByScores implements Comparator<ScheduledResource> {
 
         private static final int NONE = Score.MINUS_INFINITY.value();
 
         private final Assigner assigner;
         private final List<Node> nodes;
-        private final Map<Resource, NodeScores> known = new HashMap<>();
+        private final Map<ScheduledResource, NodeScores> known = new HashMap<>();
 
         ByScores(Assigner assigner, List<Node> nodes) {
             this.assigner = assigner;
@@ -69,7 +69,7 @@ public final class Assignment {
         }
 
         @Override
-        public int compare(Resource left, Resource right) {
+        public int compare(ScheduledResource left, ScheduledResource right) {
             var sign = Integer.compare(atCurrent(right), atCurrent(left));
             for (var i = 0; sign == 0 && i < nodes.size(); i++) {
                 sign = Integer.compare(scores(right).of(nodes.get(i), NONE),
@@ -78,11 +78,11 @@ public final class Assignment {
             return sign;
         }
 
-        private int atCurrent(Resource resource) {
+        private int atCurrent(ScheduledResource resource) {
             return Where.current(resource).map(node -> scores(resource).of(node, NONE)).orElse(NONE);
         }
 
-        private NodeScores scores(Resource resource) {
+        private NodeScores scores(ScheduledResource resource) {
             var scores = known.get(resource);
             if (scores == null) {
                 scores = assigner.colocatedScores().own(resource);

@@ -3,7 +3,7 @@ package org.quorate.policy.placement;
 import java.util.Collection;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.state.Reason;
 
@@ -12,11 +12,11 @@ final class Bans {
 
     private Bans() {}
 
-    static void everywhere(Resource resource, Collection<Node> nodes, Reason reason) {
+    static void everywhere(ScheduledResource resource, Collection<Node> nodes, Reason reason) {
         nodes.forEach(node -> on(resource, node, reason));
     }
 
-    static void on(Resource resource, Node node, Reason reason) {
+    static void on(ScheduledResource resource, Node node, Reason reason) {
         resource.children().forEach(child -> on(child, node, reason));
         resource.allowed().computeIfAbsent(node, absent -> new Weight(absent, absent.score()))
                 .add(Score.MINUS_INFINITY, reason);

@@ -7,8 +7,8 @@ import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.state.Reason;
 
@@ -44,7 +44,7 @@ final class BundleAssignment {
     }
 
     /** What runs inside has the nodes that the containers make, and no others. */
-    private static void keepInside(Resource inside, Bundle bundle) {
+    private static void keepInside(ScheduledResource inside, Bundle bundle) {
         var reason = Reason.of(Reason.Kind.CONTAINER, "container", bundle.id());
         for (var weight : inside.allowed().values()) {
             var isInside = bundle.replicas().stream().anyMatch(replica -> replica.node() == weight.node());
@@ -80,7 +80,7 @@ final class BundleAssignment {
                                 outer, Score.INFINITY, null, null, "#uname", true)));
     }
 
-    private void confine(Resource inner, Bundle.Replica replica, Node home) {
+    private void confine(ScheduledResource inner, Bundle.Replica replica, Node home) {
         var reason = Reason.of(Reason.Kind.CONTAINER, "container", replica.container().id());
         for (var weight : inner.allowed().values()) {
             if (weight.node() != home) {

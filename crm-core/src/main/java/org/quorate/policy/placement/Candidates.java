@@ -4,8 +4,8 @@ import java.util.TreeMap;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.cluster.Weight.Discovery;
 import org.quorate.state.Reason;
@@ -42,7 +42,7 @@ public final class Candidates {
         }
     }
 
-    private static void applyExclusiveDiscovery(Resource resource) {
+    private static void applyExclusiveDiscovery(ScheduledResource resource) {
         if (resource.is(Flag.EXCLUSIVE_DISCOVERY) || resource.top().is(Flag.EXCLUSIVE_DISCOVERY)) {
             var reason = Reason.of(Reason.Kind.DISCOVERY, "resource", resource.id());
             for (var weight : resource.allowed().values()) {
@@ -55,7 +55,7 @@ public final class Candidates {
     }
 
     /** A managed resource wants to stay on the one node where it is. */
-    private static void stick(Cluster cluster, Resource resource) {
+    private static void stick(Cluster cluster, ScheduledResource resource) {
         resource.children().forEach(child -> stick(cluster, child));
         var active = resource.active();
         if (!resource.children().isEmpty() || !resource.is(Flag.MANAGED) || resource.stickiness().value() < 1
@@ -72,7 +72,7 @@ public final class Candidates {
     }
 
     /** Nodes that a constraint brought in go to their place in the order of names. */
-    private static void sort(Cluster cluster, Resource resource) {
+    private static void sort(Cluster cluster, ScheduledResource resource) {
         resource.children().forEach(child -> sort(cluster, child));
         if (!isInOrder(cluster, resource)) {
             var sorted = new TreeMap<>(resource.allowed());
@@ -82,7 +82,7 @@ public final class Candidates {
     }
 
     /** Whether its nodes stand as those of the cluster do; no names are compared for that. */
-    private static boolean isInOrder(Cluster cluster, Resource resource) {
+    private static boolean isInOrder(Cluster cluster, ScheduledResource resource) {
         var inOrder = cluster.nodes().iterator();
         for (var node : resource.allowed().keySet()) {
             Node next;

@@ -11,8 +11,8 @@ import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.ColocationLists.End;
 import org.quorate.state.Reason;
 
@@ -42,12 +42,12 @@ final class Capacity {
         return result;
     }
 
-    static void take(Node node, Resource resource) {
+    static void take(Node node, ScheduledResource resource) {
         resource.utilization().forEach((name, amount) -> node.capacity().computeIfPresent(name,
                 (_, left) -> left - amount));
     }
 
-    static void giveBack(Node node, Resource resource) {
+    static void giveBack(Node node, ScheduledResource resource) {
         resource.utilization().forEach((name, amount) -> node.capacity().computeIfPresent(name,
                 (_, left) -> left + amount));
     }
@@ -60,13 +60,13 @@ final class Capacity {
      * @return the node with the most capacity, to be preferred, where none has enough for all
      */
     Optional<Node> banShort(Primitive resource) {
-        var together = new ArrayList<Resource>();
+        var together = new ArrayList<ScheduledResource>();
         collectColocated(resource, resource, together);
         var all = needs(resource, together);
         Node roomiest = null;
         var isEnoughAnywhere = false;
         for (var weight : resource.allowed().values()) {
-            if (!Availability.isOpen(weight)) {
+            if (!AvailableNodes.isOpen(weight)) {
                 continue;
             }
             isEnoughAnywhere |= isEnough(weight.node(), all);
@@ -75,7 +75,7 @@ final class Capacity {
             }
         }
         var needed = isEnoughAnywhere ? all : resource.utilization();
-        resource.allowed().values().stream().filter(Availability::isOpen).map(weight -> weight.node())
+        resource.allowed().values().stream().filter(AvailableNodes::isOpen).map(weight -> weight.node())
                 .filter(node -> !isEnough(node, needed)).toList()
                 .forEach(node -> Bans.on(resource, node, Reason.of(Reason.Kind.CAPACITY, "node", node.name(),
                         "attribute", lacking(node, needed))));
@@ -93,7 +93,8 @@ final class Capacity {
     }
 
     /** What those take together that have no node yet. */
-    private static SortedMap<String, Integer> needs(Resource resource, List<Resource> together) {
+    private static SortedMap<String, Integer> needs(ScheduledResource resource,
+            List<ScheduledResource> together) {
         var sum = new TreeMap<String, Integer>();
         for (var each : together) {
             addNeeds(each, together, sum);
@@ -104,7 +105,8 @@ final class Capacity {
         return sum;
     }
 
-    private static void addNeeds(Resource resource, List<Resource> together, SortedMap<String, Integer> sum) {
+    private static void addNeeds(ScheduledResource resource, List<ScheduledResource> together,
+            SortedMap<String, Integer> sum) {
         if (resource.is(Flag.ASSIGNED)) {
             return;
         }
@@ -130,12 +132,13 @@ final class Capacity {
         return group.isColocated() || group.parent().filter(Clone.class::isInstance).isPresent();
     }
 
-    private static boolean containsPartOf(List<Resource> together, Clone clone) {
+    private static boolean containsPartOf(List<ScheduledResource> together, Clone clone) {
         return clone.children().stream().anyMatch(instance -> together.contains(instance)
                 || instance.children().stream().anyMatch(together::contains));
     }
 
-    private void collectColocated(Resource resource, Resource origin, List<Resource> found) {
+    private void collectColocated(ScheduledResource resource, ScheduledResource origin,
+            List<ScheduledResource> found) {
         if (resource instanceof Group group && isOne(group)) {
             found.addFirst(group);
             group.children().forEach(member -> collectColocated(member, origin, found));
@@ -159,7 +162,8 @@ final class Capacity {
         }
     }
 
-    private static boolean binds(Colocation colocation, Resource dependent, Resource primary) {
+    private static boolean binds(Colocation colocation, ScheduledResource dependent,
+            ScheduledResource primary) {
         return colocation.score().isInfinite()
                 && ColocationEffect.foreseen(dependent, primary, colocation) == ColocationEffect.ON_LOCATION;
     }

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource.Flag;
-import org.quorate.policy.placement.ColocatedScores.Option;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
+import org.quorate.policy.placement.ColocatedPreferences.Option;
 import org.quorate.policy.placement.ColocationLists.End;
 import org.quorate.policy.placement.Ledger.OnFailure;
 
@@ -46,11 +46,11 @@ final class CloneAssignment {
     }
 
     private void addDependents(Clone clone, Colocation colocation) {
-        if (ColocatedScores.hasInfluence(colocation, colocation.primary())) {
+        if (ColocatedPreferences.hasInfluence(colocation, colocation.primary())) {
             assigner.colocatedScores()
                     .add(colocation.dependent(), clone, NodeScores.of(clone.allowed()), colocation,
                             EnumSet.of(Option.KEEP_ACTIVE, Option.NO_NEGATIVE))
-                    .into(clone.allowed(), ColocationScores.reason(colocation, colocation.dependent()));
+                    .into(clone.allowed(), PrimaryInfluence.reason(colocation, colocation.dependent()));
         }
     }
 }

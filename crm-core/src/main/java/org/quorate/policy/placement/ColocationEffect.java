@@ -5,8 +5,8 @@ import org.quorate.model.Role;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Colocation;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /** What a colocation changes for its dependent at the moment. */
 enum ColocationEffect {
@@ -17,7 +17,8 @@ enum ColocationEffect {
     /** How much it is to be promoted, as its node is chosen already. */
     ON_ROLE;
 
-    static ColocationEffect now(Resource dependent, Resource primary, Colocation colocation) {
+    static ColocationEffect now(ScheduledResource dependent, ScheduledResource primary,
+            Colocation colocation) {
         if (!primary.is(Flag.ASSIGNED)) {
             return NONE;
         }
@@ -28,11 +29,12 @@ enum ColocationEffect {
     }
 
     /** The same before either is assigned. */
-    static ColocationEffect foreseen(Resource dependent, Resource primary, Colocation colocation) {
+    static ColocationEffect foreseen(ScheduledResource dependent, ScheduledResource primary,
+            Colocation colocation) {
         return isAboutRole(dependent, colocation) ? ON_ROLE : byRoles(dependent, primary, colocation);
     }
 
-    private static boolean isAboutRole(Resource dependent, Colocation colocation) {
+    private static boolean isAboutRole(ScheduledResource dependent, Colocation colocation) {
         var actor = actor(dependent);
         return colocation.dependentRole() != null
                 && colocation.dependentRole().compareTo(Role.UNPROMOTED) >= 0
@@ -40,18 +42,19 @@ enum ColocationEffect {
                 && actor.is(Flag.ASSIGNED);
     }
 
-    private static ColocationEffect byRoles(Resource dependent, Resource primary, Colocation colocation) {
+    private static ColocationEffect byRoles(ScheduledResource dependent, ScheduledResource primary,
+            Colocation colocation) {
         var holds = holds(colocation.dependentRole(), actor(dependent))
                 && holds(colocation.primaryRole(), actor(primary));
         return holds ? ON_LOCATION : NONE;
     }
 
-    private static boolean holds(@Nullable Role role, Resource resource) {
+    private static boolean holds(@Nullable Role role, ScheduledResource resource) {
         return role == null || role == Role.STARTED || role == Where.nextRole(resource);
     }
 
     /** Whose role counts: for a container, that of what runs in it. */
-    static Resource actor(Resource resource) {
+    static ScheduledResource actor(ScheduledResource resource) {
         if (resource.parent().orElse(null) instanceof Bundle bundle) {
             for (var replica : bundle.replicas()) {
                 if (replica.container() == resource && replica.inner() != null) {

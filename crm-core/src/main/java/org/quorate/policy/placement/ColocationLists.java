@@ -12,8 +12,8 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /**
  * Which colocations count for a resource, its containers' included, in their order: those with resources of
@@ -30,7 +30,7 @@ final class ColocationLists {
         /** As their primary. */
         PRIMARY;
 
-        List<Colocation> own(Resource resource) {
+        List<Colocation> own(ScheduledResource resource) {
             return this == DEPENDENT ? resource.colocations() : resource.colocatedWithIt();
         }
 
@@ -49,27 +49,27 @@ final class ColocationLists {
             return byKind != 0 ? byKind : one.id().compareTo(another.id());
         }
 
-        Resource other(Colocation colocation) {
+        ScheduledResource other(Colocation colocation) {
             return this == DEPENDENT ? colocation.primary() : colocation.dependent();
         }
     }
 
-    private final Map<Resource, List<Colocation>> dependents = new HashMap<>();
-    private final Map<Resource, List<Colocation>> primaries = new HashMap<>();
+    private final Map<ScheduledResource, List<Colocation>> dependents = new HashMap<>();
+    private final Map<ScheduledResource, List<Colocation>> primaries = new HashMap<>();
 
     /** Puts the colocations of all resources in order. */
     ColocationLists(Cluster cluster) {
         cluster.resources().forEach(ColocationLists::sort);
     }
 
-    private static void sort(Resource resource) {
+    private static void sort(ScheduledResource resource) {
         resource.colocations().sort(End.DEPENDENT.order());
         Collections.reverse(resource.colocatedWithIt());
         resource.colocatedWithIt().sort(End.PRIMARY.order());
         resource.children().forEach(ColocationLists::sort);
     }
 
-    private static int rank(Resource resource) {
+    private static int rank(ScheduledResource resource) {
         return switch (resource) {
             case Primitive _ -> 0;
             case Group _ -> 1;
@@ -89,7 +89,7 @@ final class ColocationLists {
     }
 
     /** Those that count for it seen from that end. */
-    List<Colocation> of(Resource resource, End end) {
+    List<Colocation> of(ScheduledResource resource, End end) {
         if (isChanging(resource)) {
             return collect(resource, end);
         }
@@ -103,17 +103,18 @@ final class ColocationLists {
     }
 
     /** What counts inside others can depend on how far their assignment is. */
-    private static boolean isChanging(Resource resource) {
+    private static boolean isChanging(ScheduledResource resource) {
         return resource instanceof Bundle || resource.parent().isPresent();
     }
 
-    private List<Colocation> collect(Resource resource, End end) {
+    private List<Colocation> collect(ScheduledResource resource, End end) {
         var list = new ArrayList<Colocation>();
         collect(resource, resource, end, list);
         return list;
     }
 
-    private void collect(Resource resource, Resource origin, End end, List<Colocation> list) {
+    private void collect(ScheduledResource resource, ScheduledResource origin, End end,
+            List<Colocation> list) {
         switch (resource) {
             case Primitive primitive -> collectPrimitive(primitive, origin, end, list);
             case Group group -> collectGroup(group, origin, end, list);
@@ -129,7 +130,8 @@ final class ColocationLists {
         }
     }
 
-    private void collectPrimitive(Primitive primitive, Resource origin, End end, List<Colocation> list) {
+    private void collectPrimitive(Primitive primitive, ScheduledResource origin, End end,
+            List<Colocation> list) {
         if (primitive == origin) {
             addAll(list, end.own(primitive), end);
             primitive.parent().ifPresent(parent -> collect(parent, origin, end, list));
@@ -138,7 +140,7 @@ final class ColocationLists {
         }
     }
 
-    private void collectGroup(Group group, Resource origin, End end, List<Colocation> list) {
+    private void collectGroup(Group group, ScheduledResource origin, End end, List<Colocation> list) {
         if (group.children().isEmpty()) {
             return;
         }
@@ -156,7 +158,7 @@ final class ColocationLists {
     /**
      * Members follow the first one, unless an unmanaged one stands between; then they follow the group's own.
      */
-    private void collectBehindUnmanaged(Group group, Resource origin, List<Colocation> list) {
+    private void collectBehindUnmanaged(Group group, ScheduledResource origin, List<Colocation> list) {
         for (var member : group.children()) {
             if (member == origin) {
                 return;
@@ -170,7 +172,7 @@ final class ColocationLists {
     }
 
     /** The bundle and its containers; what runs inside only where it is promotable, and only for its role. */
-    private boolean countsInBundle(Bundle bundle, Resource origin) {
+    private boolean countsInBundle(Bundle bundle, ScheduledResource origin) {
         if (origin == bundle
                 || bundle.replicas().stream().anyMatch(replica -> replica.container() == origin)) {
             return true;

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /** Finds the instance of a clone, or the container of a bundle, that goes with another resource's node. */
 final class CompatibleInstances {
@@ -17,7 +17,7 @@ final class CompatibleInstances {
     }
 
     /** On the resource's node; where it has none yet, on the best of its nodes that has one. */
-    Optional<Resource> find(Resource resource, Resource instances) {
+    Optional<ScheduledResource> find(ScheduledResource resource, ScheduledResource instances) {
         var node = Where.nextNode(resource);
         if (node.isPresent()) {
             return on(seen(node.get(), instances), instances);
@@ -28,22 +28,24 @@ final class CompatibleInstances {
     }
 
     /** Beside a container is who runs in another container of the same host. */
-    private static Node seen(Node node, Resource instances) {
+    private static Node seen(Node node, ScheduledResource instances) {
         return instances instanceof Bundle ? Where.host(node).orElse(node) : node;
     }
 
-    private static Optional<Resource> on(Node node, Resource instances) {
-        return instances(instances).stream().map(Resource.class::cast).filter(instance -> !isBlocked(instance)
-                && Where.nextNode(instance).filter(there -> there == node).isPresent()).findFirst();
+    private static Optional<ScheduledResource> on(Node node, ScheduledResource instances) {
+        return instances(instances).stream().map(ScheduledResource.class::cast)
+                .filter(instance -> !isBlocked(instance)
+                        && Where.nextNode(instance).filter(there -> there == node).isPresent())
+                .findFirst();
     }
 
-    private static List<? extends Resource> instances(Resource resource) {
+    private static List<? extends ScheduledResource> instances(ScheduledResource resource) {
         return resource instanceof Bundle bundle
                 ? bundle.replicas().stream().map(Bundle.Replica::container).toList()
                 : resource.children();
     }
 
-    static boolean isBlocked(Resource resource) {
+    static boolean isBlocked(ScheduledResource resource) {
         return resource.is(Flag.BLOCKED)
                 || resource.children().stream().anyMatch(CompatibleInstances::isBlocked);
     }

@@ -3,8 +3,8 @@ package org.quorate.policy.placement;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FailCounts;
 import org.quorate.state.Reason;
@@ -52,7 +52,7 @@ final class FailureThresholds {
     }
 
     /** Whether it failed there so often that it has to go. */
-    boolean isReached(Resource resource, Node node) {
+    boolean isReached(ScheduledResource resource, Node node) {
         if (!(resource instanceof Primitive primitive) || primitive.migrationThreshold() == 0
                 || primitive.is(Flag.FAILURE_IGNORED)) {
             return false;

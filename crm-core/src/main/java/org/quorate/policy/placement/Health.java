@@ -7,7 +7,7 @@ import org.quorate.model.Score;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Location;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Weight.Discovery;
 import org.quorate.rules.Words;
 
@@ -54,7 +54,7 @@ public final class Health {
         }
     }
 
-    private static void locate(Cluster cluster, Resource resource, Map<Node, Score> health) {
+    private static void locate(Cluster cluster, ScheduledResource resource, Map<Node, Score> health) {
         var isTough = resource.meta("allow-unhealthy-nodes").filter(Words::isTrue).isPresent();
         var scores = new LinkedHashMap<>(health);
         scores.values().removeIf(score -> isTough && score.value() < 0);

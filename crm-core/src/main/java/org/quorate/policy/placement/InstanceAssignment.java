@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.NodeWeights;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.state.Reason;
@@ -26,7 +26,8 @@ final class InstanceAssignment {
         this.assigner = assigner;
     }
 
-    void assign(Resource whole, List<? extends Resource> instances, int max, int maxPerNode) {
+    void assign(ScheduledResource whole, List<? extends ScheduledResource> instances, int max,
+            int maxPerNode) {
         var optimum = Math.max(1, max / Math.max(1, resetCounts(whole)));
         var assigned = 0;
         for (var instance : instances) {
@@ -52,31 +53,31 @@ final class InstanceAssignment {
     }
 
     /** Returns how many nodes are usable. */
-    private static int resetCounts(Resource whole) {
+    private static int resetCounts(ScheduledResource whole) {
         var usable = 0;
         for (var weight : whole.allowed().values()) {
             weight.count(0);
-            usable += Availability.isUsable(weight.node()) ? 1 : 0;
+            usable += AvailableNodes.isUsable(weight.node()) ? 1 : 0;
         }
         return usable;
     }
 
     /** Where it is and may stay, as long as the node has not got its share. */
-    private static Optional<Node> place(Resource instance, int optimum) {
+    private static Optional<Node> place(ScheduledResource instance, int optimum) {
         if (instance.is(Flag.ASSIGNED) || instance.is(Flag.FAILED)) {
             return Optional.empty();
         }
         return Where.current(instance)
-                .filter(node -> Availability.isUsable(node) && node.score().value() >= 0)
+                .filter(node -> AvailableNodes.isUsable(node) && node.score().value() >= 0)
                 .filter(node -> !isFull(instance, node, optimum));
     }
 
-    private static boolean isFull(Resource instance, Node node, int limit) {
+    private static boolean isFull(ScheduledResource instance, Node node, int limit) {
         return shared(instance, node).filter(weight -> weight.count() >= limit).isPresent();
     }
 
     /** The weight in which the instances on a node are counted. */
-    private static Optional<Weight> shared(Resource instance, Node node) {
+    private static Optional<Weight> shared(ScheduledResource instance, Node node) {
         return instance.parent().flatMap(whole -> whole.weight(node));
     }
 
@@ -84,12 +85,12 @@ final class InstanceAssignment {
      * Tries to leave an instance where it is. When another node is better, one instance is set aside for that
      * one and the trial is made again, until the instance stays or all that are left are set aside.
      */
-    private boolean stay(Resource instance, Node node, int maxPerNode, int available) {
+    private boolean stay(ScheduledResource instance, Node node, int maxPerNode, int available) {
         var there = instance.weight(node);
-        if (there.isEmpty() || !Availability.isOpen(there.get())) {
+        if (there.isEmpty() || !AvailableNodes.isOpen(there.get())) {
             return false;
         }
-        var weights = new LinkedHashMap<Resource, NodeWeights>();
+        var weights = new LinkedHashMap<ScheduledResource, NodeWeights>();
         save(instance, weights);
         var counts = counts(instance);
         var stays = false;
@@ -116,16 +117,16 @@ final class InstanceAssignment {
     }
 
     /** It was only tried. */
-    private static void unassign(Resource instance) {
+    private static void unassign(ScheduledResource instance) {
         instance.clearAll(Flag.ASSIGNED);
     }
 
-    private static void save(Resource resource, Map<Resource, NodeWeights> weights) {
+    private static void save(ScheduledResource resource, Map<ScheduledResource, NodeWeights> weights) {
         weights.put(resource, resource.allowed().copy());
         resource.children().forEach(child -> save(child, weights));
     }
 
-    private static void restore(Map<Resource, NodeWeights> weights) {
+    private static void restore(Map<ScheduledResource, NodeWeights> weights) {
         weights.forEach((resource, saved) -> {
             resource.allowed().clear();
             saved.forEach((node, weight) -> resource.allowed().put(node, weight.copy()));
@@ -133,7 +134,7 @@ final class InstanceAssignment {
     }
 
     /** Of the nodes of the whole, in their order. */
-    private static int[] counts(Resource instance) {
+    private static int[] counts(ScheduledResource instance) {
         var shared = instance.parent().map(whole -> whole.allowed().values()).orElse(List.of());
         var counts = new int[shared.size()];
         var next = 0;
@@ -144,7 +145,7 @@ final class InstanceAssignment {
     }
 
     /** Nodes that have come in since then are behind the others. */
-    private static void restoreCounts(Resource instance, int... counts) {
+    private static void restoreCounts(ScheduledResource instance, int... counts) {
         instance.parent().ifPresent(whole -> {
             var next = 0;
             for (var weight : whole.allowed().values()) {
@@ -155,11 +156,11 @@ final class InstanceAssignment {
         });
     }
 
-    private static void count(Resource instance, Node node) {
+    private static void count(ScheduledResource instance, Node node) {
         shared(instance, node).ifPresent(weight -> weight.count(weight.count() + 1));
     }
 
-    private Optional<Node> assignOne(Resource instance, @Nullable Node preferred, int maxPerNode) {
+    private Optional<Node> assignOne(ScheduledResource instance, @Nullable Node preferred, int maxPerNode) {
         if (instance.is(Flag.BEING_ASSIGNED)) {
             return Optional.empty();
         }
@@ -170,7 +171,7 @@ final class InstanceAssignment {
         return chosen;
     }
 
-    private static void banUnavailable(Resource instance, int maxPerNode) {
+    private static void banUnavailable(ScheduledResource instance, int maxPerNode) {
         for (var weight : instance.allowed().values()) {
             var reason = obstacle(instance, weight.node(), maxPerNode);
             if (reason != null) {
@@ -181,11 +182,11 @@ final class InstanceAssignment {
         }
     }
 
-    private static @Nullable Reason obstacle(Resource instance, Node node, int maxPerNode) {
+    private static @Nullable Reason obstacle(ScheduledResource instance, Node node, int maxPerNode) {
         if (instance.is(Flag.REMOVED) || instance.is(Flag.SURPLUS)) {
             return Reason.of(Reason.Kind.REMOVED, "resource", instance.id());
         }
-        if (!Availability.isUsable(node)) {
+        if (!AvailableNodes.isUsable(node)) {
             return Reason.of(Reason.Kind.NODE_ABSENT, "node", node.name());
         }
         var shared = shared(instance, node);

@@ -6,17 +6,17 @@ import java.util.Optional;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.policy.placement.ColocatedScores.Option;
+import org.quorate.policy.placement.ColocatedPreferences.Option;
 
 /**
  * Which instance gets a node first: one that is where it may be, of higher rank, active, on a usable node
  * that its whole is allowed on, not failed, where the whole's colocations would rather have it, of lower
  * number.
  */
-final class InstanceOrder implements Comparator<Resource> {
+final class InstanceOrder implements Comparator<ScheduledResource> {
 
     private final Assigner assigner;
 
@@ -25,7 +25,7 @@ final class InstanceOrder implements Comparator<Resource> {
     }
 
     @Override
-    public int compare(Resource left, Resource right) {
+    public int compare(ScheduledResource left, ScheduledResource right) {
         var leftNodes = Where.now(left).size();
         var rightNodes = Where.now(right).size();
         if (leftNodes > 0 && rightNodes > 0 && leftNodes != rightNodes) {
@@ -38,15 +38,15 @@ final class InstanceOrder implements Comparator<Resource> {
         return sign != 0 ? sign : compareNodes(left, right);
     }
 
-    private static boolean isMisplaced(Resource instance) {
+    private static boolean isMisplaced(ScheduledResource instance) {
         return Where.current(instance).filter(node -> !isAllowed(instance, node)).isPresent();
     }
 
-    private static boolean isAllowed(Resource instance, Node node) {
+    private static boolean isAllowed(ScheduledResource instance, Node node) {
         return instance.weight(node).filter(weight -> weight.score().value() >= 0).isPresent();
     }
 
-    private int compareNodes(Resource left, Resource right) {
+    private int compareNodes(ScheduledResource left, ScheduledResource right) {
         var leftNode = Where.current(left).filter(node -> isAllowed(left, node));
         var rightNode = Where.current(right).filter(node -> isAllowed(right, node));
         if (leftNode.isEmpty() || rightNode.isEmpty()) {
@@ -54,8 +54,8 @@ final class InstanceOrder implements Comparator<Resource> {
                     ? compareNumbers(left, right)
                     : leftNode.isEmpty() ? 1 : -1;
         }
-        var sign = Boolean.compare(Availability.isUsable(rightNode.get()),
-                Availability.isUsable(leftNode.get()));
+        var sign = Boolean.compare(AvailableNodes.isUsable(rightNode.get()),
+                AvailableNodes.isUsable(leftNode.get()));
         if (sign != 0) {
             return sign;
         }
@@ -74,16 +74,16 @@ final class InstanceOrder implements Comparator<Resource> {
         return sign != 0 ? sign : compareNumbers(left, right);
     }
 
-    private static Optional<Weight> shared(Resource instance, Node node) {
+    private static Optional<Weight> shared(ScheduledResource instance, Node node) {
         return instance.parent().flatMap(whole -> whole.weight(node));
     }
 
-    private static boolean hasFailed(Resource instance) {
+    private static boolean hasFailed(ScheduledResource instance) {
         return instance.is(Flag.FAILED) || instance.children().stream().anyMatch(InstanceOrder::hasFailed);
     }
 
     /** What the colocations of the whole say of its node. */
-    private int wishes(Resource instance, Node node) {
+    private int wishes(ScheduledResource instance, Node node) {
         var whole = instance.parent().orElse(null);
         if (whole == null || (whole.colocations().isEmpty() && whole.colocatedWithIt().isEmpty())) {
             return 0;
@@ -93,7 +93,7 @@ final class InstanceOrder implements Comparator<Resource> {
             scores = add(colocation.primary(), instance, scores, colocation, EnumSet.noneOf(Option.class));
         }
         for (var colocation : whole.colocatedWithIt()) {
-            if (ColocatedScores.hasInfluence(colocation, instance)) {
+            if (ColocatedPreferences.hasInfluence(colocation, instance)) {
                 scores = add(colocation.dependent(), instance, scores, colocation,
                         EnumSet.of(Option.NO_NEGATIVE));
             }
@@ -101,12 +101,13 @@ final class InstanceOrder implements Comparator<Resource> {
         return scores.of(node, Score.MINUS_INFINITY.value());
     }
 
-    private NodeScores add(Resource source, Resource instance, NodeScores scores, Colocation via,
+    private NodeScores add(ScheduledResource source, ScheduledResource instance, NodeScores scores,
+            Colocation via,
             EnumSet<Option> options) {
         return assigner.colocatedScores().add(source, instance, scores, via, options);
     }
 
-    private static int compareNumbers(Resource left, Resource right) {
+    private static int compareNumbers(ScheduledResource left, ScheduledResource right) {
         return Node.NAME_ORDER.compare(left.id(), right.id());
     }
 }

@@ -10,8 +10,8 @@ import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.state.Reason;
 
 /**
@@ -29,7 +29,7 @@ final class InternalColocations {
         cluster.resources().forEach(InternalColocations::add);
     }
 
-    private static void add(Resource resource) {
+    private static void add(ScheduledResource resource) {
         switch (resource) {
             case Primitive primitive -> addPrimitive(primitive);
             case Group group -> addMembers(group);
@@ -71,7 +71,7 @@ final class InternalColocations {
         }
     }
 
-    private static void addContained(Primitive primitive, Resource outer) {
+    private static void addContained(Primitive primitive, ScheduledResource outer) {
         var isReplica = primitive.parent().filter(Bundle.class::isInstance).isPresent();
         if (primitive.is(Flag.REMOTE_CONNECTION)) {
             if (!isReplica) {
@@ -90,19 +90,20 @@ final class InternalColocations {
     }
 
     /** The connection that makes what the outer resource runs a node, if it does. */
-    private static Optional<Resource> connection(Resource outer) {
+    private static Optional<ScheduledResource> connection(ScheduledResource outer) {
         return outer.is(Flag.REMOTE_CONNECTION)
                 ? Optional.of(outer)
                 : outer.contained().stream().filter(inner -> inner.is(Flag.REMOTE_CONNECTION)).findFirst();
     }
 
-    private static void forbid(Resource resource, Predicate<Node> which, Resource because) {
+    private static void forbid(ScheduledResource resource, Predicate<Node> which, ScheduledResource because) {
         var reason = Reason.of(Reason.Kind.CONTAINER, "container", because.id());
         resource.allowed().values().stream().filter(weight -> which.test(weight.node()))
                 .forEach(weight -> weight.become(Score.MINUS_INFINITY, reason));
     }
 
-    private static void colocate(String id, Resource dependent, Resource primary, Score score,
+    private static void colocate(String id, ScheduledResource dependent, ScheduledResource primary,
+            Score score,
             boolean hasInfluence) {
         var colocation = new Colocation(id, dependent, primary, score, null, null, "#uname", hasInfluence);
         dependent.colocations().add(colocation);

@@ -2,11 +2,11 @@ package org.quorate.policy.placement;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -24,7 +24,7 @@ final class Ledger {
     private Ledger() {}
 
     /** Gives the node, or none, to a resource and all that is inside, whatever the weights say. */
-    static void force(Resource resource, @Nullable Node node, OnFailure onFailure) {
+    static void force(ScheduledResource resource, @Nullable Node node, OnFailure onFailure) {
         if (!(resource instanceof Primitive)) {
             resource.children().forEach(child -> force(child, node, onFailure));
             return;
@@ -41,16 +41,16 @@ final class Ledger {
         }
     }
 
-    private static void stopping(Action action) {
+    private static void stopping(GraphAction action) {
         if (action.task().equals(Task.STOP)) {
             action.require(Reason.of(Reason.Kind.NO_NODE));
         } else if (action.task().equals(Task.START) || action.intervalMs() > 0) {
-            action.clear(Action.Flag.RUNNABLE);
+            action.clear(GraphAction.Flag.RUNNABLE);
         }
     }
 
     /** Takes its node from a primitive, and from all that is inside a container. */
-    static void release(Resource resource) {
+    static void release(ScheduledResource resource) {
         resource.children().forEach(Ledger::release);
         resource.assignedTo().ifPresent(node -> {
             resource.assignTo(null);

@@ -10,8 +10,8 @@ import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Location;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.cluster.Weight.Discovery;
 import org.quorate.state.Reason;
@@ -30,7 +30,7 @@ final class Locations {
         }
     }
 
-    private static void apply(Resource resource, Location location) {
+    private static void apply(ScheduledResource resource, Location location) {
         weigh(resource, location, location.scores());
         switch (resource) {
             case Primitive _ -> {
@@ -81,7 +81,7 @@ final class Locations {
      * Whether a location holds when nodes are chosen. What is promoted starts unpromoted; so every role but
      * Promoted and Stopped is any role.
      */
-    static boolean holdsFor(Resource resource, Location location) {
+    static boolean holdsFor(ScheduledResource resource, Location location) {
         var role = location.role();
         if (role == null || role == Role.STARTED || role == Role.UNPROMOTED) {
             return true;
@@ -89,7 +89,7 @@ final class Locations {
         return resource.isNextRoleKnown() && resource.nextRole() == role;
     }
 
-    private static void weigh(Resource resource, Location location, Map<Node, Score> scores) {
+    private static void weigh(ScheduledResource resource, Location location, Map<Node, Score> scores) {
         if (!holdsFor(resource, location)) {
             return;
         }

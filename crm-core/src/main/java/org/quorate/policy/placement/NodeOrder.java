@@ -72,7 +72,7 @@ final class NodeOrder {
     }
 
     private static int score(Weight weight) {
-        return Availability.isUsable(weight.node()) ? weight.score().value() : UNUSABLE;
+        return AvailableNodes.isUsable(weight.node()) ? weight.score().value() : UNUSABLE;
     }
 
     private int compareTied(Node one, Node other, @Nullable Node active) {

@@ -68,7 +68,7 @@ final class NodeScores {
 
     boolean isAnyOpen() {
         for (var i = 0; i < nodes.length; i++) {
-            if (scores[i] >= 0 && Availability.isUsable(nodes[i])) {
+            if (scores[i] >= 0 && AvailableNodes.isUsable(nodes[i])) {
                 return true;
             }
         }

@@ -11,10 +11,10 @@ import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Options.NoQuorum;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.faults.FenceMarks;
-import org.quorate.policy.placement.ColocatedScores.Option;
+import org.quorate.policy.placement.ColocatedPreferences.Option;
 import org.quorate.policy.placement.ColocationLists.End;
 import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
@@ -25,13 +25,13 @@ import org.quorate.state.Reason;
 final class PrimitiveAssignment {
 
     private final Assigner assigner;
-    private final ColocationScores colocationScores;
+    private final PrimaryInfluence colocationScores;
     private final Capacity capacity;
     private final boolean hasNoFencing;
 
     PrimitiveAssignment(Assigner assigner) {
         this.assigner = assigner;
-        colocationScores = new ColocationScores(assigner);
+        colocationScores = new PrimaryInfluence(assigner);
         capacity = new Capacity(assigner.colocations());
         var cluster = assigner.cluster();
         hasNoFencing = cluster.options().isFencingEnabled() && !FenceMarks.hasDevices(cluster);
@@ -78,18 +78,18 @@ final class PrimitiveAssignment {
             assigner.assign(colocation.primary(), null, OnFailure.STOP);
         }
         colocationScores.apply(primitive, colocation.primary(), colocation);
-        if (before != null && !Availability.isAnyOpen(primitive.allowed())) {
+        if (before != null && !AvailableNodes.isAnyOpen(primitive.allowed())) {
             primitive.allowed().clear();
             primitive.allowed().putAll(before);
         }
     }
 
     private void addDependents(Primitive primitive, Colocation colocation) {
-        if (ColocatedScores.hasInfluence(colocation, colocation.primary())) {
+        if (ColocatedPreferences.hasInfluence(colocation, colocation.primary())) {
             assigner.colocatedScores()
                     .add(colocation.dependent(), primitive, NodeScores.of(primitive.allowed()),
                             colocation, EnumSet.of(Option.KEEP_ACTIVE))
-                    .into(primitive.allowed(), ColocationScores.reason(colocation, colocation.dependent()));
+                    .into(primitive.allowed(), PrimaryInfluence.reason(colocation, colocation.dependent()));
         }
     }
 
@@ -136,15 +136,16 @@ final class PrimitiveAssignment {
     private static Weight best(Primitive primitive, Weight best, @Nullable Node wanted,
             Optional<Node> current) {
         var favored = wanted == null ? null : primitive.allowed().get(wanted);
-        if (favored != null && favored.score().compareTo(best.score()) >= 0 && Availability.isOpen(favored)) {
+        if (favored != null && favored.score().compareTo(best.score()) >= 0
+                && AvailableNodes.isOpen(favored)) {
             return favored;
         }
         var isUniqueInstance = primitive.parent().filter(Clone.class::isInstance).isPresent()
                 && primitive.is(Flag.UNIQUE);
-        if (isUniqueInstance || best.score().value() <= 0 || !Availability.isUsable(best.node())) {
+        if (isUniqueInstance || best.score().value() <= 0 || !AvailableNodes.isUsable(best.node())) {
             return best;
         }
-        return current.filter(node -> Availability.isUsable(node) && node.score().value() >= 0)
+        return current.filter(node -> AvailableNodes.isUsable(node) && node.score().value() >= 0)
                 .map(primitive.allowed()::get).filter(weight -> weight.score().equals(best.score()))
                 .orElse(best);
     }
@@ -152,7 +153,7 @@ final class PrimitiveAssignment {
     /** A guest's node will be there when its connection is, which the order of actions sees to. */
     private static boolean canRun(Weight weight) {
         return weight.score().value() >= 0
-                && (Availability.isUsable(weight.node()) || weight.node().kind() == Node.Kind.GUEST);
+                && (AvailableNodes.isUsable(weight.node()) || weight.node().kind() == Node.Kind.GUEST);
     }
 
     /** Whether the node behind a connection can be given work follows from whether the connection runs. */

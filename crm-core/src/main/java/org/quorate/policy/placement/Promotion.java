@@ -11,10 +11,10 @@ import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Options.NoQuorum;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.policy.placement.ColocatedScores.Option;
+import org.quorate.policy.placement.ColocatedPreferences.Option;
 import org.quorate.policy.placement.ColocationLists.End;
 import org.quorate.state.Reason;
 
@@ -29,13 +29,13 @@ final class Promotion {
 
     private final Assigner assigner;
     private final PromotionScores scores;
-    private final ColocationScores colocationScores;
-    private final Map<Resource, Integer> order = new HashMap<>();
+    private final PrimaryInfluence colocationScores;
+    private final Map<ScheduledResource, Integer> order = new HashMap<>();
 
     Promotion(Assigner assigner, PromotionScores scores) {
         this.assigner = assigner;
         this.scores = scores;
-        colocationScores = new ColocationScores(assigner);
+        colocationScores = new PrimaryInfluence(assigner);
     }
 
     void choose(Clone clone) {
@@ -56,7 +56,7 @@ final class Promotion {
         }
     }
 
-    private void rank(Clone clone, Resource instance) {
+    private void rank(Clone clone, ScheduledResource instance) {
         var node = Where.nextNode(instance);
         if (Where.role(instance) == Role.STARTED) {
             wasUnpromoted(instance);
@@ -78,18 +78,18 @@ final class Promotion {
     }
 
     /** Without a score, -1: a location can make up for it, nothing else. Without a node, never. */
-    private int promotionScore(Resource instance, Optional<Node> node) {
+    private int promotionScore(ScheduledResource instance, Optional<Node> node) {
         return node.map(there -> scores.score(instance, there).map(Score::value).orElse(-1)).orElse(NEVER);
     }
 
-    private static void wasUnpromoted(Resource resource) {
+    private static void wasUnpromoted(ScheduledResource resource) {
         if (resource.role() == Role.STARTED) {
             resource.role(Role.UNPROMOTED);
         }
         resource.children().forEach(Promotion::wasUnpromoted);
     }
 
-    private void applyLocations(Resource instance, Resource named, Optional<Node> node) {
+    private void applyLocations(ScheduledResource instance, ScheduledResource named, Optional<Node> node) {
         for (var location : named.locations()) {
             var score = node.map(location.scores()::get);
             if (location.role() == Role.PROMOTED && score.isPresent()) {
@@ -117,7 +117,8 @@ final class Promotion {
     }
 
     /** The higher score first, then the higher role. */
-    private int compare(Resource one, Resource other, Comparator<Resource> otherwise) {
+    private int compare(ScheduledResource one, ScheduledResource other,
+            Comparator<ScheduledResource> otherwise) {
         var byScore = Integer.compare(score(other), score(one));
         if (byScore != 0) {
             return byScore;
@@ -126,11 +127,11 @@ final class Promotion {
         return byRole != 0 ? byRole : otherwise.compare(one, other);
     }
 
-    private int score(Resource instance) {
+    private int score(ScheduledResource instance) {
         return order.getOrDefault(instance, NEVER);
     }
 
-    private void addToNode(Clone clone, Resource instance) {
+    private void addToNode(Clone clone, ScheduledResource instance) {
         if (score(instance) >= 0) {
             Where.nextNode(instance).flatMap(clone::weight)
                     .ifPresent(weight -> weight.add(new Score(score(instance)),
@@ -150,15 +151,15 @@ final class Promotion {
 
     private void addDependent(Clone clone, Colocation colocation) {
         if (colocation.primaryRole() == Role.PROMOTED
-                && ColocatedScores.hasInfluence(colocation, colocation.primary())) {
+                && ColocatedPreferences.hasInfluence(colocation, colocation.primary())) {
             add(clone, colocation.dependent(), colocation,
                     EnumSet.of(Option.KEEP_ACTIVE, Option.NO_NEGATIVE));
         }
     }
 
-    private void add(Clone clone, Resource other, Colocation colocation, EnumSet<Option> options) {
+    private void add(Clone clone, ScheduledResource other, Colocation colocation, EnumSet<Option> options) {
         assigner.colocatedScores().add(other, clone, NodeScores.of(clone.allowed()), colocation, options)
-                .into(clone.allowed(), ColocationScores.reason(colocation, other));
+                .into(clone.allowed(), PrimaryInfluence.reason(colocation, other));
     }
 
     private void requireTickets(Clone clone) {
@@ -169,7 +170,7 @@ final class Promotion {
         }
     }
 
-    private void takeFromNode(Clone clone, Resource instance) {
+    private void takeFromNode(Clone clone, ScheduledResource instance) {
         var node = Where.nextNode(instance);
         if (!instance.is(Flag.MANAGED) && instance.nextRole() == Role.PROMOTED) {
             order.put(instance, ALWAYS);
@@ -179,7 +180,7 @@ final class Promotion {
     }
 
     /** The clone's weight of the node where the instance is to be promoted; empty where it is not. */
-    private Optional<Weight> promotedOn(Clone clone, Resource instance, int promoted) {
+    private Optional<Weight> promotedOn(Clone clone, ScheduledResource instance, int promoted) {
         var isWanted = score(instance) >= 0
                 && (promoted < clone.limits().promotedMax() || !clone.is(Flag.MANAGED));
         var cluster = assigner.cluster();
@@ -188,7 +189,7 @@ final class Promotion {
         return isWanted && !isFrozen ? site(clone, instance) : Optional.empty();
     }
 
-    private Optional<Weight> site(Clone clone, Resource resource) {
+    private Optional<Weight> site(Clone clone, ScheduledResource resource) {
         if (resource.children().stream().anyMatch(member -> site(clone, member).isEmpty())) {
             return Optional.empty();
         }
@@ -197,19 +198,19 @@ final class Promotion {
         if (!canBe) {
             return Optional.empty();
         }
-        return Where.nextNode(resource).filter(node -> !isManaged || Availability.isUsableWithGuest(node))
+        return Where.nextNode(resource).filter(node -> !isManaged || AvailableNodes.isUsableWithGuest(node))
                 .flatMap(clone::weight)
                 .filter(weight -> !isManaged || weight.count() < clone.limits().promotedNodeMax());
     }
 
-    private static void promote(Resource resource) {
+    private static void promote(ScheduledResource resource) {
         if (!resource.isNextRoleKnown()) {
             resource.nextRole(Role.PROMOTED);
         }
         resource.children().forEach(Promotion::promote);
     }
 
-    private static void keepUnpromoted(Resource resource) {
+    private static void keepUnpromoted(ScheduledResource resource) {
         resource.nextRole(Where.next(resource).isEmpty() ? Role.STOPPED : Role.UNPROMOTED);
         resource.children().forEach(Promotion::keepUnpromoted);
     }

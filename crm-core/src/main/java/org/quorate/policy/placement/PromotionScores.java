@@ -10,8 +10,8 @@ import org.quorate.model.Score;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.state.Reason;
 
 /** How much instances are to be promoted: the node attributes {@code master-NAME} that agents set. */
@@ -33,10 +33,10 @@ final class PromotionScores {
         }
     }
 
-    private void add(Resource instance) {
+    private void add(ScheduledResource instance) {
         var members = Member.of(instance);
         for (var weight : instance.allowed().values()) {
-            if (!Availability.isUsable(weight.node())) {
+            if (!AvailableNodes.isUsable(weight.node())) {
                 continue;
             }
             var score = score(members, weight.node()).orElse(Score.ZERO);
@@ -53,7 +53,7 @@ final class PromotionScores {
     /**
      * The score of an instance on a node; empty where nothing is set. That of a group is its members' sum.
      */
-    Optional<Score> score(Resource instance, Node node) {
+    Optional<Score> score(ScheduledResource instance, Node node) {
         return score(Member.of(instance), node);
     }
 
@@ -76,15 +76,15 @@ final class PromotionScores {
     private record Member(Primitive primitive, String attribute, String plainAttribute,
             List<Primitive> siblings) {
 
-        static List<Member> of(Resource instance) {
+        static List<Member> of(ScheduledResource instance) {
             var all = instance.top().primitives();
             return instance.primitives().stream().map(primitive -> of(primitive, all)).toList();
         }
 
         private static Member of(Primitive primitive, List<Primitive> all) {
-            var plain = Resource.withoutNumber(primitive.id());
+            var plain = ScheduledResource.withoutNumber(primitive.id());
             return new Member(primitive, PREFIX + primitive.historyName(), PREFIX + plain, all.stream()
-                    .filter(other -> Resource.withoutNumber(other.id()).equals(plain)).toList());
+                    .filter(other -> ScheduledResource.withoutNumber(other.id()).equals(plain)).toList());
         }
 
         Optional<Score> score(Node node) {
@@ -100,8 +100,8 @@ final class PromotionScores {
 
         private Optional<String> value(Node node, String key) {
             var container = node.kind() == Node.Kind.GUEST && looksAtHost()
-                    ? node.connection().flatMap(Resource::container)
-                    : Optional.<Resource>empty();
+                    ? node.connection().flatMap(ScheduledResource::container)
+                    : Optional.<ScheduledResource>empty();
             if (container.isEmpty()) {
                 return node.attribute(key);
             }

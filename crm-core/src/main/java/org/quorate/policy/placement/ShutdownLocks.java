@@ -7,8 +7,8 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -26,7 +26,7 @@ final class ShutdownLocks {
         }
     }
 
-    private static void lock(Cluster cluster, Resource resource) {
+    private static void lock(Cluster cluster, ScheduledResource resource) {
         switch (resource) {
             case Group group -> group.children().forEach(member -> lock(cluster, member));
             case Primitive primitive -> lockPrimitive(cluster, primitive);

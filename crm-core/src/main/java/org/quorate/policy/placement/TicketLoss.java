@@ -3,8 +3,8 @@ package org.quorate.policy.placement;
 import org.quorate.model.Role;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.TicketConstraint;
 import org.quorate.policy.cluster.TicketConstraint.LossPolicy;
 import org.quorate.policy.faults.FenceMarks;
@@ -27,7 +27,7 @@ final class TicketLoss {
         cluster.resources().forEach(loss::applyAll);
     }
 
-    private void applyAll(Resource resource) {
+    private void applyAll(ScheduledResource resource) {
         for (var constraint : resource.tickets()) {
             if (!isHeld(constraint)) {
                 resource.primitives().forEach(primitive -> apply(primitive, constraint));

@@ -3,7 +3,7 @@ package org.quorate.policy.placement;
 import java.util.Optional;
 import org.quorate.model.Role;
 import org.quorate.policy.cluster.Cluster;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 
 /**
  * The roles that target-role asks for. Only less than the most is said here: that a promotable resource may
@@ -17,17 +17,17 @@ final class WantedRoles {
         cluster.resources().forEach(WantedRoles::apply);
     }
 
-    private static void apply(Resource resource) {
+    private static void apply(ScheduledResource resource) {
         wanted(resource)
                 .filter(role -> !resource.isNextRoleKnown() || role.compareTo(resource.nextRole()) < 0)
                 .ifPresent(resource::nextRole);
         resource.children().forEach(WantedRoles::apply);
     }
 
-    private static Optional<Role> wanted(Resource resource) {
+    private static Optional<Role> wanted(ScheduledResource resource) {
         return resource.meta("target-role").flatMap(Role::parse).flatMap(role -> switch (role) {
             case STOPPED -> Optional.of(role);
-            case UNPROMOTED -> resource.top().is(Resource.Flag.PROMOTABLE)
+            case UNPROMOTED -> resource.top().is(ScheduledResource.Flag.PROMOTABLE)
                     ? Optional.of(role)
                     : Optional.empty();
             case STARTED, PROMOTED -> Optional.empty();

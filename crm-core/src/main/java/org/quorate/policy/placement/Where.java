@@ -10,8 +10,8 @@ import org.quorate.model.Role;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /** Where a resource is and will be, and in which role; a container where anything inside is. */
 final class Where {
@@ -20,13 +20,13 @@ final class Where {
 
     private Where() {}
 
-    static SequencedSet<Node> next(Resource resource) {
+    static SequencedSet<Node> next(ScheduledResource resource) {
         var nodes = new LinkedHashSet<Node>();
         collectNext(resource, nodes);
         return nodes;
     }
 
-    private static void collectNext(Resource resource, SequencedSet<Node> nodes) {
+    private static void collectNext(ScheduledResource resource, SequencedSet<Node> nodes) {
         if (resource instanceof Primitive) {
             resource.assignedTo().ifPresent(nodes::add);
         }
@@ -34,7 +34,7 @@ final class Where {
     }
 
     /** The one node it will be on; empty for none or several. */
-    static Optional<Node> nextNode(Resource resource) {
+    static Optional<Node> nextNode(ScheduledResource resource) {
         if (resource instanceof Primitive) {
             return resource.assignedTo();
         }
@@ -42,7 +42,7 @@ final class Where {
         return nodes.size() == 1 ? Optional.of(nodes.getFirst()) : Optional.empty();
     }
 
-    static List<Node> now(Resource resource) {
+    static List<Node> now(ScheduledResource resource) {
         if (resource instanceof Primitive) {
             return resource.active();
         }
@@ -51,12 +51,12 @@ final class Where {
         return List.copyOf(nodes);
     }
 
-    private static void collectNow(Resource resource, SequencedSet<Node> nodes) {
+    private static void collectNow(ScheduledResource resource, SequencedSet<Node> nodes) {
         nodes.addAll(resource.active());
         resource.children().forEach(child -> collectNow(child, nodes));
     }
 
-    static boolean isActive(Resource resource) {
+    static boolean isActive(ScheduledResource resource) {
         return !resource.active().isEmpty() || resource.children().stream().anyMatch(Where::isActive);
     }
 
@@ -64,7 +64,7 @@ final class Where {
      * The node that counts where it is active on several: the source of a migration; for what needs no
      * fencing one that is in order; else the first.
      */
-    static Optional<Node> current(Resource resource) {
+    static Optional<Node> current(ScheduledResource resource) {
         var nodes = now(resource);
         var source = resource.migrationSource();
         if (source.isPresent() && nodes.contains(source.get())) {
@@ -80,14 +80,14 @@ final class Where {
     }
 
     /** The highest role it has now. */
-    static Role role(Resource resource) {
+    static Role role(ScheduledResource resource) {
         return resource instanceof Primitive
                 ? resource.role()
                 : resource.children().stream().map(Where::role).reduce(Role.STOPPED, Where::higher);
     }
 
     /** The highest role it shall have; null where nothing has said yet. */
-    static @Nullable Role nextRole(Resource resource) {
+    static @Nullable Role nextRole(ScheduledResource resource) {
         if (resource instanceof Primitive) {
             return resource.isNextRoleKnown() ? resource.nextRole() : null;
         }
@@ -107,25 +107,25 @@ final class Where {
     static Optional<Node> host(Node node) {
         return node.connection()
                 .filter(connection -> connection.parent().filter(Bundle.class::isInstance).isPresent())
-                .flatMap(Resource::container).flatMap(Resource::assignedTo);
+                .flatMap(ScheduledResource::container).flatMap(ScheduledResource::assignedTo);
     }
 
     /**
      * An attribute of a node as a resource sees it: what runs in a container may look at the container's
      * host.
      */
-    static Optional<String> attribute(Node node, String name, Resource resource) {
+    static Optional<String> attribute(Node node, String name, ScheduledResource resource) {
         if (node.kind() != Node.Kind.GUEST || !looksAtHost(resource)) {
             return node.attribute(name);
         }
-        var container = node.connection().flatMap(Resource::container);
+        var container = node.connection().flatMap(ScheduledResource::container);
         return container.isEmpty()
                 ? node.attribute(name)
                 : container.get().assignedTo().flatMap(host -> host.attribute(name));
     }
 
     /** Whether it sees the attributes of the host instead of those of the container it runs in. */
-    static boolean looksAtHost(Resource resource) {
+    static boolean looksAtHost(ScheduledResource resource) {
         return resource.meta("container-attribute-target").filter(CONTAINER_HOST::contains).isPresent()
                 || resource.top().parent().filter(Bundle.class::isInstance).map(Bundle.class::cast)
                         .flatMap(Bundle::inside).filter(inside -> inside == resource.top()).isPresent();

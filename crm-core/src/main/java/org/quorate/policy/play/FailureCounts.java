@@ -7,7 +7,7 @@ import org.quorate.policy.cluster.Options;
 record FailureCounts(NodeTrace node, Options options) {
 
     /** One more; where a stop failed, or a start, there is no use in trying it there again. */
-    void count(String resource, Result result) {
+    void count(String resource, InjectedResult result) {
         var operation = resource + "#" + result.task() + "_" + result.intervalMs();
         var name = "fail-count-" + operation;
         var isFatal = result.task().equals("stop")

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.quorate.cib.Element;
 import org.quorate.model.Numbers;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 
 /** The status of one node as it changes. */
 final class NodeTrace {
@@ -74,7 +74,7 @@ final class NodeTrace {
                 .map(set -> set.children("nvpair")).orElse(List.of());
     }
 
-    void record(Primitive primitive, Result result) {
+    void record(Primitive primitive, InjectedResult result) {
         var name = historyName(primitive);
         var resource = resources.computeIfAbsent(name, _ -> newHistory(name, primitive));
         var entry = result.entry(name, nextCall(resource))
@@ -90,14 +90,14 @@ final class NodeTrace {
      * name is kept where it is the only one. What is configured no longer keeps the name that it has.
      */
     private String historyName(Primitive primitive) {
-        if (primitive.is(Resource.Flag.UNIQUE) || primitive.parent().isEmpty()) {
+        if (primitive.is(ScheduledResource.Flag.UNIQUE) || primitive.parent().isEmpty()) {
             return primitive.historyName();
         }
         var own = primitive.historyName();
-        if (primitive.is(Resource.Flag.REMOVED) && !own.equals(primitive.id())) {
+        if (primitive.is(ScheduledResource.Flag.REMOVED) && !own.equals(primitive.id())) {
             return own;
         }
-        var plain = Resource.withoutNumber(primitive.id());
+        var plain = ScheduledResource.withoutNumber(primitive.id());
         var numbered = own.equals(plain) ? primitive.id() : own;
         return !isKnown.test(plain) && isKnown.test(numbered) && resources.containsKey(numbered)
                 ? numbered

@@ -86,7 +86,7 @@ public final class Player {
         var expected = expectedExit(step);
         var failure = failures.stream().filter(meant -> meant.isOf(what)).findFirst();
         var task = what.task().equals("reload-agent") ? "start" : what.task();
-        var result = new Result(step.id(), task, what.intervalMs(),
+        var result = new InjectedResult(step.id(), task, what.intervalMs(),
                 failure.map(Failure::exit).orElse(expected), expected,
                 traces.digest(found.get(), task, what.intervalMs(), what.node()));
         traces.of(what.node()).record(found.get(), result);

@@ -8,7 +8,7 @@ import org.quorate.policy.Plan;
 import org.quorate.policy.Policy;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.play.Player.Failure;
-import org.quorate.policy.play.Situation.NodeState;
+import org.quorate.policy.play.ClusterSummary.NodeState;
 import org.quorate.state.Reason;
 
 /**
@@ -19,7 +19,7 @@ import org.quorate.state.Reason;
  * @param after where everything is once the plan is carried out
  * @param cib the CIB after it
  */
-public record Simulation(Plan plan, Cluster decided, Situation before, Situation after, Cib cib) {
+public record Simulation(Plan plan, Cluster decided, ClusterSummary before, ClusterSummary after, Cib cib) {
 
     /** Where each action succeeds. */
     public static Simulation of(Cib cib, Instant now) {
@@ -29,7 +29,7 @@ public record Simulation(Plan plan, Cluster decided, Situation before, Situation
     /** Where some operations fail. */
     public static Simulation of(Cib cib, Instant now, List<Failure> failures) {
         var cluster = Policy.read(cib, now);
-        var before = Situation.of(cluster);
+        var before = ClusterSummary.of(cluster);
         var isPending = cluster.primitives().stream()
                 .anyMatch(primitive -> !primitive.pendingTask().isEmpty());
         var plan = Policy.decide(cluster);
@@ -37,14 +37,15 @@ public record Simulation(Plan plan, Cluster decided, Situation before, Situation
             return new Simulation(plan, cluster, before, before, cib);
         }
         var played = new Player(cluster, failures).play(plan);
-        return new Simulation(plan, cluster, before, Situation.settled(Policy.read(played, now)), played);
+        return new Simulation(plan, cluster, before, ClusterSummary.settled(Policy.read(played, now)),
+                played);
     }
 
     /**
      * The same where this was the situation before something was supposed: what ran on a node that is away
      * since starts for that reason.
      */
-    public Simulation since(Situation former) {
+    public Simulation since(ClusterSummary former) {
         var explained = new Plan(
                 plan.steps().stream()
                         .map(step -> new Plan.Step(step.id(), step.what(),
@@ -61,7 +62,7 @@ public record Simulation(Plan plan, Cluster decided, Situation before, Situation
         return new Simulation(explained, decided, before, after, cib);
     }
 
-    private Reason since(Situation former, String resource, Reason reason) {
+    private Reason since(ClusterSummary former, String resource, Reason reason) {
         return reason.kind() != Reason.Kind.NOT_RUNNING
                 ? reason
                 : former.resources().getOrDefault(resource, new TreeMap<>()).keySet().stream()

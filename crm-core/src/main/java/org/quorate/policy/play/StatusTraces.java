@@ -39,7 +39,7 @@ final class StatusTraces {
         for (var primitive : before.primitives()) {
             known.add(primitive.id());
             known.add(primitive.historyName());
-            byName.computeIfAbsent(Situation.name(primitive), _ -> new ArrayList<>()).add(primitive);
+            byName.computeIfAbsent(ClusterSummary.name(primitive), _ -> new ArrayList<>()).add(primitive);
         }
         for (var state : before.cib().nodeStates()) {
             traces.put(nameOf(state), new NodeTrace(state, before.now(), known::contains));

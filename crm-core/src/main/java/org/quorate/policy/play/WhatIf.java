@@ -81,12 +81,12 @@ public sealed interface WhatIf {
 
     private static Optional<String> notActive(Cluster cluster, String resource) {
         var names = new TreeSet<String>();
-        cluster.primitives().forEach(primitive -> names.add(Situation.name(primitive)));
+        cluster.primitives().forEach(primitive -> names.add(ClusterSummary.name(primitive)));
         if (!names.contains(resource)) {
             return Optional.of("there is no primitive '" + resource + "'" + Suggestion.hint(resource, names));
         }
         return cluster.primitives().stream()
-                .anyMatch(one -> Situation.name(one).equals(resource) && !one.active().isEmpty())
+                .anyMatch(one -> ClusterSummary.name(one).equals(resource) && !one.active().isEmpty())
                         ? Optional.empty()
                         : Optional.of("'" + resource + "' runs nowhere, so it cannot fail");
     }

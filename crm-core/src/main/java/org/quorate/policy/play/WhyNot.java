@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.model.OptionKind;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Options;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Prohibition;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
@@ -22,9 +22,9 @@ import org.quorate.state.Reason;
 public final class WhyNot {
 
     private final Cluster cluster;
-    private final Situation after;
+    private final ClusterSummary after;
 
-    private WhyNot(Cluster cluster, Situation after) {
+    private WhyNot(Cluster cluster, ClusterSummary after) {
         this.cluster = cluster;
         this.after = after;
     }
@@ -34,7 +34,7 @@ public final class WhyNot {
         var why = new WhyNot(simulation.decided(), simulation.after());
         var reasons = new TreeMap<String, List<Reason>>();
         for (var primitive : simulation.decided().primitives()) {
-            var name = Situation.name(primitive);
+            var name = ClusterSummary.name(primitive);
             if (!simulation.after().resources().containsKey(name)) {
                 reasons.computeIfAbsent(name, _ -> why.stopped(primitive));
             }
@@ -55,7 +55,7 @@ public final class WhyNot {
             return List.of(Reason.of(Reason.Kind.NO_NODE, "fencing", "none"));
         }
         var start = primitive.actions().stream().filter(action -> action.task().equals(Task.START))
-                .filter(action -> !action.is(Action.Flag.RUNNABLE)).findFirst();
+                .filter(action -> !action.is(GraphAction.Flag.RUNNABLE)).findFirst();
         if (lacksQuorum() && start.isPresent()) {
             return List.of(Reason.of(Reason.Kind.NO_NODE, "quorum", "lost"));
         }
@@ -63,7 +63,7 @@ public final class WhyNot {
         primitive.allowed().values()
                 .forEach(weight -> Prohibition.of(primitive, weight).ifPresent(reasons::add));
         if (reasons.isEmpty()) {
-            start.flatMap(Action::reason).filter(reason -> reason.kind() != Reason.Kind.NOT_RUNNING)
+            start.flatMap(GraphAction::reason).filter(reason -> reason.kind() != Reason.Kind.NOT_RUNNING)
                     .or(() -> waitsFor(primitive)).ifPresent(reasons::add);
         }
         return new ArrayList<>(reasons);
@@ -84,19 +84,19 @@ public final class WhyNot {
         return Optional.empty();
     }
 
-    private static boolean isIn(Resource inner, Resource outer) {
+    private static boolean isIn(ScheduledResource inner, ScheduledResource outer) {
         return inner == outer || inner.parent().filter(parent -> isIn(parent, outer)).isPresent();
     }
 
     private boolean runsAfterwards(Primitive primitive) {
-        return after.resources().containsKey(Situation.name(primitive));
+        return after.resources().containsKey(ClusterSummary.name(primitive));
     }
 
     private boolean lacksQuorum() {
         return !cluster.hasQuorum() && cluster.noQuorum() != Options.NoQuorum.IGNORE;
     }
 
-    private void addUnpromoted(Resource resource, SortedMap<String, List<Reason>> reasons) {
+    private void addUnpromoted(ScheduledResource resource, SortedMap<String, List<Reason>> reasons) {
         if (!(resource instanceof Clone clone) || !clone.isPromotable()) {
             return;
         }
@@ -104,9 +104,9 @@ public final class WhyNot {
             if (!(instance instanceof Primitive primitive)) {
                 continue;
             }
-            var name = Situation.name(primitive);
+            var name = ClusterSummary.name(primitive);
             var places = after.resources().get(name);
-            if (places != null && !places.containsValue(Situation.Shown.PROMOTED)
+            if (places != null && !places.containsValue(ClusterSummary.Shown.PROMOTED)
                     && !reasons.containsKey(name)) {
                 reasons.put(name, List.of(Reason.of(Reason.Kind.PROMOTION_SCORE, "clone", clone.id(), "none",
                         "set")));

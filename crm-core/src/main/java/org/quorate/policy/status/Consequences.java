@@ -3,12 +3,12 @@ package org.quorate.policy.status;
 import java.util.Set;
 import org.quorate.model.Role;
 import org.quorate.policy.actions.ResourceActions;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
@@ -17,7 +17,7 @@ import org.quorate.state.Reason;
  * What follows from all that is known of a resource on a node: where it is active, known, failed; whom to
  * fence.
  */
-record Consequences(Cluster cluster, Set<Resource> containersToStop) {
+record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
 
     void apply(Findings findings) {
         var resource = findings.resource();
@@ -42,7 +42,7 @@ record Consequences(Cluster cluster, Set<Resource> containersToStop) {
             resource.historyName(resource.id());
         } else if (!resource.actions(Task.STOP).isEmpty()) {
             cluster.actions().find(resource.key(Task.STOP), node)
-                    .ifPresent(stop -> stop.set(Action.Flag.OPTIONAL));
+                    .ifPresent(stop -> stop.set(GraphAction.Flag.OPTIONAL));
         }
         keepAtTarget(findings);
     }
@@ -56,8 +56,8 @@ record Consequences(Cluster cluster, Set<Resource> containersToStop) {
         }
     }
 
-    private static void markKnown(Resource resource, Node node) {
-        for (Resource outer = resource; outer != null; outer = outer.parent().orElse(null)) {
+    private static void markKnown(ScheduledResource resource, Node node) {
+        for (ScheduledResource outer = resource; outer != null; outer = outer.parent().orElse(null)) {
             outer.known(node);
             if (outer.is(Flag.UNIQUE)) {
                 break;
@@ -148,12 +148,12 @@ record Consequences(Cluster cluster, Set<Resource> containersToStop) {
         }
     }
 
-    private static void markToStop(Resource resource) {
+    private static void markToStop(ScheduledResource resource) {
         resource.set(Flag.FAILED);
         resource.set(Flag.TO_BE_STOPPED_BY_FAILURE);
     }
 
-    private static void markFailed(Resource resource, OnFail onFail) {
+    private static void markFailed(ScheduledResource resource, OnFail onFail) {
         switch (onFail) {
             case IGNORE -> {
                 // It is well.

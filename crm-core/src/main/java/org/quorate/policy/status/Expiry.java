@@ -7,13 +7,13 @@ import org.quorate.model.Durations;
 import org.quorate.policy.actions.CleanUps;
 import org.quorate.policy.operation.Digests;
 import org.quorate.policy.operation.OperationSettings;
-import org.quorate.policy.cluster.Action;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FailCounts;
 import org.quorate.policy.faults.FenceActions;
@@ -101,7 +101,7 @@ final class Expiry {
         }
     }
 
-    private void waitForFencing(Primitive resource, Action clear) {
+    private void waitForFencing(Primitive resource, GraphAction clear) {
         cluster.node(resource.id())
                 .ifPresent(node -> cluster.actions().order(FenceActions.of(cluster, node), clear,
                         EnumSet.of(Relation.FIRST_IMPLIES_THEN)));

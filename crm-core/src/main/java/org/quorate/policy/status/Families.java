@@ -15,8 +15,8 @@ import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Recorded;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 
 /**
@@ -32,7 +32,7 @@ final class Families {
      * @param number its place in the status section
      * @param about what is configured under that name when all are read
      */
-    record Told(int number, Recorded recorded, Element xml, @Nullable Resource about) {
+    record Told(int number, Recorded recorded, Element xml, @Nullable ScheduledResource about) {
 
         String name() {
             return recorded.name();
@@ -60,7 +60,8 @@ final class Families {
      * @param place among the names
      * @param isAlone whether it depends on no other resource
      */
-    private record Meaning(int place, String name, @Nullable Resource about, Agent agent, Family family,
+    private record Meaning(int place, String name, @Nullable ScheduledResource about, Agent agent,
+            Family family,
             boolean isAlone) {}
 
     private static final String REMOVED = "";
@@ -130,7 +131,7 @@ final class Families {
     }
 
     /** Instances of clones depend on each other, and what is in a container or a bundle on that. */
-    private static boolean isAlone(@Nullable Resource about) {
+    private static boolean isAlone(@Nullable ScheduledResource about) {
         return about instanceof Primitive resource && !resource.is(Flag.REMOTE_CONNECTION)
                 && resource.container().isEmpty() && resource.contained().isEmpty()
                 && !(resource.top() instanceof Clone) && resource.top().parent().isEmpty();

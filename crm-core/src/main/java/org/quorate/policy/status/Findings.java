@@ -6,7 +6,7 @@ import org.quorate.model.Role;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 
 /** What the record of one resource on one node has told so far, operation by operation. */
 final class Findings {
@@ -58,8 +58,8 @@ final class Findings {
         role = isPromotable(resource) ? Role.UNPROMOTED : Role.STARTED;
     }
 
-    private static boolean isPromotable(Resource resource) {
-        return resource.is(Resource.Flag.PROMOTABLE)
+    private static boolean isPromotable(ScheduledResource resource) {
+        return resource.is(ScheduledResource.Flag.PROMOTABLE)
                 || resource.parent().filter(Findings::isPromotable).isPresent();
     }
 

@@ -13,7 +13,7 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Node.Flag;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -128,7 +128,7 @@ final class Histories {
         }
         if (resource != null) {
             if (usesLocks) {
-                ShutdownLocks.read(cluster, resource, told.node(), told.xml());
+                RecordedShutdownLocks.read(cluster, resource, told.node(), told.xml());
             }
             histories.read(resource, recorded);
         }
@@ -138,8 +138,8 @@ final class Histories {
     private void stopContainers() {
         for (var container : histories.containersToStop()) {
             container.active().stream().findFirst().ifPresent(node -> {
-                container.set(Resource.Flag.FAILED);
-                container.set(Resource.Flag.TO_BE_STOPPED_BY_FAILURE);
+                container.set(ScheduledResource.Flag.FAILED);
+                container.set(ScheduledResource.Flag.TO_BE_STOPPED_BY_FAILURE);
                 ResourceActions.require(cluster, container, Task.STOP, node,
                         Reason.of(Reason.Kind.FAILED, "resource", container.id()));
             });
@@ -162,6 +162,6 @@ final class Histories {
 
     static boolean isNumbered(Primitive resource) {
         var name = resource.historyName();
-        return !name.equals(resource.id()) && !Resource.withoutNumber(name).equals(name);
+        return !name.equals(resource.id()) && !ScheduledResource.withoutNumber(name).equals(name);
     }
 }

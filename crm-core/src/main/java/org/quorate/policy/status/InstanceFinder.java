@@ -9,9 +9,9 @@ import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
-import org.quorate.policy.input.ResourceReader;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
+import org.quorate.policy.input.ResourceUnpacker;
 
 /**
  * Finds the resource that a record is about. For a clone whose instances are not told apart that is the
@@ -20,26 +20,26 @@ import org.quorate.policy.input.ResourceReader;
 final class InstanceFinder {
 
     private final Cluster cluster;
-    private final ResourceReader reader;
+    private final ResourceUnpacker reader;
     private final Map<Clone, Integer> firstFree = new HashMap<>();
-    private final Map<Clone, Map<Node, Resource>> taken = new HashMap<>();
+    private final Map<Clone, Map<Node, ScheduledResource>> taken = new HashMap<>();
 
     InstanceFinder(Cluster cluster) {
         this.cluster = cluster;
-        reader = new ResourceReader(cluster);
+        reader = new ResourceUnpacker(cluster);
     }
 
     /** What of the configuration bears that name; of an anonymous clone its first instance. */
-    Optional<Resource> configured(String name) {
+    Optional<ScheduledResource> configured(String name) {
         var found = cluster.resource(name);
         if (found.isEmpty()) {
             found = firstInstance(name);
         }
         // The number may be beyond those there are now.
-        return found.isPresent() ? found : firstInstance(Resource.withoutNumber(name));
+        return found.isPresent() ? found : firstInstance(ScheduledResource.withoutNumber(name));
     }
 
-    private Optional<Resource> firstInstance(String plain) {
+    private Optional<ScheduledResource> firstInstance(String plain) {
         return cluster.resource(plain + ":0").filter(first -> !first.is(Flag.UNIQUE));
     }
 
@@ -55,7 +55,7 @@ final class InstanceFinder {
         if (clone == null) {
             return Optional.of(primitive);
         }
-        var plain = Resource.withoutNumber(name);
+        var plain = ScheduledResource.withoutNumber(name);
         var instance = clone.parent().filter(parent -> parent instanceof Bundle).isPresent()
                 ? inBundle((Bundle) clone.parent().get(), node, plain)
                 : inClone(clone, node, plain);
@@ -84,9 +84,10 @@ final class InstanceFinder {
                 .flatMap(inner -> member(inner, plain));
     }
 
-    private static Optional<Primitive> member(Resource instance, String plain) {
+    private static Optional<Primitive> member(ScheduledResource instance, String plain) {
         return instance.primitives().stream()
-                .filter(primitive -> Resource.withoutNumber(primitive.id()).equals(plain)).findFirst();
+                .filter(primitive -> ScheduledResource.withoutNumber(primitive.id()).equals(plain))
+                .findFirst();
     }
 
     private Optional<Primitive> inClone(Clone clone, Node node, String plain) {
@@ -109,7 +110,7 @@ final class InstanceFinder {
         return Optional.ofNullable(chosen);
     }
 
-    private static Resource instanceOf(Resource primitive, Clone clone) {
+    private static ScheduledResource instanceOf(ScheduledResource primitive, Clone clone) {
         var instance = primitive;
         while (instance.parent().filter(parent -> parent != clone).isPresent()) {
             instance = instance.parent().get();
@@ -117,12 +118,12 @@ final class InstanceFinder {
         return instance;
     }
 
-    private static boolean isUsed(Resource instance) {
+    private static boolean isUsed(ScheduledResource instance) {
         return instance.primitives().stream()
                 .anyMatch(primitive -> !primitive.active().isEmpty() || primitive.pendingNode().isPresent());
     }
 
-    private static boolean isUsedOn(Resource instance, Node node) {
+    private static boolean isUsedOn(ScheduledResource instance, Node node) {
         return instance.primitives().stream().anyMatch(primitive -> primitive.isActiveOn(node)
                 || primitive.pendingNode().filter(pending -> pending == node).isPresent());
     }
@@ -168,7 +169,7 @@ final class InstanceFinder {
         cluster.index(instance);
         Weights.begin(cluster, instance);
         if (isBeyond) {
-            ResourceReader.makeSurplus(instance);
+            ResourceUnpacker.makeSurplus(instance);
         }
         return member(instance, plain).orElse(null);
     }

@@ -11,8 +11,8 @@ import org.quorate.policy.cluster.HistoryEntry.HistoryDetail;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.OperationSpec;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -283,8 +283,8 @@ final class OperationHistory {
     }
 
     /** A failure of one instance counts for all of a clone whose instances are not told apart. */
-    private static Resource shared(Primitive resource) {
-        Resource shared = resource;
+    private static ScheduledResource shared(Primitive resource) {
+        ScheduledResource shared = resource;
         while (!resource.is(Flag.UNIQUE)
                 && shared.parent().filter(parent -> !(parent instanceof Bundle)).isPresent()) {
             shared = shared.parent().get();
@@ -292,7 +292,7 @@ final class OperationHistory {
         return shared;
     }
 
-    static boolean isBundled(Resource resource) {
+    static boolean isBundled(ScheduledResource resource) {
         for (var outer = resource; outer != null; outer = outer.parent().orElse(null)) {
             if (outer instanceof Bundle) {
                 return true;

@@ -5,7 +5,7 @@ import org.quorate.model.Role;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Node.Flag;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.input.NvSets;
 
 /** How remote and guest nodes are, once it is known where their connections and machines run. */
@@ -33,7 +33,7 @@ final class RemoteStates {
         if (NodeAttributes.isShutdownRequested(node)) {
             node.set(Flag.SHUTDOWN);
         }
-        if (!connection.is(Resource.Flag.MANAGED)) {
+        if (!connection.is(ScheduledResource.Flag.MANAGED)) {
             node.set(Flag.MAINTENANCE);
         }
         var isHidden = node.attribute("resource-discovery-enabled")
@@ -59,10 +59,10 @@ final class RemoteStates {
         }
         var machine = connection.container().orElse(null);
         var host = machine != null && machine.active().size() == 1 ? machine.active().getFirst() : null;
-        if (machine != null && machine.is(Resource.Flag.FAILED)) {
+        if (machine != null && machine.is(ScheduledResource.Flag.FAILED)) {
             node.clear(Flag.ONLINE);
             node.set(Flag.REMOTE_NEEDS_RESET);
-        } else if (connection.is(Resource.Flag.FAILED)) {
+        } else if (connection.is(ScheduledResource.Flag.FAILED)) {
             node.clear(Flag.ONLINE);
         } else if (isStopped(connection) || (machine != null && isStopped(machine))) {
             node.clear(Flag.ONLINE);
@@ -73,11 +73,11 @@ final class RemoteStates {
         }
     }
 
-    static boolean isStarted(Resource resource) {
+    static boolean isStarted(ScheduledResource resource) {
         return resource.isRoleKnown() && resource.role() == Role.STARTED;
     }
 
-    private static boolean isStopped(Resource resource) {
+    private static boolean isStopped(ScheduledResource resource) {
         return resource.role() == Role.STOPPED;
     }
 }

@@ -8,8 +8,8 @@ import org.quorate.cib.Element;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource.Flag;
-import org.quorate.policy.input.ResourceReader;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
+import org.quorate.policy.input.ResourceUnpacker;
 import org.quorate.state.Reason;
 
 /** Makes resources of records whose resources are configured no longer, so that they are stopped. */
@@ -21,7 +21,7 @@ record RemovedResources(Cluster cluster) {
             entry.attribute(name).ifPresent(value -> attributes.put(name, value));
         }
         var definition = new Element("primitive", attributes, List.of(), "");
-        var primitive = new ResourceReader(cluster).read(definition).map(Primitive.class::cast);
+        var primitive = new ResourceUnpacker(cluster).read(definition).map(Primitive.class::cast);
         primitive.ifPresent(resource -> introduce(resource, entry));
         return primitive;
     }

@@ -9,8 +9,8 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Recorded;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 
 /** Reads the record of one resource on one node, from its oldest operation to its newest. */
@@ -18,7 +18,7 @@ final class ResourceHistory {
 
     private final OperationHistory operations;
     private final Consequences consequences;
-    private final Set<Resource> containersToStop = new LinkedHashSet<>();
+    private final Set<ScheduledResource> containersToStop = new LinkedHashSet<>();
 
     ResourceHistory(Cluster cluster) {
         operations = new OperationHistory(cluster);
@@ -26,7 +26,7 @@ final class ResourceHistory {
     }
 
     /** Containers of bundles of which a failure inside demands the restart. */
-    Set<Resource> containersToStop() {
+    Set<ScheduledResource> containersToStop() {
         return containersToStop;
     }
 

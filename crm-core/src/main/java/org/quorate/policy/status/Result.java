@@ -3,7 +3,7 @@ package org.quorate.policy.status;
 import org.quorate.model.Role;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.HistoryEntry;
-import org.quorate.policy.cluster.Resource.Flag;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
 

@@ -5,9 +5,9 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Resource;
-import org.quorate.policy.cluster.Resource.Flag;
-import org.quorate.policy.cluster.Resource.MultipleActive;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.policy.cluster.ScheduledResource.Flag;
+import org.quorate.policy.cluster.ScheduledResource.MultipleActive;
 import org.quorate.state.Reason;
 
 /**
@@ -17,7 +17,7 @@ final class RunningOn {
 
     private RunningOn() {}
 
-    static void add(Cluster cluster, Resource resource, Node node) {
+    static void add(Cluster cluster, ScheduledResource resource, Node node) {
         if (resource.isActiveOn(node)) {
             return;
         }
@@ -44,7 +44,7 @@ final class RunningOn {
         resource.parent().ifPresent(parent -> add(cluster, parent, node));
     }
 
-    private static void judgeMultiple(Cluster cluster, Resource resource) {
+    private static void judgeMultiple(Cluster cluster, ScheduledResource resource) {
         switch (resource.multipleActive()) {
             case STOP_ONLY -> Weights.banEverywhere(cluster, resource,
                     Reason.of(Reason.Kind.TOO_MANY, "resource", resource.id()));
@@ -55,14 +55,14 @@ final class RunningOn {
         }
     }
 
-    private static void blockWithSiblings(Resource resource) {
+    private static void blockWithSiblings(ScheduledResource resource) {
         block(resource);
         resource.parent().filter(parent -> parent instanceof Group || parent instanceof Bundle)
                 .filter(parent -> parent.multipleActive() == MultipleActive.BLOCK)
                 .ifPresent(parent -> parent.children().forEach(RunningOn::block));
     }
 
-    static void block(Resource resource) {
+    static void block(ScheduledResource resource) {
         resource.clear(Flag.MANAGED);
         resource.set(Flag.BLOCKED);
     }

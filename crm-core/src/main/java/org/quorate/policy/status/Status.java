@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.quorate.model.Role;
 import org.quorate.policy.cluster.Cluster;
-import org.quorate.policy.cluster.Resource;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Ticket;
 import org.quorate.policy.operation.OperationSettings;
 import org.quorate.rules.Words;
@@ -22,7 +22,7 @@ public final class Status {
         Histories.read(cluster);
     }
 
-    private static void readTargetRole(Resource resource) {
+    private static void readTargetRole(ScheduledResource resource) {
         TargetRole.of(resource).ifPresent(resource::nextRole);
         resource.children().forEach(Status::readTargetRole);
     }
@@ -31,7 +31,7 @@ public final class Status {
     private static void readReconnection(Cluster cluster) {
         var settings = new OperationSettings(cluster);
         for (var primitive : cluster.primitives()) {
-            if (primitive.is(Resource.Flag.REMOTE_CONNECTION)) {
+            if (primitive.is(ScheduledResource.Flag.REMOTE_CONNECTION)) {
                 Optional.ofNullable(settings.parameters(primitive, null).get("reconnect_interval"))
                         .ifPresent(interval -> primitive.meta().put("failure-timeout", interval));
             }
@@ -53,7 +53,7 @@ public final class Status {
 
         private TargetRole() {}
 
-        static Optional<Role> of(Resource resource) {
+        static Optional<Role> of(ScheduledResource resource) {
             var word = resource.meta("target-role").orElse("");
             if (word.isEmpty()) {
                 return Optional.empty();
@@ -65,8 +65,8 @@ public final class Status {
             });
         }
 
-        private static boolean isPromotable(Resource resource) {
-            return resource.is(Resource.Flag.PROMOTABLE)
+        private static boolean isPromotable(ScheduledResource resource) {
+            return resource.is(ScheduledResource.Flag.PROMOTABLE)
                     || resource.parent().filter(TargetRole::isPromotable).isPresent();
         }
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agent.AgentAction;
-import org.quorate.agent.trial.Finding.Mark;
+import org.quorate.agent.trial.TrialFinding.Mark;
 import org.quorate.agent.trial.Trial.Manners;
 import org.quorate.agent.trial.Trial.Roles;
 
@@ -22,7 +22,7 @@ class TrialTest {
     }
 
     /** An agent that keeps its state in memory, right but for its flaws. */
-    private static final class Service implements Subject {
+    private static final class Service implements TriedAgent {
 
         private final Contract contract;
         private final Set<Flaw> flaws;
@@ -88,9 +88,9 @@ class TrialTest {
         }
     }
 
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<TrialFinding> findings = new ArrayList<>();
 
-    private List<Finding> faults() {
+    private List<TrialFinding> faults() {
         return findings.stream().filter(finding -> finding.mark() != Mark.RIGHT).toList();
     }
 
@@ -102,7 +102,7 @@ class TrialTest {
         Trial.run(contract, Roles.STARTED, Manners.LEAVE_ALONE, service, findings::add);
 
         assertThat(faults()).isEmpty();
-        assertThat(findings).extracting(Finding::step).contains("start again", "stop again",
+        assertThat(findings).extracting(TrialFinding::step).contains("start again", "stop again",
                 contract.look() + " when killed", contract.look() + " after stop");
         assertThat(service.isAlive).isFalse();
     }
@@ -113,7 +113,7 @@ class TrialTest {
                 findings::add);
 
         assertThat(faults()).isEmpty();
-        assertThat(findings).extracting(Finding::step).contains("promote", "monitor promoted",
+        assertThat(findings).extracting(TrialFinding::step).contains("promote", "monitor promoted",
                 "monitor demoted");
     }
 
@@ -151,7 +151,7 @@ class TrialTest {
         Trial.run(Contract.LSB, Roles.STARTED, Manners.STOP_FIRST,
                 new Service(Contract.LSB, Flaw.STATUS_LIES), findings::add);
 
-        assertThat(faults()).extracting(Finding::step).containsExactly("status before start",
+        assertThat(faults()).extracting(TrialFinding::step).containsExactly("status before start",
                 "status when killed", "status after stop");
     }
 }

@@ -194,7 +194,7 @@ public final class Heartbeats implements AutoCloseable {
             }
             long now = clock.nanos();
             pulse.woke(wakeAt, now);
-            if (now - lastTurn > timings().deadAfter().toNanos()) {
+            if (now - lastTurn > timings().failureDetection().toNanos()) {
                 afterPause(now - lastTurn);
             }
             turn();
@@ -261,7 +261,7 @@ public final class Heartbeats implements AutoCloseable {
 
     /** Whether somebody else than that node uses its name now; from any thread. */
     public boolean isClaimedTwice(NodeName node) {
-        return postman.namesakes().isClaimedTwice(node, timings().deadAfter(), clock.nanos());
+        return postman.namesakes().isClaimedTwice(node, timings().failureDetection(), clock.nanos());
     }
 
     /** When the log has said so, and once a period, for it does not always say so. */

@@ -20,17 +20,17 @@ final class ContactTurn {
 
     private ContactTurn() {}
 
-    static void settle(Turn turn) {
+    static void settle(HeartbeatStep turn) {
         resignAlone(turn);
         leaveBadLink(turn);
     }
 
     /** A leader to which too few voters answer resigns; it has submitted nothing since L already. */
-    private static void resignAlone(Turn turn) {
+    private static void resignAlone(HeartbeatStep turn) {
         long asOf = Math.max(turn.contact.majorityAsOf(turn.standings()), turn.lookout.since());
         long last = Math.max(asOf, turn.lookout.gaveUpAt());
-        if (turn.now - last < turn.deadAfter()) {
-            turn.wakeBy(last + turn.deadAfter());
+        if (turn.now - last < turn.failureDetection()) {
+            turn.wakeBy(last + turn.failureDetection());
             return;
         }
         var silence = Duration.ofNanos(turn.now - asOf);
@@ -44,9 +44,9 @@ final class ContactTurn {
      * A member that this node misses and another voter hears is not lost, but it gets no entries from here:
      * that voter should lead, if it also hears all that this node hears. So no two ever hand it to and fro.
      */
-    private static void leaveBadLink(Turn turn) {
+    private static void leaveBadLink(HeartbeatStep turn) {
         var missed = missed(turn);
-        if (missed.isEmpty() || turn.now < turn.lookout.gaveUpAt() + PATIENCE * turn.deadAfter()) {
+        if (missed.isEmpty() || turn.now < turn.lookout.gaveUpAt() + PATIENCE * turn.failureDetection()) {
             return;
         }
         var better = turn.standings().voters().stream()
@@ -58,12 +58,12 @@ final class ContactTurn {
         }
     }
 
-    private static SortedSet<NodeName> missed(Turn turn) {
+    private static SortedSet<NodeName> missed(HeartbeatStep turn) {
         var missed = new TreeSet<NodeName>();
         for (var member : turn.lookout.watchedSince().keySet()) {
             long since = Math.max(turn.lookout.since(),
                     turn.book.lastHeardAt(new Owner(member.node(), Incarnation.NONE)));
-            long missedAt = since + BAD_LINK * turn.deadAfter();
+            long missedAt = since + BAD_LINK * turn.failureDetection();
             if (turn.now < missedAt) {
                 turn.wakeBy(missedAt);
             } else if (!member.node().equals(turn.self)) {
@@ -73,23 +73,23 @@ final class ContactTurn {
         return missed;
     }
 
-    private static boolean hears(Turn turn, NodeName voter, SortedSet<NodeName> missed) {
+    private static boolean hears(HeartbeatStep turn, NodeName voter, SortedSet<NodeName> missed) {
         return !Collections.disjoint(heardBy(turn, voter), missed);
     }
 
     /** Whether a voter that answers hears every node that this one hears. */
-    private static boolean hearsNoLess(Turn turn, NodeName voter) {
-        var own = turn.book.heardWithin(turn.timings().deadAfter(), turn.now);
+    private static boolean hearsNoLess(HeartbeatStep turn, NodeName voter) {
+        var own = turn.book.heardWithin(turn.timings().failureDetection(), turn.now);
         var theirs = heardBy(turn, voter);
         return !voter.equals(turn.self) && !theirs.isEmpty() && theirs.containsAll(own);
     }
 
-    private static SortedSet<NodeName> heardBy(Turn turn, NodeName voter) {
-        return turn.contact.hears(voter, turn.now - turn.deadAfter());
+    private static SortedSet<NodeName> heardBy(HeartbeatStep turn, NodeName voter) {
+        return turn.contact.hears(voter, turn.now - turn.failureDetection());
     }
 
     /** Asked to: not to a voter that hears less, which would only have to hand it on. */
-    static void handOver(Turn turn, NodeName to) {
+    static void handOver(HeartbeatStep turn, NodeName to) {
         if (hearsNoLess(turn, to)) {
             turn.effects.add(new HeartbeatEffect.HandOver(to, "it was asked to"));
         }

@@ -20,7 +20,7 @@ public final class HeartbeatCore {
 
     /** One step at {@code now}, in boottime nanoseconds. */
     public Step step(HeartbeatState state, HeartbeatEvent event, long now) {
-        var turn = new Turn(self, timings, state, now);
+        var turn = new HeartbeatStep(self, timings, state, now);
         take(turn, event);
         if (now >= turn.nextRenewAt) {
             LeaseTurn.renew(turn);
@@ -31,7 +31,7 @@ public final class HeartbeatCore {
         return new Step(turn.state(), turn.effects, turn.wakeAt);
     }
 
-    private void take(Turn turn, HeartbeatEvent event) {
+    private void take(HeartbeatStep turn, HeartbeatEvent event) {
         switch (event) {
             case HeartbeatEvent.Tick() -> {
             }

@@ -60,7 +60,7 @@ public record HeartbeatState(Holder holder, Applied applied, VoterBook book, Con
     /** The voters, this node among them, that have answered a Renew sent within the last D. */
     public SortedSet<NodeName> votersAnswering(long now) {
         var answering = new TreeSet<NodeName>();
-        long since = now - applied.standings().timings().deadAfter().toNanos();
+        long since = now - applied.standings().timings().failureDetection().toNanos();
         for (var voter : applied.standings().voters()) {
             if (contact.answeredAsOf().getOrDefault(voter, Majority.NONE) >= since) {
                 answering.add(voter);

@@ -13,21 +13,21 @@ final class LeaseTurn {
 
     private LeaseTurn() {}
 
-    static void renew(Turn turn) {
+    static void renew(HeartbeatStep turn) {
         turn.nextRenewAt = turn.now + turn.period();
         var hearing = turn.contact.hearing(turn.self, turn.standings(), turn.timings().lease(), turn.now);
         turn.sendToVoters(new Message.Renew(turn.holder.holding().mine(), turn.now, turn.applied.index(),
                 hearing));
     }
 
-    static void take(Turn turn, NodeName voter, Message.Answer answer) {
+    static void take(HeartbeatStep turn, NodeName voter, Message.Answer answer) {
         turn.contact = turn.contact.answered(voter, answer, turn.now);
         if (answer.sentAt() <= turn.now) {
             turn.holder = turn.holder.with(turn.holder.holding().answered(voter, answer, turn.standings()));
         }
     }
 
-    static void take(Turn turn, Incarnation mine) {
+    static void take(HeartbeatStep turn, Incarnation mine) {
         if (mine.equals(turn.holder.holding().mine())) {
             return;
         }
@@ -44,7 +44,7 @@ final class LeaseTurn {
      * before it might ask only after it is dead by the new ones. When the log has declared it lost it needs
      * no voter to know.
      */
-    static void take(Turn turn, Standings standings) {
+    static void take(HeartbeatStep turn, Standings standings) {
         var me = new Owner(turn.self, turn.holder.holding().mine());
         var before = turn.standings().of(me);
         var list = turn.standings().list();
@@ -62,7 +62,7 @@ final class LeaseTurn {
     }
 
     /** Tells what has become of the lease since it was last told. */
-    static void settle(Turn turn) {
+    static void settle(HeartbeatStep turn) {
         var holder = turn.holder;
         var holding = holder.holding();
         var lease = turn.timings().lease();

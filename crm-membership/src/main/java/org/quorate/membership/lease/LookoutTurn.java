@@ -24,17 +24,17 @@ final class LookoutTurn {
 
     private LookoutTurn() {}
 
-    static void take(Turn turn, NodeName voter, Message.SilenceTell tell) {
+    static void take(HeartbeatStep turn, NodeName voter, Message.SilenceTell tell) {
         for (var inquiry : turn.lookout.inquiries().values()) {
             if (inquiry.id() == tell.inquiry()) {
                 turn.lookout = turn.lookout
-                        .with(inquiry.told(voter, tell, turn.timings().deadAfter(), turn.now));
+                        .with(inquiry.told(voter, tell, turn.timings().failureDetection(), turn.now));
                 return;
             }
         }
     }
 
-    static void settle(Turn turn) {
+    static void settle(HeartbeatStep turn) {
         switch (turn.lookout.leadership()) {
             case Leadership.Leads _ -> {
                 lookAfter(turn, turn.lookout.watchedSince().keySet());
@@ -47,7 +47,7 @@ final class LookoutTurn {
         }
     }
 
-    private static void lookAfter(Turn turn, Collection<Owner> subjects) {
+    private static void lookAfter(HeartbeatStep turn, Collection<Owner> subjects) {
         for (var about : turn.lookout.inquiries().keySet()) {
             if (!subjects.contains(about)) {
                 turn.lookout = turn.lookout.withoutInquiry(about);
@@ -60,9 +60,9 @@ final class LookoutTurn {
         }
     }
 
-    private static void lookAfter(Turn turn, Owner about) {
+    private static void lookAfter(HeartbeatStep turn, Owner about) {
         long lastHeardAt = Math.max(turn.book.lastHeardAt(about), turn.lookout.knownSince(about));
-        long inDoubtAt = lastHeardAt + turn.deadAfter();
+        long inDoubtAt = lastHeardAt + turn.failureDetection();
         if (turn.now < inDoubtAt) {
             turn.lookout = turn.lookout.withoutInquiry(about);
             turn.wakeBy(inDoubtAt);
@@ -76,7 +76,7 @@ final class LookoutTurn {
         judge(turn, about);
     }
 
-    private static void ask(Turn turn, Owner about) {
+    private static void ask(HeartbeatStep turn, Owner about) {
         var inquiry = turn.lookout.inquiries().get(about);
         if (inquiry != null && turn.now >= inquiry.nextAskAt()) {
             turn.lookout = turn.lookout.with(inquiry.askedAgainAt(turn.now + turn.period()));
@@ -84,12 +84,12 @@ final class LookoutTurn {
         }
     }
 
-    private static void judge(Turn turn, Owner about) {
+    private static void judge(HeartbeatStep turn, Owner about) {
         var inquiry = turn.lookout.inquiries().get(about);
         if (inquiry == null) {
             return;
         }
-        if (!inquiry.isSilent(turn.standings(), turn.timings().deadAfter(), turn.now)) {
+        if (!inquiry.isSilent(turn.standings(), turn.timings().failureDetection(), turn.now)) {
             turn.lookout = turn.lookout.with(inquiry.established(Majority.NONE));
             turn.wakeBy(inquiry.nextAskAt());
             return;
@@ -103,15 +103,16 @@ final class LookoutTurn {
             }
             case Leadership.Follows(var leader, var term) ->
                 stand(turn, inquiry.established(since), new HeartbeatEffect.StandForElection(leader, term),
-                        inquiry.rankOf(turn.self, turn.logEnd, turn.timings().deadAfter(), turn.now)
-                                * turn.deadAfter() / 4);
+                        inquiry.rankOf(turn.self, turn.logEnd, turn.timings().failureDetection(), turn.now)
+                                * turn.failureDetection() / 4);
             case Leadership.NoLeader() -> {
             }
         }
     }
 
     /** The best placed voter stands at once, each other one so much later than the one before it. */
-    private static void stand(Turn turn, SilenceInquiry inquiry, HeartbeatEffect.StandForElection effect,
+    private static void stand(HeartbeatStep turn, SilenceInquiry inquiry,
+            HeartbeatEffect.StandForElection effect,
             long delay) {
         long standAt = inquiry.establishedAt() + delay;
         turn.lookout = turn.lookout.with(inquiry);
@@ -131,8 +132,8 @@ final class LookoutTurn {
      * say where their log ends. As soon as a majority does, the best placed stands, the next one 2 D
      * later.
      */
-    private static void seekLeader(Turn turn) {
-        long patientUntil = turn.lookout.since() + LEADERLESS * turn.deadAfter();
+    private static void seekLeader(HeartbeatStep turn) {
+        long patientUntil = turn.lookout.since() + LEADERLESS * turn.failureDetection();
         if (turn.now < patientUntil) {
             turn.wakeBy(patientUntil);
             return;
@@ -148,20 +149,22 @@ final class LookoutTurn {
             return;
         }
         if (turn.logEnd.equals(LogEnd.EMPTY)
-                || !inquiry.isLeaderless(turn.standings(), turn.timings().deadAfter(), turn.now)) {
+                || !inquiry.isLeaderless(turn.standings(), turn.timings().failureDetection(), turn.now)) {
             turn.lookout = turn.lookout.with(inquiry.established(Majority.NONE));
             turn.wakeBy(inquiry.nextAskAt());
             return;
         }
         long since = inquiry.establishedAt() == Majority.NONE ? turn.now : inquiry.establishedAt();
-        int rank = inquiry.rankAmongLeaderless(turn.self, turn.logEnd, turn.timings().deadAfter(), turn.now);
+        int rank = inquiry.rankAmongLeaderless(turn.self, turn.logEnd, turn.timings().failureDetection(),
+                turn.now);
         stand(turn, inquiry.established(since), new HeartbeatEffect.StandForElection(turn.self, 0),
-                rank * turn.deadAfter() * 2);
+                rank * turn.failureDetection() * 2);
     }
 
     /** What was said has been used; if the silence lasts, it is asked about again after D. */
-    private static void askAfresh(Turn turn, Owner about) {
-        var next = SilenceInquiry.open(turn.lookout.lastInquiry() + 1, about, turn.now + turn.deadAfter());
+    private static void askAfresh(HeartbeatStep turn, Owner about) {
+        var next = SilenceInquiry.open(turn.lookout.lastInquiry() + 1, about,
+                turn.now + turn.failureDetection());
         turn.lookout = turn.lookout.with(next);
         turn.wakeBy(next.nextAskAt());
     }
@@ -169,7 +172,7 @@ final class LookoutTurn {
     /**
      * A member that is heard but whose applied index stands still while the log goes on is cut off from it.
      */
-    private static void findStalled(Turn turn, Collection<Owner> watched) {
+    private static void findStalled(HeartbeatStep turn, Collection<Owner> watched) {
         var stalls = new TreeMap<Owner, Lookout.Stall>();
         for (var owner : watched) {
             var heard = turn.book.heard().get(owner);

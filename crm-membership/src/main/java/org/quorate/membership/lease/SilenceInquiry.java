@@ -26,8 +26,8 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
     }
 
     /** Records what a voter said. One that has not missed it for D yet is asked again when it may be. */
-    SilenceInquiry told(NodeName voter, Message.SilenceTell tell, Duration deadAfter, long now) {
-        long lacking = deadAfter.toNanos() - tell.silentNanos();
+    SilenceInquiry told(NodeName voter, Message.SilenceTell tell, Duration failureDetection, long now) {
+        long lacking = failureDetection.toNanos() - tell.silentNanos();
         long again = lacking > 0 ? Math.min(nextAskAt, now + lacking) : nextAskAt;
         return new SilenceInquiry(id, about,
                 Sorted.with(tells, voter, new Told(now, tell.silentNanos(), tell.logEnd())), again,
@@ -43,15 +43,15 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
     }
 
     /** Whether this voter has said so, and said so within the last D. */
-    private boolean saidSilent(NodeName voter, Duration deadAfter, long now) {
+    private boolean saidSilent(NodeName voter, Duration failureDetection, long now) {
         var told = tells.get(voter);
-        return told != null && told.silentNanos() >= deadAfter.toNanos()
-                && now - told.receivedAt() <= deadAfter.toNanos();
+        return told != null && told.silentNanos() >= failureDetection.toNanos()
+                && now - told.receivedAt() <= failureDetection.toNanos();
     }
 
     /** Whether a majority has heard nothing for D. */
-    boolean isSilent(Standings own, Duration deadAfter, long now) {
-        return own.voters().stream().filter(voter -> saidSilent(voter, deadAfter, now)).count() >= own
+    boolean isSilent(Standings own, Duration failureDetection, long now) {
+        return own.voters().stream().filter(voter -> saidSilent(voter, failureDetection, now)).count() >= own
                 .majority();
     }
 
@@ -65,13 +65,13 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
      * How many of the voters that hear nothing are better placed to lead than this one: their log ends later,
      * or at the same place and their name comes first.
      */
-    int rankOf(NodeName self, LogEnd ownEnd, Duration deadAfter, long now) {
-        return rank(self, ownEnd, voter -> saidSilent(voter, deadAfter, now));
+    int rankOf(NodeName self, LogEnd ownEnd, Duration failureDetection, long now) {
+        return rank(self, ownEnd, voter -> saidSilent(voter, failureDetection, now));
     }
 
     /** The same among the voters that said, when this node asked about itself, that they have no leader. */
-    int rankAmongLeaderless(NodeName self, LogEnd ownEnd, Duration deadAfter, long now) {
-        return rank(self, ownEnd, voter -> saidLeaderless(voter, deadAfter, now));
+    int rankAmongLeaderless(NodeName self, LogEnd ownEnd, Duration failureDetection, long now) {
+        return rank(self, ownEnd, voter -> saidLeaderless(voter, failureDetection, now));
     }
 
     private int rank(NodeName self, LogEnd ownEnd, Predicate<NodeName> counts) {
@@ -87,14 +87,15 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
     }
 
     /** Whether a majority, asked by a node about itself, has no leader and a log that could elect one. */
-    boolean isLeaderless(Standings own, Duration deadAfter, long now) {
-        return own.voters().stream().filter(voter -> saidLeaderless(voter, deadAfter, now)).count() >= own
-                .majority();
+    boolean isLeaderless(Standings own, Duration failureDetection, long now) {
+        return own.voters().stream().filter(voter -> saidLeaderless(voter, failureDetection, now))
+                .count() >= own
+                        .majority();
     }
 
-    private boolean saidLeaderless(NodeName voter, Duration deadAfter, long now) {
+    private boolean saidLeaderless(NodeName voter, Duration failureDetection, long now) {
         var told = tells.get(voter);
         return told != null && !told.logEnd().equals(LogEnd.EMPTY)
-                && now - told.receivedAt() <= deadAfter.toNanos();
+                && now - told.receivedAt() <= failureDetection.toNanos();
     }
 }

@@ -16,7 +16,7 @@ final class TakeoverTurn {
 
     private TakeoverTurn() {}
 
-    static void open(Turn turn, TakeoverQuestion question) {
+    static void open(HeartbeatStep turn, TakeoverQuestion question) {
         if (turn.takeovers.size() >= MOST_OPEN) {
             turn.tell(new MembershipEvent.Notice("takeover question " + question.id() + " was not put: "
                     + MOST_OPEN + " are open"));
@@ -25,7 +25,7 @@ final class TakeoverTurn {
         turn.takeovers = Sorted.with(turn.takeovers, question.id(), Takeover.of(question, turn.now));
     }
 
-    static void take(Turn turn, NodeName voter, Message.TakeoverTell tell) {
+    static void take(HeartbeatStep turn, NodeName voter, Message.TakeoverTell tell) {
         var takeover = turn.takeovers.get(tell.question());
         if (takeover != null) {
             turn.takeovers = Sorted.with(turn.takeovers, tell.question(),
@@ -34,7 +34,7 @@ final class TakeoverTurn {
     }
 
     /** The open questions after a change of the voters. */
-    static SortedMap<Long, Takeover> under(Turn turn, VoterList before) {
+    static SortedMap<Long, Takeover> under(HeartbeatStep turn, VoterList before) {
         var now = turn.standings().list();
         if (now.version() == before.version()) {
             return turn.takeovers;
@@ -44,7 +44,7 @@ final class TakeoverTurn {
         return Collections.unmodifiableSortedMap(changed);
     }
 
-    static void settle(Turn turn) {
+    static void settle(HeartbeatStep turn) {
         for (var takeover : turn.takeovers.values()) {
             ask(turn, takeover);
         }
@@ -61,7 +61,7 @@ final class TakeoverTurn {
     }
 
     /** Asks the voters that have not confirmed, again and again until a majority has. */
-    private static void ask(Turn turn, Takeover takeover) {
+    private static void ask(HeartbeatStep turn, Takeover takeover) {
         if (turn.now < takeover.nextAskAt() || takeover.clearedAt(turn.standings()) != Majority.NONE) {
             return;
         }

@@ -22,7 +22,8 @@ final class Ballot {
 
     Ballot(LogListener listener, Timings timings) {
         this.listener = listener;
-        patienceNanos = Duration.ofNanos(timings.deadAfter().toNanos()).multipliedBy(PATIENCE).toNanos();
+        patienceNanos = Duration.ofNanos(timings.failureDetection().toNanos()).multipliedBy(PATIENCE)
+                .toNanos();
     }
 
     /** Why a request is refused; every request that is not for a vote passes. */

@@ -252,7 +252,8 @@ class HeartbeatsTest {
         inForce(slow);
 
         for (int i = 0; i < 4; i++) {
-            await().pollDelay(Timings.DEFAULT.deadAfter().multipliedBy(8).dividedBy(5)).until(() -> true);
+            await().pollDelay(Timings.DEFAULT.failureDetection().multipliedBy(8).dividedBy(5))
+                    .until(() -> true);
             send(renew());
             long sentAt = sequence;
 

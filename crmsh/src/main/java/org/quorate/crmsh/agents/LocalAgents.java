@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.agent.AgentMetadata;
-import org.quorate.agent.trial.Subject;
+import org.quorate.agent.trial.TriedAgent;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.executor.AgentBench;
 import org.quorate.executor.ExecutorSettings.Folders;
@@ -75,7 +75,7 @@ public final class LocalAgents implements AgentKnowledge, AutoCloseable {
     }
 
     /** An agent to run. */
-    public Subject subject(Candidate candidate) {
+    public TriedAgent subject(ConfiguredAgent candidate) {
         return new LocalSubject(bench, candidate);
     }
 

@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
-import org.quorate.agent.trial.Subject;
+import org.quorate.agent.trial.TriedAgent;
 import org.quorate.executor.AgentBench;
 
 /** An agent of this machine, run as a cluster of one node would run it. */
-final class LocalSubject implements Subject {
+final class LocalSubject implements TriedAgent {
 
     /** The resource that it is, as agents see it. */
     private static final String RESOURCE = "trial";
@@ -19,10 +19,10 @@ final class LocalSubject implements Subject {
     private static final String INTERVAL_MS = "10000";
 
     private final AgentBench bench;
-    private final Candidate candidate;
+    private final ConfiguredAgent candidate;
     private boolean isStarted;
 
-    LocalSubject(AgentBench bench, Candidate candidate) {
+    LocalSubject(AgentBench bench, ConfiguredAgent candidate) {
         this.bench = bench;
         this.candidate = candidate;
     }

@@ -10,13 +10,13 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.PrimitiveCheck;
 import org.quorate.agent.trial.Contract;
-import org.quorate.agent.trial.Finding;
-import org.quorate.agent.trial.Finding.Mark;
-import org.quorate.agent.trial.Subject.Answer;
+import org.quorate.agent.trial.TrialFinding;
+import org.quorate.agent.trial.TrialFinding.Mark;
+import org.quorate.agent.trial.TriedAgent.Answer;
 import org.quorate.agent.trial.Trial;
 import org.quorate.agent.trial.Trial.Manners;
 import org.quorate.agent.trial.Trial.Roles;
-import org.quorate.crmsh.agents.Candidate;
+import org.quorate.crmsh.agents.ConfiguredAgent;
 import org.quorate.model.NvSet;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
@@ -74,12 +74,13 @@ final class AgentTrials {
     /** An init script, by its name in /etc/init.d. */
     void checkScript(Arguments arguments) {
         var name = arguments.text(0);
-        run(new Candidate(metadata.apply(name.startsWith("lsb:") ? name : "lsb:" + name), new TreeMap<>(),
+        run(new ConfiguredAgent(metadata.apply(name.startsWith("lsb:") ? name : "lsb:" + name),
+                new TreeMap<>(),
                 new TreeMap<>()));
     }
 
     /** Refuses what the agent does not know or misses, all at once. */
-    private void judge(Candidate candidate) {
+    private void judge(ConfiguredAgent candidate) {
         var agent = candidate.metadata();
         var params = new NvSet("", Score.ZERO, List.of(), candidate.parameters());
         var findings = PrimitiveCheck.check(
@@ -97,9 +98,9 @@ final class AgentTrials {
                 .toList();
     }
 
-    private void run(Candidate candidate) {
+    private void run(ConfiguredAgent candidate) {
         var name = candidate.metadata().name();
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<TrialFinding>();
         session.say(name.toString());
         var subject = session.localAgents().subject(candidate);
         if (name.isOcf()) {
@@ -118,7 +119,7 @@ final class AgentTrials {
         session.say("nothing is wrong in " + findings.size() + " steps");
     }
 
-    private void show(Finding finding, List<Finding> findings) {
+    private void show(TrialFinding finding, List<TrialFinding> findings) {
         findings.add(finding);
         var traits = session.screen().traits();
         var paint = new Paint(traits.hasColours());
@@ -134,7 +135,7 @@ final class AgentTrials {
     }
 
     /** {@code AGENT [params] NAME=VALUE ... [meta NAME=VALUE ...]}, as a primitive is configured. */
-    private Candidate candidate(Arguments arguments) {
+    private ConfiguredAgent candidate(Arguments arguments) {
         var parameters = new TreeMap<String, String>();
         var meta = new TreeMap<String, String>();
         SortedMap<String, String> into = parameters;
@@ -152,6 +153,6 @@ final class AgentTrials {
         if (!problems.isEmpty()) {
             throw Refusal.of(problems);
         }
-        return new Candidate(metadata.apply(arguments.text(0)), parameters, meta);
+        return new ConfiguredAgent(metadata.apply(arguments.text(0)), parameters, meta);
     }
 }

@@ -27,10 +27,10 @@ import org.quorate.crmsh.simulate.SimulationText;
 import org.quorate.policy.Policy;
 import org.quorate.policy.play.Player.Failure;
 import org.quorate.policy.play.Simulation;
-import org.quorate.policy.play.Situation;
+import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.Unchanged;
 import org.quorate.policy.play.WhatIf;
-import org.quorate.simulate.Batch;
+import org.quorate.crmsh.simulate.Batch;
 
 /** {@code crm simulate}: what a cluster would do, and what would come of it. */
 final class SimulateCommand {
@@ -100,7 +100,7 @@ final class SimulateCommand {
         var supposed = Simulation.of(asked, now, options.failures());
         var simulation = asked.equals(cib)
                 ? supposed
-                : supposed.since(Situation.of(Policy.read(cib, now)));
+                : supposed.since(ClusterSummary.of(Policy.read(cib, now)));
         warn(cib, simulation);
         checkFailures(options.failures(), simulation);
         say(options, name, simulation);

@@ -105,7 +105,7 @@ public final class Demo {
             };
             if (isLive && wantsPrompt) {
                 explainPrompt(subject, cluster);
-                Prompt.open(cluster);
+                DemoPrompt.open(cluster);
             }
         }
         return DONE;
@@ -114,8 +114,9 @@ public final class Demo {
     private static void explainPrompt(DemoOptions.Subject subject, LabCluster cluster) {
         try (var display = Display.open(false)) {
             display.say("");
-            display.say("The cluster runs on, and this is its crm prompt, on " + Prompt.node(cluster).name()
-                    + ". Things to try:");
+            display.say(
+                    "The cluster runs on, and this is its crm prompt, on " + DemoPrompt.node(cluster).name()
+                            + ". Things to try:");
             var resource = subject == DemoOptions.Subject.WEB ? "web" : "disk";
             display.say("  status --watch      resource why " + resource + "      node standby n2      help");
             display.say("quit ends the demo; nothing of it stays.");

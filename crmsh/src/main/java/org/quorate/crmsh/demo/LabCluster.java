@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.Reply;
-import org.quorate.crmsh.lab.Command;
+import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.Isolation;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
@@ -150,7 +150,7 @@ public final class LabCluster {
     }
 
     public LabProcess startDaemon(LabNode node, Map<String, String> environment) throws IOException {
-        var daemon = node.start(Command
+        var daemon = node.start(LabCommand
                 .of(program("quorated"), "run", "--settings",
                         folder(node).resolve("quorated.conf").toString())
                 .withEnvironment(environment).loggingTo(log(node)));

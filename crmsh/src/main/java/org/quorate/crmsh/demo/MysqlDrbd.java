@@ -16,7 +16,7 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.Poller;
-import org.quorate.crmsh.lab.Script;
+import org.quorate.crmsh.lab.BundledScript;
 
 /**
  * The example {@code config-examples/mysql-drbd} on two machines of a lab and an arbiter: its very files,
@@ -156,7 +156,7 @@ public final class MysqlDrbd implements Service {
     @Override
     public Poller poll(Lab lab) throws IOException {
         var words = new ArrayList<>(
-                List.of("perl", "-e", Script.of(MysqlDrbd.class, "writer.pl"), "--",
+                List.of("perl", "-e", BundledScript.of(MysqlDrbd.class, "writer.pl"), "--",
                         Integer.toString(ANSWER_MS)));
         words.addAll(client());
         words.add("--unbuffered");

@@ -28,7 +28,7 @@ final class Checks {
             .compile("(?:\\S*bash\\s+-c\\s+)?[\"']?\\s*<\\s*/dev/tcp/([^/\\s]+)/(\\d+)\\s*[\"']?"
                     + "|(?:\\S*/)?nc\\s+-z\\s+(\\S+)\\s+(\\d+)");
 
-    private final List<Machine> machines;
+    private final List<NodeConf> machines;
     private final Drafts drafts;
     private final Findings findings;
     /** By kind, name, and for a file its weight. */
@@ -36,7 +36,7 @@ final class Checks {
     /** The {@code bfd_instance} of each node attribute. */
     private final Map<ResourceId, Statement> neighbours = new LinkedHashMap<>();
 
-    Checks(List<Machine> machines, Drafts drafts, Findings findings) {
+    Checks(List<NodeConf> machines, Drafts drafts, Findings findings) {
         this.machines = machines;
         this.drafts = drafts;
         this.findings = findings;

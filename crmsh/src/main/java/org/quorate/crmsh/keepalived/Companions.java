@@ -29,11 +29,11 @@ final class Companions {
             "device",
             "src", "source", "table", "table", "to", "destination");
 
-    private final List<Machine> machines;
+    private final List<NodeConf> machines;
     private final Drafts drafts;
     private final Findings findings;
 
-    Companions(List<Machine> machines, Drafts drafts, Findings findings) {
+    Companions(List<NodeConf> machines, Drafts drafts, Findings findings) {
         this.machines = machines;
         this.drafts = drafts;
         this.findings = findings;

@@ -10,7 +10,7 @@ import org.quorate.model.Problem;
 /** The files of all nodes, each as keepalived reads it there. */
 public final class Confs {
 
-    private final List<Machine> machines = new ArrayList<>();
+    private final List<NodeConf> machines = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
     private Confs() {}
@@ -28,12 +28,12 @@ public final class Confs {
             var parsed = ConfParser.parse(text.lines());
             read.problems.addAll(text.problems());
             read.problems.addAll(parsed.problems());
-            read.machines.add(new Machine(node, conf.name(), parsed.statements()));
+            read.machines.add(new NodeConf(node, conf.name(), parsed.statements()));
         });
         return read;
     }
 
-    List<Machine> machines() {
+    List<NodeConf> machines() {
         return machines;
     }
 

@@ -35,13 +35,13 @@ public final class Keepalived {
     private static final String STAYS = "10000";
     private static final String SOON = "1s";
 
-    private final List<Machine> machines;
+    private final List<NodeConf> machines;
     private final Findings findings = new Findings();
     private final Drafts drafts = new Drafts();
     private final Preferences preferences;
     private final Checks checks;
 
-    private Keepalived(List<Machine> machines) {
+    private Keepalived(List<NodeConf> machines) {
         this.machines = machines;
         checks = new Checks(machines, drafts, findings);
         preferences = new Preferences(drafts, checks);
@@ -252,7 +252,7 @@ public final class Keepalived {
             }
             priorities.put(node, new Score(priority));
         });
-        machines.stream().map(Machine::node).filter(node -> !nodes.containsKey(node))
+        machines.stream().map(NodeConf::node).filter(node -> !nodes.containsKey(node))
                 .forEach(node -> priorities.put(node, Score.MINUS_INFINITY));
         return priorities;
     }

@@ -29,7 +29,7 @@ public final class RouterIds {
     }
 
     /** Two instances on one interface that have one id answer each other. */
-    private static List<Problem> instances(Machine machine) {
+    private static List<Problem> instances(NodeConf machine) {
         var findings = new ArrayList<Problem>();
         var seen = new TreeMap<String, Word>();
         machine.all("vrrp_instance").forEach(instance -> instance.value("virtual_router_id").ifPresent(id -> {

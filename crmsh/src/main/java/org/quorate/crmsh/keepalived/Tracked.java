@@ -38,7 +38,7 @@ record Tracked(Kind kind, Word name, int weight, Sense sense) {
     }
 
     /** What the lists of an instance or a sync group name; what is not defined is refused. */
-    static List<Tracked> in(Statement block, Machine machine, Findings findings) {
+    static List<Tracked> in(Statement block, NodeConf machine, Findings findings) {
         var tracked = new ArrayList<Tracked>();
         for (var kind : Kind.values()) {
             for (var line : block.all(kind.list).flatMap(list -> list.block().stream()).toList()) {

@@ -46,7 +46,7 @@ final class VirtualServers {
         this.findings = findings;
     }
 
-    static void take(List<Machine> machines, Drafts drafts, Findings findings, Checks checks) {
+    static void take(List<NodeConf> machines, Drafts drafts, Findings findings, Checks checks) {
         var reader = new VirtualServers(drafts, findings, checks);
         var byService = new LinkedHashMap<String, Statement>();
         for (var machine : machines) {

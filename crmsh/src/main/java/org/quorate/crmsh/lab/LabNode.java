@@ -25,7 +25,7 @@ public sealed interface LabNode permits PluggedNode, LoopbackNode {
     boolean isAlive();
 
     /** Starts a long-running program; it lives until it ends, the node dies or the lab closes. */
-    LabProcess start(Command command) throws IOException;
+    LabProcess start(LabCommand command) throws IOException;
 
     /** Runs a short command to its end, 30 s at most, output and errors together. */
     default Output exec(String... command) throws IOException {

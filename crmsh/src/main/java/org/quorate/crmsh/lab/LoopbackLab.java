@@ -80,7 +80,7 @@ public final class LoopbackLab implements Lab {
     }
 
     private static Process janitor(Path folder) throws IOException {
-        return Commands.builder(List.of("setsid", "sh", "-c", Script.of(Lab.class, "janitor.sh"), "sh",
+        return Commands.builder(List.of("setsid", "sh", "-c", BundledScript.of(Lab.class, "janitor.sh"), "sh",
                 folder.toString()), Map.of()).redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
     }

@@ -58,13 +58,14 @@ public final class LoopbackNode implements LabNode {
     }
 
     @Override
-    public synchronized LabProcess start(Command command) throws IOException {
+    public synchronized LabProcess start(LabCommand command) throws IOException {
         if (!alive) {
             throw new IOException("node " + name + " is dead");
         }
         var log = command.log();
-        var words = new ArrayList<>(List.of("setsid", "perl", "-e", Script.of(Lab.class, "keeper.pl"), "--",
-                log == null ? "/dev/null" : log.toString()));
+        var words = new ArrayList<>(
+                List.of("setsid", "perl", "-e", BundledScript.of(Lab.class, "keeper.pl"), "--",
+                        log == null ? "/dev/null" : log.toString()));
         words.addAll(command.words());
         var keeper = Commands.builder(words, command.environment()).redirectErrorStream(true).start();
         keepers.removeIf(old -> !old.isAlive());

@@ -112,7 +112,7 @@ public final class MachineNode extends PluggedNode {
     }
 
     @Override
-    public LabProcess start(Command command) throws IOException {
+    public LabProcess start(LabCommand command) throws IOException {
         var log = command.log();
         return LabProcess.inMachine(console(), call(command.words(), command.environment(),
                 log == null ? "/dev/null" : log.toString()));

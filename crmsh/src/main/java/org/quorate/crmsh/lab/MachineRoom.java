@@ -40,20 +40,20 @@ final class MachineRoom {
         var here = holder.seenFromHere(ROOM);
         Files.createDirectories(here);
         for (var script : List.of("machine-init.sh", "wide-registers.c")) {
-            Files.writeString(here.resolve(script), Script.of(Lab.class, script));
+            Files.writeString(here.resolve(script), BundledScript.of(Lab.class, script));
         }
         here.resolve("machine-init.sh").toFile().setExecutable(true);
         for (var name : machines) {
             var calls = Files.createDirectories(here.resolve(name).resolve("calls"));
             for (var script : List.of("begin.sh", "systemd.sh", "console.pl")) {
-                Files.writeString(calls.resolve(script), Script.of(Lab.class, script));
+                Files.writeString(calls.resolve(script), BundledScript.of(Lab.class, script));
             }
             try (var device = new RandomAccessFile(calls.resolve("block").toFile(), "rw")) {
                 device.setLength(BLOCK_DEVICE_BYTES);
             }
         }
         Commands.require(holder.enter(asRoot,
-                List.of("sh", "-c", Script.of(Lab.class, "machine-room.sh"), "sh", ROOM.toString(),
+                List.of("sh", "-c", BundledScript.of(Lab.class, "machine-room.sh"), "sh", ROOM.toString(),
                         hasWideRegisters() ? "wide" : "known")),
                 LIMIT);
     }

@@ -61,7 +61,7 @@ public final class NamespaceLab implements Lab {
 
     static NamespaceLab open(LabPlan plan, Isolation.Namespaces isolation) throws IOException {
         var command = new ArrayList<>(isolation.unshare());
-        command.addAll(List.of("sh", "-c", Script.of(Lab.class, "holder.sh")));
+        command.addAll(List.of("sh", "-c", BundledScript.of(Lab.class, "holder.sh")));
         var holder = World.begin("the laboratory", command, 1);
         try {
             return new NamespaceLab(plan, isolation, holder);
@@ -116,7 +116,8 @@ public final class NamespaceLab implements Lab {
     World beginNode(String name, List<String> arguments) throws IOException {
         var command = new ArrayList<>(
                 List.of("unshare", "--net", "--mount", "--uts", "--ipc", "--pid", "--fork",
-                        "--kill-child", "--mount-proc", "sh", "-c", Script.of(Lab.class, "node.sh"), "sh"));
+                        "--kill-child", "--mount-proc", "sh", "-c", BundledScript.of(Lab.class, "node.sh"),
+                        "sh"));
         command.addAll(arguments);
         return World.begin("node " + name, holder.enter(isRoot(), command), 2);
     }

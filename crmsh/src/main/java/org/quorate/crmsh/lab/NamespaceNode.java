@@ -30,7 +30,7 @@ public final class NamespaceNode extends PluggedNode {
     }
 
     @Override
-    public LabProcess start(Command command) throws IOException {
+    public LabProcess start(LabCommand command) throws IOException {
         var builder = Commands.builder(inside(command.words()), command.environment())
                 .redirectErrorStream(true);
         builder.redirectInput(new File("/dev/null"));

@@ -42,7 +42,8 @@ public final class Poller implements AutoCloseable {
     }
 
     static List<String> command(String address, int port) {
-        return List.of("perl", "-e", Script.of(Lab.class, "poller.pl"), "--", address, Integer.toString(port),
+        return List.of("perl", "-e", BundledScript.of(Lab.class, "poller.pl"), "--", address,
+                Integer.toString(port),
                 Integer.toString(INTERVAL_MS), Integer.toString(LIMIT_MS));
     }
 

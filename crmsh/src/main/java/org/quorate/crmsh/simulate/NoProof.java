@@ -14,7 +14,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.policy.Policy;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.rules.EffectiveAttributes;
-import org.quorate.scheduler.fencing.KillableAgents;
+import org.quorate.decision.fencing.KillableAgents;
 
 /**
  * What the running cluster would not recover from a lost node, for want of a fence device: that node may

@@ -10,9 +10,9 @@ import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.play.Simulation;
-import org.quorate.policy.play.Situation;
+import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.WhyNot;
-import org.quorate.scheduler.Sentences;
+import org.quorate.decision.Sentences;
 import org.quorate.state.Reason;
 
 /** A simulation in the words of an operator: what changes, and the cluster after it. */
@@ -101,7 +101,7 @@ public final class SimulationText {
         lines.add("");
     }
 
-    private static String word(Situation.NodeState state) {
+    private static String word(ClusterSummary.NodeState state) {
         return switch (state) {
             case UNCLEAN_ONLINE -> "online, must be fenced";
             case UNCLEAN_OFFLINE -> "lost, must be fenced";
@@ -112,7 +112,7 @@ public final class SimulationText {
     private void addResources() {
         lines.add("Resources after it:");
         var running = simulation.after().resources();
-        for (var name : Situation.names(simulation.decided())) {
+        for (var name : ClusterSummary.names(simulation.decided())) {
             var places = running.get(name);
             lines.add("  " + pad(name, 20) + " " + (places == null
                     ? "stopped"

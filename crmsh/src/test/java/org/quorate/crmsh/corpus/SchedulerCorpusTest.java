@@ -20,7 +20,7 @@ import org.quorate.codec.CibXml;
 import org.quorate.codec.SimulationJson;
 import org.quorate.model.Instants;
 import org.quorate.policy.play.Simulation;
-import org.quorate.simulate.Batch;
+import org.quorate.crmsh.simulate.Batch;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 

@@ -41,7 +41,7 @@ class ArchitectureTest {
                         .as("at most the client, beside the daemon's codec, imports Jackson"),
                 noClasses().should().dependOnClassesThat()
                         .resideInAnyPackage("org.quorate.daemon..",
-                                "org.quorate.controller..", "org.quorate.node..",
+                                "org.quorate.dc..", "org.quorate.node..",
                                 "org.quorate.membership.*..",
                                 "org.apache.ratis..")
                         .as("the shell reaches a cluster through its API alone"),

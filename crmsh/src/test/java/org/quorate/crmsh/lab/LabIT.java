@@ -26,7 +26,7 @@ class LabIT {
     private static final Duration SOON = Duration.ofSeconds(5);
 
     /** A server that answers with the node's name, one connection after the other. */
-    private static final Command NAME_SERVER = Command.of("perl", "-MIO::Socket", "-e", """
+    private static final LabCommand NAME_SERVER = LabCommand.of("perl", "-MIO::Socket", "-e", """
             my $name = `uname -n`;
             my $s = IO::Socket::INET->new(LocalPort => 80, Listen => 64, ReuseAddr => 1) or die $!;
             while (1) {
@@ -60,7 +60,8 @@ class LabIT {
         try (var lab = NamespaceLab.open(LabPlan.of("n1", "n2"), isolation)) {
             var node = lab.node("n1");
             var program = node
-                    .start(Command.of("sh", "-c", "setsid sleep 1000 & touch /run/disk/kept; exec sleep 1001")
+                    .start(LabCommand
+                            .of("sh", "-c", "setsid sleep 1000 & touch /run/disk/kept; exec sleep 1001")
                             .loggingTo(node.disk().resolve("log")));
             await().atMost(SOON).until(() -> Files.exists(node.seenFromHere(node.disk().resolve("kept"))));
             var pids = ProcessTree.inNamespaceOf(ProcessHandle.of(program.pid()).orElseThrow().pid());
@@ -221,7 +222,8 @@ class LabIT {
         try (var lab = LoopbackLab.open(plan, new Isolation.LoopbackOnly("for the test"))) {
             var node = lab.node("n1");
             var program = node
-                    .start(Command.of("sh", "-c", "setsid sh -c 'echo $$; exec sleep 1000' & echo $$; wait")
+                    .start(LabCommand
+                            .of("sh", "-c", "setsid sh -c 'echo $$; exec sleep 1000' & echo $$; wait")
                             .loggingTo(node.disk().resolve("pids")));
             var written = node.seenFromHere(node.disk().resolve("pids"));
             await().atMost(SOON)
@@ -243,8 +245,9 @@ class LabIT {
 
         public static void main(String[] arguments) throws IOException {
             var lab = Lab.open(LabPlan.of("n1", "n2"));
-            var first = lab.node("n1").start(Command.of("sleep", "1000")).pid();
-            var second = lab.node("n2").start(Command.of("sh", "-c", "sleep 1000 & setsid sleep 1000")).pid();
+            var first = lab.node("n1").start(LabCommand.of("sleep", "1000")).pid();
+            var second = lab.node("n2").start(LabCommand.of("sh", "-c", "sleep 1000 & setsid sleep 1000"))
+                    .pid();
             var pids = Stream.concat(ProcessTree.inNamespaceOf(first).stream(),
                     ProcessTree.inNamespaceOf(second).stream()).map(String::valueOf).toList();
             new java.io.PrintStream(new java.io.FileOutputStream(java.io.FileDescriptor.out), true,

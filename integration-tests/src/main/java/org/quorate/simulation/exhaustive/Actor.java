@@ -22,12 +22,12 @@ import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.lease.Message;
 import org.quorate.model.ResourceId;
-import org.quorate.node.Hands;
-import org.quorate.node.HandsEffect;
-import org.quorate.node.HandsEffect.GuardUntil;
-import org.quorate.node.HandsEvent;
-import org.quorate.node.HandsState;
-import org.quorate.node.HandsState.Heirloom;
+import org.quorate.node.NodeController;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEffect.GuardUntil;
+import org.quorate.node.NodeEvent;
+import org.quorate.node.LocalState;
+import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.Now;
 import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Host.Health;
@@ -44,18 +44,18 @@ final class Actor extends Standpoint {
     private final Instance instance;
     private final Seams seams;
     private final HeartbeatCore core;
-    private final Queue<HandsEvent> events = new ArrayDeque<>();
+    private final Queue<NodeEvent> events = new ArrayDeque<>();
     private final List<Sent> replies = new ArrayList<>();
     private Health health;
     private Ground ground;
     private HeartbeatState heartbeats;
     private long heartbeatsWake;
-    private HandsState hands;
-    private long handsWake;
+    private LocalState hands;
+    private long nodeWake;
     private Message.@Nullable Renew renew;
     private final SortedMap<NodeName, Message.TakeoverAsk> asks;
     private final SortedMap<NodeName, Message.Answer> late;
-    private final List<HandsEffect.Submit> offers;
+    private final List<NodeEffect.Submit> offers;
 
     Actor(Instance instance, Seams seams, Host host, int time) {
         super(host, instance.boot(host.name, time));
@@ -67,7 +67,7 @@ final class Actor extends Standpoint {
         this.heartbeats = host.mind.heartbeats();
         this.heartbeatsWake = host.mind.heartbeatsWake();
         this.hands = host.mind.hands();
-        this.handsWake = host.mind.handsWake();
+        this.nodeWake = host.mind.nodeWake();
         this.renew = host.post.renew();
         this.asks = new TreeMap<>(host.post.asks());
         this.late = new TreeMap<>(host.post.late());
@@ -79,7 +79,7 @@ final class Actor extends Standpoint {
             asks.clear();
         }
         return new Host(new Host.Being(name, health, life), ground, applied,
-                new Mind(heartbeats, heartbeatsWake, hands, handsWake),
+                new Mind(heartbeats, heartbeatsWake, hands, nodeWake),
                 new Post(renew, new TreeMap<>(asks), new TreeMap<>(late), List.copyOf(offers)));
     }
 
@@ -101,9 +101,9 @@ final class Actor extends Standpoint {
             }
             case LocalEvent.CatchUp(var to) -> catchUp(to);
             case LocalEvent.Answered(var offer, var outcome) ->
-                offer(new HandsEvent.Answered(offers.remove(offer), outcome));
+                offer(new NodeEvent.Answered(offers.remove(offer), outcome));
             case LocalEvent.Restart(var from) -> restart(from);
-            case LocalEvent.RestartAsked() -> offer(new HandsEvent.RestartAsked());
+            case LocalEvent.RestartAsked() -> offer(new NodeEvent.RestartAsked());
             case LocalEvent.AgentEnds(var agent, var ending) -> ends(agent, ending);
             case LocalEvent.TimePassed() -> timePassed();
         }
@@ -114,8 +114,8 @@ final class Actor extends Standpoint {
         if (heartbeatsWake <= now) {
             post(new HeartbeatEvent.Tick());
         }
-        if (handsWake <= now) {
-            offer(new HandsEvent.Woken());
+        if (nodeWake <= now) {
+            offer(new NodeEvent.Woken());
         }
     }
 
@@ -143,7 +143,7 @@ final class Actor extends Standpoint {
             post(new HeartbeatEvent.LogApplied(entry.commandIndex(), entry.index()));
         }
         if (known) {
-            offer(new HandsEvent.Applied(seams.shown(this, applied.state())));
+            offer(new NodeEvent.Applied(seams.shown(this, applied.state())));
         }
     }
 
@@ -162,14 +162,14 @@ final class Actor extends Standpoint {
         offers.clear();
         heartbeats = seams.begin(from.standings(), now);
         heartbeatsWake = now;
-        handsWake = Long.MAX_VALUE;
-        hands = HandsState.initial(new HandsState.Self(name, name + "-" + life,
+        nodeWake = Long.MAX_VALUE;
+        hands = LocalState.initial(new LocalState.Self(name, name + "-" + life,
                 new NodeStatus.Traits(instance.kind(name), NodeStatus.Isolation.GUARDIAN,
                         FeatureLevel.NEWEST),
-                guarded ? Heirloom.GUARDED_RESOURCES : Heirloom.NOTHING, ground.guard()));
+                guarded ? Leftover.GUARDED_RESOURCES : Leftover.NOTHING, ground.guard()));
         post(new HeartbeatEvent.LogGrew(new LogEnd(1, 1)));
         post(new HeartbeatEvent.LogApplied(from.commandIndex(), from.index()));
-        offer(new HandsEvent.Applied(seams.shown(this, from.state())));
+        offer(new NodeEvent.Applied(seams.shown(this, from.state())));
         seams.begun(this);
     }
 
@@ -187,9 +187,9 @@ final class Actor extends Standpoint {
 
     private void workOff() {
         for (var event = events.poll(); event != null; event = events.poll()) {
-            var step = Hands.step(hands, event, new Now(WALL, now));
+            var step = NodeController.step(hands, event, new Now(WALL, now));
             hands = step.state();
-            handsWake = Long.MAX_VALUE;
+            nodeWake = Long.MAX_VALUE;
             step.effects().forEach(effect -> perform(seams.wanted(this, effect)));
         }
     }
@@ -227,13 +227,13 @@ final class Actor extends Standpoint {
     private void told(MembershipEvent event) {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) ->
-                offer(new HandsEvent.LeaseHeld(mine, until, lease));
-            case MembershipEvent.LeaseEnded(var mine, var why) -> offer(new HandsEvent.LeaseEnded(mine, why));
-            case MembershipEvent.DeclaredLost(var mine) -> offer(new HandsEvent.DeclaredLost(mine));
+                offer(new NodeEvent.LeaseHeld(mine, until, lease));
+            case MembershipEvent.LeaseEnded(var mine, var why) -> offer(new NodeEvent.LeaseEnded(mine, why));
+            case MembershipEvent.DeclaredLost(var mine) -> offer(new NodeEvent.DeclaredLost(mine));
             case MembershipEvent.TakeoverCleared(var question) ->
                 hands.actions().questions().forEach((action, asked) -> {
                     if (asked.question() == question) {
-                        offer(new HandsEvent.TakeoverCleared(action, question));
+                        offer(new NodeEvent.TakeoverCleared(action, question));
                     }
                 });
             case MembershipEvent.LeadershipChanged _,MembershipEvent.NodeSilent _ -> {
@@ -245,26 +245,26 @@ final class Actor extends Standpoint {
         }
     }
 
-    private void perform(HandsEffect effect) {
+    private void perform(NodeEffect effect) {
         switch (effect) {
-            case HandsEffect.RunAction(var action, var call) -> begin(action, call);
-            case HandsEffect.KillAction(var action) -> ground = ground.without(action);
-            case HandsEffect.Submit submit -> offers.add(submit);
-            case HandsEffect.Ask(var _, var question) ->
+            case NodeEffect.RunAction(var action, var call) -> begin(action, call);
+            case NodeEffect.KillAction(var action) -> ground = ground.without(action);
+            case NodeEffect.Submit submit -> offers.add(submit);
+            case NodeEffect.Ask(var _, var question) ->
                 post(new HeartbeatEvent.Asked(seams.asked(this, question)));
-            case HandsEffect.Withdraw(var question) -> post(new HeartbeatEvent.Withdrawn(question));
-            case HandsEffect.TakeIncarnation(var incarnation) ->
+            case NodeEffect.Withdraw(var question) -> post(new HeartbeatEvent.Withdrawn(question));
+            case NodeEffect.TakeIncarnation(var incarnation) ->
                 post(new HeartbeatEvent.IncarnationTaken(incarnation));
-            case HandsEffect.GuardUntil(var until) -> guardUntil(until);
-            case HandsEffect.Isolate(var chains, var _) -> chains.forEach(chain -> chain.forEach(call -> {
+            case NodeEffect.GuardUntil(var until) -> guardUntil(until);
+            case NodeEffect.Isolate(var chains, var _) -> chains.forEach(chain -> chain.forEach(call -> {
                 ran(call);
-                offer(new HandsEvent.Isolated(new ResourceId(call.resource()), "stopped"));
+                offer(new NodeEvent.Isolated(new ResourceId(call.resource()), "stopped"));
             }));
-            case HandsEffect.WakeAt(var when) -> handsWake = when;
-            case HandsEffect.Exit _ -> health = Health.DOWN;
-            case HandsEffect.RunFence _,HandsEffect.Say _ -> {
+            case NodeEffect.WakeAt(var when) -> nodeWake = when;
+            case NodeEffect.Exit _ -> health = Health.DOWN;
+            case NodeEffect.RunFence _,NodeEffect.Say _ -> {
             }
-            case HandsEffect.StartMonitor _,HandsEffect.CancelMonitor _ -> {
+            case NodeEffect.StartMonitor _,NodeEffect.CancelMonitor _ -> {
             }
         }
     }
@@ -280,7 +280,7 @@ final class Actor extends Standpoint {
     }
 
     private void ended(ActionId action, ExitCode code) {
-        offer(new HandsEvent.ActionEnded(action, new AgentOutcome.Exited(code, "", ""), Duration.ZERO));
+        offer(new NodeEvent.ActionEnded(action, new AgentOutcome.Exited(code, "", ""), Duration.ZERO));
     }
 
     /** Only the life that began it hears of its end. */
@@ -314,7 +314,7 @@ final class Actor extends Standpoint {
     }
 
     @Override
-    public void offer(HandsEvent event) {
+    public void offer(NodeEvent event) {
         events.add(event);
     }
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
-import org.quorate.node.HandsEffect.GuardUntil;
+import org.quorate.node.NodeEffect.GuardUntil;
 import org.quorate.state.ActionId;
 
 /**

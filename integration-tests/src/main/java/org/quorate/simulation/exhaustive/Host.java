@@ -8,8 +8,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
-import org.quorate.node.HandsEffect;
-import org.quorate.node.HandsState;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.LocalState;
 import org.quorate.state.NodeStatus;
 
 /** A machine: its daemon, what its guardian knows, what has become of the resource there. */
@@ -32,18 +32,18 @@ final class Host {
      * @param offers commands for the log
      */
     record Post(Message.@Nullable Renew renew, SortedMap<NodeName, Message.TakeoverAsk> asks,
-            SortedMap<NodeName, Message.Answer> late, List<HandsEffect.Submit> offers) {
+            SortedMap<NodeName, Message.Answer> late, List<NodeEffect.Submit> offers) {
 
         static final Post EMPTY = new Post(null, new TreeMap<>(), new TreeMap<>(), List.of());
     }
 
     /** The heartbeats and the hands of one life, and when they want to be woken. */
-    record Mind(HeartbeatState heartbeats, long heartbeatsWake, HandsState hands, long handsWake) {
+    record Mind(HeartbeatState heartbeats, long heartbeatsWake, LocalState hands, long nodeWake) {
 
         static Mind none(NodeName name, NodeStatus.Kind kind, Standings known) {
-            return new Mind(HeartbeatState.begin(known, 0), Long.MAX_VALUE, HandsState.initial(
-                    new HandsState.Self(name, name.value(), new NodeStatus.Traits(kind,
-                            NodeStatus.Isolation.GUARDIAN, 1), HandsState.Heirloom.NOTHING)),
+            return new Mind(HeartbeatState.begin(known, 0), Long.MAX_VALUE, LocalState.initial(
+                    new LocalState.Self(name, name.value(), new NodeStatus.Traits(kind,
+                            NodeStatus.Isolation.GUARDIAN, 1), LocalState.Leftover.NOTHING)),
                     Long.MAX_VALUE);
         }
     }
@@ -89,6 +89,6 @@ final class Host {
         var hands = mind.hands();
         return List.of(name, life, ground, applied.number(), post, heartbeats.holder(), heartbeats.book(),
                 heartbeats.takeovers(), heartbeats.nextRenewAt(), heartbeats.counts(), hands.phase(),
-                hands.lease(), hands.actions(), hands.outbox(), hands.self().heirloom());
+                hands.lease(), hands.actions(), hands.outbox(), hands.self().leftover());
     }
 }

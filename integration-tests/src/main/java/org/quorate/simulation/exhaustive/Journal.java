@@ -12,7 +12,7 @@ import org.quorate.simulation.exhaustive.Agreed.Content;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
-import org.quorate.state.Roll;
+import org.quorate.state.MembershipFacts;
 
 /** All logs that can come about; the log itself is taken to be right, each entry is applied once. */
 final class Journal {
@@ -49,7 +49,8 @@ final class Journal {
             return new Appended(Optional.empty(), applied.outcome());
         }
         return new Appended(Optional.of(new Agreed(numbers++, newest, index, index,
-                new Agreed.Ordered(command), applied.state(), Roll.standings(applied.state(), voters))),
+                new Agreed.Ordered(command), applied.state(),
+                MembershipFacts.standings(applied.state(), voters))),
                 applied.outcome());
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.scheduler.Scheduler;
+import org.quorate.decision.Scheduler;
 import org.quorate.simulation.Seams;
 import org.quorate.simulation.Words;
 import org.quorate.simulation.exhaustive.Instance.Limits;

@@ -1,0 +1,75 @@
+package org.quorate.api;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Printable;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Failures;
+import org.quorate.state.Reason;
+
+/** How a resource stands, before it is explained: where it runs, whether that is right, and what failed. */
+record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason, String> words) {
+
+    /** One sentence. Nothing is as it should be that is wanted and does not run, or that has failed. */
+    String headline(List<ClusterSnapshot.Running> running, DecisionView.Judgement judged) {
+        var places = running.stream().map(place -> place.node().value()).distinct().toList();
+        var wanted = judged.wanted().stream().map(place -> place.node().value()).distinct().toList();
+        var is = places.isEmpty() ? id + " runs nowhere" : id + " runs on " + String.join(", ", places);
+        if (!places.equals(wanted)) {
+            return is + "; it should run "
+                    + (wanted.isEmpty() ? "nowhere" : "on " + String.join(", ", wanted));
+        }
+        if (running.stream().anyMatch(place -> place.isFailing() || place.isStopFailed())) {
+            return is + ", and has failed there";
+        }
+        return is + (places.isEmpty() && !isToRest(judged) ? ", though it is wanted" : ", as it should")
+                + (warnings(List.of()).isEmpty() ? "" : "; but look at this:");
+    }
+
+    private static boolean isToRest(DecisionView.Judgement judged) {
+        return judged.why().stream().anyMatch(reason -> reason.kind() == Reason.Kind.TARGET_ROLE);
+    }
+
+    /**
+     * Each failure that still counts, with the agent's exit code and what it said; of all nodes where none
+     * is named.
+     */
+    List<String> failures(Collection<NodeName> nodes) {
+        var lines = new ArrayList<String>();
+        for (var primitive : snapshot.primitives(id)) {
+            snapshot.state().resource(primitive).nodes().forEach((node, known) -> {
+                if (nodes.isEmpty() || nodes.contains(node)) {
+                    known.failures().forEach((operation, failed) -> lines.add(
+                            (primitive.equals(id) ? "" : primitive + ": ")
+                                    + words.apply(reason(node, operation, failed))));
+                }
+            });
+        }
+        return lines;
+    }
+
+    /** What monitors found that runs, and that an operator should mend; once where nodes say the same. */
+    List<String> warnings(Collection<NodeName> nodes) {
+        var lines = new ArrayList<String>();
+        for (var primitive : snapshot.primitives(id)) {
+            var said = new LinkedHashMap<String, List<String>>();
+            snapshot.warnings(primitive).stream()
+                    .filter(warning -> nodes.isEmpty() || nodes.contains(warning.node()))
+                    .forEach(warning -> said.computeIfAbsent(warning.why(), _ -> new ArrayList<>())
+                            .add(warning.node().value()));
+            said.forEach((why, where) -> lines.add((primitive.equals(id) ? "" : primitive + ": ") + "on "
+                    + String.join(", ", where) + ": " + Printable.line(why)));
+        }
+        return lines;
+    }
+
+    private static Reason reason(NodeName node, String operation, Failures failed) {
+        return Reason.of(Reason.Kind.FAILED, "node", node.value(), "operation", operation, "exit",
+                Integer.toString(failed.last().exit()), "status", failed.last().status().name(), "why",
+                failed.last().exitReason());
+    }
+}

@@ -1,0 +1,207 @@
+package org.quorate.dc;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.dc.DcState.Considered;
+import org.quorate.dc.DcState.Office;
+import org.quorate.membership.Leadership;
+import org.quorate.decision.Scheduler;
+import org.quorate.state.Attributes;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.NodeStatus;
+import org.quorate.transition.Readiness;
+
+/**
+ * The designated controller. It runs on every node and acts on the one that leads the log: it declares nodes
+ * lost, decides what should run where, and has its decisions adopted. Everything it knows is in the log, so
+ * that the next DC goes on where this one stopped.
+ */
+public final class Controller {
+
+    /** Leadership is not handed over more often than this. */
+    static final Duration TRANSFER_PAUSE = Duration.ofSeconds(10);
+
+    /** How long all must have been quiet before leadership moves away from busy nodes. */
+    static final Duration QUIET = Duration.ofMillis(500);
+
+    /** When a proposal came to nothing and nothing else has happened, the next try comes after this. */
+    static final Duration RETRY = Duration.ofMillis(100);
+
+    /** So many times as long as a decision took the DC rests before it looks for what time has brought. */
+    private static final int REST = 2;
+
+    private Controller() {}
+
+    /** What follows from an event. */
+    public record Step(DcState state, List<DcEffect> effects) {
+
+        public Step {
+            effects = List.copyOf(effects);
+        }
+    }
+
+    public static Step step(DcState state, DcEvent event, Instant now) {
+        return switch (event) {
+            case DcEvent.Applied(var cluster) -> decided(applied(state, cluster, now), now);
+            case DcEvent.LeadershipChanged(var leadership) -> leadershipChanged(state, leadership, now);
+            case DcEvent.NodeSilent silent -> nodeSilent(state, silent, now);
+            case DcEvent.ProposalEnded ended -> proposalEnded(state, ended, now);
+            case DcEvent.Woken _ -> decided(state, now);
+        };
+    }
+
+    /** Attributes of nodes void no transition, and may call for another all the same. */
+    private static DcState applied(DcState state, ClusterState cluster, Instant now) {
+        var after = state.withCluster(cluster);
+        return Attributes.areSame(state.cluster(), cluster) ? after : after.decided(after.considered(), now);
+    }
+
+    /**
+     * The step when it has taken so long, until {@code now}: what only waits is looked at again after a rest,
+     * {@link #REST} times as long. In big clusters and on busy machines the DC would else decide without a
+     * pause, and tell the log each time of all that is under way.
+     */
+    public static Step paced(Step step, Duration took, Instant now) {
+        var soonest = now.plus(took.multipliedBy(REST));
+        if (!step.state().nextLook().isBefore(soonest)) {
+            return step;
+        }
+        return new Step(step.state().decided(step.state().considered(), soonest),
+                step.effects().stream().map(effect -> effect instanceof DcEffect.WakeAt(var when)
+                        && when.isBefore(soonest) ? new DcEffect.WakeAt(soonest) : effect).toList());
+    }
+
+    private static Step leadershipChanged(DcState state, Leadership leadership, Instant now) {
+        var office = leadership instanceof Leadership.Leads ? Office.IN : Office.OUT;
+        if (office == state.office()) {
+            return new Step(state, List.of());
+        }
+        var changed = state.withOffice(office);
+        if (office == Office.OUT) {
+            return new Step(changed, List.of());
+        }
+        var step = decided(changed, now);
+        var effects = new ArrayList<DcEffect>(List.of(new DcEffect.Say("dc node=" + state.self())));
+        effects.addAll(step.effects());
+        return new Step(step.state(), effects);
+    }
+
+    /** Its daemon is being restarted; its silence is told again as long as it lasts. */
+    private static boolean isExpectedBack(NodeStatus node, Instant now) {
+        return node.presence() == NodeStatus.Presence.RESTARTING
+                && now.isBefore(node.since().plus(Command.NodeRestarting.WINDOW));
+    }
+
+    private static Step nodeSilent(DcState state, DcEvent.NodeSilent silent, Instant now) {
+        var known = state.cluster().nodes().get(silent.node());
+        if (state.office() == Office.OUT || known == null || !known.isMember()
+                || !known.incarnation().equals(silent.incarnation()) || isExpectedBack(known, now)) {
+            return new Step(state, List.of());
+        }
+        var number = state.lastNumber() + 1;
+        var lost = new Command.NodeLost(silent.node(), silent.incarnation(), silent.why(), now);
+        return new Step(state.numbered(number), List.of(new DcEffect.Propose(number, lost),
+                new DcEffect.Say("lost node=" + silent.node() + " why=\"" + silent.why() + "\"")));
+    }
+
+    /**
+     * What took effect, or came to nothing, is looked at in the light of the news; without news a little
+     * later.
+     */
+    private static Step proposalEnded(DcState state, DcEvent.ProposalEnded ended, Instant now) {
+        if (!state.open().contains(ended.proposal())) {
+            return new Step(state, List.of());
+        }
+        var answered = state.answered(ended.proposal());
+        return switch (ended.answer()) {
+            case TOOK_EFFECT -> decided(answered, now);
+            case CAME_TO_NOTHING -> cameToNothing(answered, now);
+        };
+    }
+
+    private static Step cameToNothing(DcState state, Instant now) {
+        var considered = state.considered();
+        if (state.cluster().position().relevant() > considered.index()
+                || !considered.hasProgressOf(state.cluster())) {
+            return decided(state.decided(Considered.NOTHING, now), now);
+        }
+        return new Step(state.decided(considered, now.plus(RETRY)),
+                List.of(new DcEffect.WakeAt(now.plus(RETRY))));
+    }
+
+    private static Step decided(DcState state, Instant now) {
+        if (state.office() == Office.OUT || !state.open().isEmpty() || !mayHaveChanged(state, now)) {
+            return new Step(state, List.of());
+        }
+        var cluster = state.cluster();
+        var decision = Scheduler.schedule(cluster, now);
+        var considered = state.decided(Considered.of(cluster), notSoonerThan(now, decision.nextLook()));
+        if (!decision.isNeeded(cluster)) {
+            return atRest(considered, now);
+        }
+        var number = state.lastNumber() + 1;
+        var transition = decision.transition();
+        var effects = new ArrayList<DcEffect>(
+                List.of(new DcEffect.Propose(number, new Command.AdoptTransition(transition, now)),
+                        new DcEffect.Say("transition id=" + transition.id() + " actions="
+                                + transition.actions().size() + " based-on=" + transition.basedOn())));
+        if (!considered.nextLook().equals(Instant.MAX)) {
+            effects.add(new DcEffect.WakeAt(considered.nextLook()));
+        }
+        return new Step(considered.proposed(number), effects);
+    }
+
+    /** Time alone asks for a new look no more often than this. */
+    private static Instant notSoonerThan(Instant now, Instant wanted) {
+        var soonest = now.plus(RETRY);
+        return wanted.isBefore(soonest) ? soonest : wanted;
+    }
+
+    /**
+     * A result that was expected changes no plan: what comes after it is in the adopted one. When all has
+     * ended there may be more to do. An entry without effect, such as a refused proposal, is no reason:
+     * each look because of it could make another.
+     */
+    private static boolean mayHaveChanged(DcState state, Instant now) {
+        return !now.isBefore(state.nextLook())
+                || state.cluster().position().relevant() > state.considered().index()
+                || (!state.considered().hasProgressOf(state.cluster())
+                        && Readiness.isComplete(state.cluster().progress()))
+                || isAwaitingTransfer(state);
+    }
+
+    private static boolean isAwaitingTransfer(DcState state) {
+        return Readiness.isComplete(state.cluster().progress())
+                && Seat.better(state.cluster(), state.self()).isPresent();
+    }
+
+    /** Nothing to decide. When the DC sits where services run and another place is free, it moves there. */
+    private static Step atRest(DcState state, Instant now) {
+        var effects = new ArrayList<DcEffect>();
+        var wake = state.nextLook();
+        var better = Readiness.isComplete(state.cluster().progress())
+                ? Seat.better(state.cluster(), state.self())
+                : java.util.Optional.<org.quorate.membership.NodeName>empty();
+        var after = state;
+        if (better.isPresent()) {
+            var due = Seat.due(state, now);
+            if (now.isBefore(due)) {
+                wake = due.isBefore(wake) ? due : wake;
+            } else {
+                after = state.movedAt(now);
+                effects.add(new DcEffect.TransferLeadership(better.get()));
+                effects.add(
+                        new DcEffect.Say("dc moves to node=" + better.get() + ", away from the services"));
+                var again = now.plus(TRANSFER_PAUSE);
+                wake = again.isBefore(wake) ? again : wake;
+            }
+        }
+        if (!wake.equals(Instant.MAX)) {
+            effects.add(new DcEffect.WakeAt(wake));
+        }
+        return new Step(after, effects);
+    }
+}

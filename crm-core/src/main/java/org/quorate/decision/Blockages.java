@@ -1,0 +1,113 @@
+package org.quorate.decision;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.model.ResourceId;
+import org.quorate.decision.placement.Candidate;
+import org.quorate.decision.placement.Placement;
+import org.quorate.decision.placement.Placement.Choice;
+import org.quorate.decision.plan.Bindings;
+import org.quorate.decision.plan.Planner.Planned;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.state.Activity;
+import org.quorate.state.Reason;
+import org.quorate.state.Request;
+import org.quorate.state.Work;
+
+/** Collects what is not where it should be, or where the operator asked for it to be. */
+final class Blockages {
+
+    private final Planned planned;
+    private final Set<ResourceId> started = new HashSet<>();
+    private final Set<ResourceId> stopped = new HashSet<>();
+
+    private Blockages(Planned planned) {
+        this.planned = planned;
+        for (var draft : planned.drafts()) {
+            if (draft.work() instanceof Work.Run run && run.isStart()) {
+                started.add(run.resource());
+            } else if (draft.work() instanceof Work.Run run && run.task() == Work.Task.STOP) {
+                stopped.add(run.resource());
+            }
+        }
+    }
+
+    static List<Blocked> of(Planned planned, Map<ResourceId, Placement> placements) {
+        return new Blockages(planned).of(placements);
+    }
+
+    private List<Blocked> of(Map<ResourceId, Placement> placements) {
+        var situation = planned.situation();
+        var result = new ArrayList<Blocked>();
+        for (var resource : situation.resources().values()) {
+            var reasons = new LinkedHashSet<Reason>();
+            planned.denials().stream().filter(denied -> denied.resource().equals(resource.id()))
+                    .forEach(denied -> reasons.addAll(denied.reasons()));
+            var placement = placements.get(resource.id());
+            if (placement != null) {
+                reasons.addAll(obstacles(resource, placement.choice()));
+                reasons.addAll(refusedMove(resource, placement));
+            }
+            if (!reasons.isEmpty()) {
+                result.add(new Blocked(resource.id(), List.copyOf(reasons)));
+            }
+        }
+        for (var history : situation.removed()) {
+            history.on().forEach((node, observed) -> {
+                if (observed.activity() instanceof Activity.StopFailed) {
+                    result.add(new Blocked(history.resource(), List.of(Reason.of(Reason.Kind.BLOCKED, "node",
+                            node.value(), "operation", "stop_0", "resource", history.resource().value()))));
+                }
+            });
+        }
+        return result;
+    }
+
+    private List<Reason> obstacles(ResourceView resource, Choice choice) {
+        return switch (choice) {
+            case Choice.Untouched(_, var reasons) -> isAsWanted(resource) ? List.of() : reasons;
+            case Choice.Nowhere(var reasons) ->
+                reasons.getFirst().kind() == Reason.Kind.NO_NODE ? reasons : List.of();
+            case Choice.On _ -> runs(resource.id())
+                    ? List.of()
+                    : Bindings.missing(planned.situation().configuration(), resource.id(),
+                            this::runs).stream().toList();
+            case Choice.OnEach _ -> List.of();
+        };
+    }
+
+    /** When all that is ordered is done. */
+    private boolean runs(ResourceId id) {
+        return started.contains(id) || (!stopped.contains(id) && planned.situation().resource(id)
+                .filter(resource -> !resource.history().activeNodes().isEmpty()).isPresent());
+    }
+
+    private static boolean isAsWanted(ResourceView resource) {
+        return resource.history().activeNodes().size() == 1
+                && resource.history().on().values().stream().noneMatch(resource::isToRecover);
+    }
+
+    /** A move that the resource cannot follow, and why. */
+    private static List<Reason> refusedMove(ResourceView resource, Placement placement) {
+        for (var request : resource.requests()) {
+            if (request instanceof Request.Move(var to, _, _) && !isOn(placement, to)) {
+                var reasons = new ArrayList<Reason>();
+                reasons.add(Reason.of(Reason.Kind.MOVE, "to", to.value()));
+                placement.candidates().stream().filter(candidate -> candidate.node().equals(to))
+                        .map(Candidate::ban).flatMap(java.util.Optional::stream).forEach(reasons::add);
+                return reasons;
+            }
+        }
+        return List.of();
+    }
+
+    private static boolean isOn(Placement placement, org.quorate.membership.NodeName node) {
+        return placement.choice() instanceof Choice.OnEach(var spots, _)
+                ? spots.stream().anyMatch(spot -> spot.node().equals(node))
+                : placement.node().filter(node::equals).isPresent();
+    }
+}

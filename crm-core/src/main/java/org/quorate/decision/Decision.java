@@ -1,0 +1,36 @@
+package org.quorate.decision;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.model.ResourceId;
+import org.quorate.decision.placement.Placement;
+import org.quorate.decision.situation.ExpiredFailures;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Transition;
+
+/**
+ * What the scheduler made of a state.
+ *
+ * @param transition what to do; carries on what is in flight, under its own ids
+ * @param nextLook when time alone will change the decision; {@link Instant#MAX} for never
+ * @param expired failures that count no more and may be forgotten
+ */
+public record Decision(Transition transition, List<Placement> placements, List<Blocked> blocked,
+        List<ExpiredFailures> expired, Instant nextLook) {
+
+    public Decision {
+        placements = List.copyOf(placements);
+        blocked = List.copyOf(blocked);
+        expired = List.copyOf(expired);
+    }
+
+    /** Whether adopting it changes anything; an idle cluster adopts nothing. */
+    public boolean isNeeded(ClusterState state) {
+        return TransitionComparison.isNeeded(transition.actions(), state.progress());
+    }
+
+    public Optional<Placement> placement(ResourceId resource) {
+        return placements.stream().filter(p -> p.resource().equals(resource)).findFirst();
+    }
+}

@@ -1,0 +1,112 @@
+package org.quorate.decision;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.model.ResourceId;
+import org.quorate.decision.ordering.Lanes;
+import org.quorate.decision.ordering.Numbering;
+import org.quorate.decision.placement.Candidate;
+import org.quorate.decision.placement.Placement;
+import org.quorate.decision.placement.Placements;
+import org.quorate.decision.plan.Planner;
+import org.quorate.decision.plan.Planner.Planned;
+import org.quorate.decision.situation.Horizon;
+import org.quorate.state.Action;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Reason;
+import org.quorate.state.Transition;
+import org.quorate.state.Work;
+
+/** The one decision of the cluster: from what is, to what should be done. */
+public final class Scheduler {
+
+    /**
+     * So many new actions are adopted at once; the rest when these are done. An entry of the log stays
+     * below a megabyte so, and what is urgent does not wait behind it.
+     */
+    static final int MOST_NEW = 2_000;
+    /**
+     * What waits for something that is under way is looked at again after this, and longer in big
+     * clusters.
+     */
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+    private static final int RESOURCES_PER_MS = 10;
+
+    private Scheduler() {}
+
+    /**
+     * What to do about this state at this instant. The same arguments give the same decision, on every node.
+     *
+     * @param now only to see what has expired (failures, moves) and to evaluate rules
+     */
+    public static Decision schedule(ClusterState state, Instant now) {
+        var planned = Planner.plan(state, now);
+        var situation = planned.situation();
+        var placements = Placements.of(situation, planned.cluster(), waiting(planned));
+        var id = state.progress().transition().id() + 1;
+        var numbered = firstOf(Numbering.actions(planned.drafts(), planned.edges(), id), id);
+        var actions = Lanes.limited(numbered, id, state.configuration()).stream()
+                .map(action -> explained(action, placements))
+                .map(action -> withRisk(action, planned.risks())).toList();
+        return new Decision(new Transition(id, state.position().index(), now, actions),
+                List.copyOf(placements.values()), Blockages.of(planned, placements),
+                Horizon.expired(situation), nextLook(planned, now));
+    }
+
+    /** What a promotion gives up matters more than why it is. */
+    private static Action withRisk(Action action, Map<ResourceId, Reason> risks) {
+        return action.work() instanceof Work.Run run && run.task() == Work.Task.PROMOTE
+                ? new Action(action.id(), run, action.after(),
+                        risks.getOrDefault(run.resource(), action.reason()))
+                : action;
+    }
+
+    /** Why it may run nowhere is said best by why it may not stay where it is. */
+    private static Action explained(Action action, Map<ResourceId, Placement> placements) {
+        if (action.reason().kind() != Reason.Kind.NO_NODE || !(action.work() instanceof Work.Run run)) {
+            return action;
+        }
+        var placement = placements.get(run.resource());
+        var why = placement == null ? action.reason() : why(placement, run).orElse(action.reason());
+        return new Action(action.id(), action.work(), action.after(), why);
+    }
+
+    private static Optional<Reason> why(Placement placement, Work.Run run) {
+        var said = placement.choice().reasons().stream().findFirst()
+                .filter(reason -> placement.choice() instanceof Placement.Choice.Nowhere
+                        && reason.kind() != Reason.Kind.NO_NODE);
+        return said.or(() -> placement.candidates().stream()
+                .filter(candidate -> candidate.node().equals(run.node())).findFirst()
+                .flatMap(Candidate::ban));
+    }
+
+    private static Map<ResourceId, List<Reason>> waiting(Planned planned) {
+        var waiting = new HashMap<ResourceId, List<Reason>>();
+        planned.frozen().forEach(id -> waiting.put(id, new ArrayList<>()));
+        planned.denials().forEach(denied -> waiting
+                .computeIfAbsent(denied.resource(), _ -> new ArrayList<>()).addAll(denied.reasons()));
+        return waiting;
+    }
+
+    /** New actions are numbered after all that they wait for, so that the first of them need no other. */
+    private static List<Action> firstOf(List<Action> actions, long transition) {
+        return actions.stream()
+                .filter(action -> action.id().transition() != transition || action.id().number() <= MOST_NEW)
+                .toList();
+    }
+
+    private static Instant nextLook(Planned planned, Instant now) {
+        var next = Horizon.next(planned.situation());
+        if (!planned.isWaiting()) {
+            return next;
+        }
+        var soon = now.plus(LOOK_AGAIN)
+                .plusMillis(planned.situation().resources().size() / RESOURCES_PER_MS);
+        return soon.isBefore(next) ? soon : next;
+    }
+}

@@ -1,0 +1,43 @@
+package org.quorate.decision.actions;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.quorate.membership.Incarnation;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Work;
+
+/** Drafts by what they are about. */
+public final class Drafts {
+
+    private final Map<ResourceId, List<Draft>> runs = new HashMap<>();
+    private final Map<NodeName, List<Draft>> fences = new HashMap<>();
+
+    public Drafts(List<Draft> drafts) {
+        for (var draft : drafts) {
+            switch (draft.work()) {
+                case Work.Run run -> runs.computeIfAbsent(run.resource(), _ -> new ArrayList<>()).add(draft);
+                case Work.Fence fence ->
+                    fences.computeIfAbsent(fence.target(), _ -> new ArrayList<>()).add(draft);
+                case Work.Cancel _ -> {
+                    // nothing waits for it but the monitor that follows
+                }
+            }
+        }
+    }
+
+    /** All runs of the resource's agent, on any node. */
+    public List<Draft> of(ResourceId resource) {
+        return runs.getOrDefault(resource, List.of());
+    }
+
+    /** What fences that incarnation of a node; what was ordered against an earlier one does not. */
+    public List<Draft> fences(NodeName target, Incarnation incarnation) {
+        return fences.getOrDefault(target, List.of()).stream()
+                .filter(draft -> draft.work() instanceof Work.Fence fence
+                        && fence.incarnation().equals(incarnation))
+                .toList();
+    }
+}

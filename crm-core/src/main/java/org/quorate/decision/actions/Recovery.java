@@ -1,0 +1,112 @@
+package org.quorate.decision.actions;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Operation;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.rules.ResourceOptions.Control;
+import org.quorate.decision.fencing.FencePlan;
+import org.quorate.decision.fencing.FenceVerdict;
+import org.quorate.decision.situation.History;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.Activity;
+import org.quorate.state.Claims;
+import org.quorate.state.Reason;
+import org.quorate.state.Work;
+
+/** What no plan knows of: the fencing of nodes, and the end of what left the configuration. */
+public final class Recovery {
+
+    private Recovery() {}
+
+    /**
+     * One for each node that must and can be fenced, unless that is under way: what was ordered against an
+     * earlier incarnation may have acted before this one began.
+     */
+    public static List<Draft> fences(Situation situation, FencePlan plan) {
+        var drafts = new ArrayList<Draft>();
+        plan.needs().forEach((target, reason) -> {
+            var node = situation.node(target);
+            var isUnderWay = situation.inFlight().stream()
+                    .anyMatch(a -> a.work() instanceof Work.Fence fence && fence.target().equals(target)
+                            && node.filter(n -> n.incarnation().equals(fence.incarnation())).isPresent());
+            if (!isUnderWay && node.isPresent()
+                    && plan.verdicts().get(target) instanceof FenceVerdict.Possible(var device, var by, _)) {
+                drafts.add(Draft.fresh(new Work.Fence(target, node.get().incarnation(), by, device,
+                        situation.options().fencing().timeout(), FencePlan.kind(situation)), reason));
+            }
+        });
+        return drafts;
+    }
+
+    /** What left the configuration and runs is stopped, wherever the cluster may act. */
+    public static List<Draft> removals(Situation situation) {
+        var drafts = new ArrayList<Draft>();
+        if (situation.options().membership().maintenance()
+                || !situation.options().removed().stopResources()) {
+            return drafts;
+        }
+        for (var history : situation.removed()) {
+            for (var node : history.activeNodes()) {
+                if (isManaged(situation, node) && !isStopping(history, node)) {
+                    stop(situation, history.resource(), node,
+                            Reason.of(Reason.Kind.REMOVED, "resource", history.resource().value()))
+                            .ifPresent(drafts::add);
+                }
+            }
+        }
+        return drafts;
+    }
+
+    /**
+     * What a migration may have left where the service came from is stopped, unless the plan does that. Only
+     * there is a possible owner that does not run what runs elsewhere.
+     */
+    public static List<Draft> leftovers(Situation situation, List<Draft> drafts) {
+        var left = new ArrayList<Draft>();
+        for (var resource : situation.resources().values()) {
+            var history = resource.history();
+            if (history.activeNodes().isEmpty() || !Claims.isSole(situation.state(), resource.id())
+                    || resource.options().control() != Control.MANAGED) {
+                continue;
+            }
+            history.status().owners().stream().filter(owner -> !owner.isLost())
+                    .filter(owner -> isManaged(situation, owner.node()) && !history.isActiveOn(owner.node()))
+                    .filter(owner -> drafts.stream().noneMatch(draft -> draft.work() instanceof Work.Run run
+                            && run.resource().equals(resource.id()) && run.node().equals(owner.node())))
+                    .flatMap(owner -> stop(situation, resource.id(), owner.node(),
+                            Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", owner.node().value())).stream())
+                    .forEach(left::add);
+        }
+        return left;
+    }
+
+    private static boolean isManaged(Situation situation, NodeName node) {
+        return situation.node(node).filter(view -> view.availability().isManaged()).isPresent();
+    }
+
+    /** Whether it is being stopped there, or could not be. */
+    private static boolean isStopping(History history, NodeName node) {
+        return history.on(node).filter(observed -> observed.activity() instanceof Activity.StopFailed
+                || observed.inFlight().stream().anyMatch(Recovery::isStop)).isPresent();
+    }
+
+    private static boolean isStop(org.quorate.state.Action action) {
+        return action.work() instanceof Work.Run run && run.task() == Work.Task.STOP;
+    }
+
+    private static Optional<Draft> stop(Situation situation, ResourceId resource, NodeName node, Reason why) {
+        var key = Operation.key(Work.Task.STOP.word(), Duration.ZERO);
+        var timeout = situation.state().definition(resource)
+                .map(primitive -> situation.attributes().timeout(primitive, key))
+                .orElse(Operation.DEFAULT_TIMEOUT);
+        return situation.node(node)
+                .map(view -> new Work.Run(node, view.incarnation(), resource, Work.Task.STOP, Duration.ZERO,
+                        Role.STOPPED, timeout))
+                .map(work -> Draft.fresh(work, why));
+    }
+}

@@ -1,0 +1,69 @@
+package org.quorate.decision.cib;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.cib.Cib;
+import org.quorate.cib.ConfigurationCib;
+import org.quorate.cib.Element;
+import org.quorate.cib.TicketCib;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Score;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.Claims;
+
+/**
+ * Puts a situation into the words of a CIB from which the whole plan can be made. Whether a node must be
+ * fenced is the scheduler's own verdict: fencing is off in this CIB, and who is to be fenced is gone.
+ */
+public final class PlanCib {
+
+    /** Begins the id of a location that says what may not be for now. */
+    public static final String HOLD = "#hold-";
+
+    private PlanCib() {}
+
+    public static Cib of(Situation situation, Restraints restraints) {
+        var configuration = ConfigurationCib
+                .element(WholeConfiguration.of(situation, restraints.frozen()));
+        var besides = new ArrayList<>(Wishes.locations(situation, restraints.stays()));
+        restraints.banned().forEach(id -> besides.addAll(bans(situation, id, situation.nodes().keySet())));
+        restraints.stale().forEach((id, nodes) -> bans(situation, id, nodes)
+                .forEach(ban -> besides.add(ban.with("role", "Promoted"))));
+        var sections = new ArrayList<Element>();
+        for (var section : configuration.children()) {
+            sections.add(switch (section.name()) {
+                case "nodes" -> NodesCib.element(situation);
+                case "constraints" -> section
+                        .withChildren(Stream.concat(section.children().stream(), besides.stream()).toList());
+                default -> section;
+            });
+        }
+        var states = new ArrayList<Element>();
+        situation.nodes().values().forEach(node -> states.add(NodeStateCib.element(situation, node)));
+        states.add(TicketCib.element(situation.configuration()));
+        return new Cib(Element.of("cib", "have-quorum", "true").withChildren(
+                List.of(Element.of("configuration").withChildren(sections),
+                        Element.of("status").withChildren(states))));
+    }
+
+    /** Of a promotable clone only the promotion. */
+    private static List<Element> bans(Situation situation, ResourceId id, Collection<NodeName> nodes) {
+        var bans = new ArrayList<Element>();
+        for (var node : nodes) {
+            var ban = Element.of("rsc_location", "id", HOLD + id + "-" + node, "rsc",
+                    claimed(situation, id).value(), "node", node.value(), "score",
+                    Score.MINUS_INFINITY.toString());
+            bans.add(Claims.isOfPromotion(situation.state(), id) ? ban.with("role", "Promoted") : ban);
+        }
+        return bans;
+    }
+
+    /** What a location names that is about what is claimed. */
+    static ResourceId claimed(Situation situation, ResourceId id) {
+        return id.isInstance() ? id : situation.configuration().cloneOf(id).map(Resource::id).orElse(id);
+    }
+}

@@ -1,0 +1,178 @@
+package org.quorate.decision.cib;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.model.Configuration;
+import org.quorate.model.Constraint;
+import org.quorate.model.Constraint.Kind;
+import org.quorate.model.Constraint.Order;
+import org.quorate.model.Constraint.ResourceAction;
+import org.quorate.model.EnumWords;
+import org.quorate.model.NvSet;
+import org.quorate.model.Operation;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.model.Score;
+import org.quorate.model.Validation;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.FeatureLevel;
+
+/**
+ * The configuration in force now, with all that must mean the same to {@code policy} as it means to us said
+ * outright: defaults are filled in, sets with rules decided, and what the daemon does not do is left out. So
+ * are parameters: whether those changed, the records of operations say. The nodes are not here: they are
+ * more than those configured.
+ */
+final class WholeConfiguration {
+
+    /** What {@code policy} must not act on: the scheduler fences, and tells shutdown locks as locations. */
+    private static final Map<String, String> OURS = Map.of("fencing-enabled", "false", "shutdown-lock",
+            "false", "have-watchdog", "false", "enable-startup-probes", "true");
+    /** Names that mean an option of {@link #OURS} too. */
+    private static final List<String> ALIASES = List.of("stonith-enabled");
+    private static final String MIGRATE = "allow-migrate";
+    /** Meta-attributes of what is done by us, or not by every version. */
+    private static final Set<String> NOT_TOLD = Set.of("remote-node", MIGRATE, "requires", "provides",
+            "isolation", "exclusivity");
+
+    private final Situation situation;
+    private final Set<ResourceId> frozen;
+
+    private WholeConfiguration(Situation situation, Set<ResourceId> frozen) {
+        this.situation = situation;
+        this.frozen = frozen;
+    }
+
+    /** @param frozen what is to be left alone */
+    static Configuration of(Situation situation, Set<ResourceId> frozen) {
+        return new WholeConfiguration(situation, frozen).configuration();
+    }
+
+    private Configuration configuration() {
+        var configured = Validation.withoutCircles(situation.configuration());
+        return configured.withNodes(List.of())
+                .withResources(configured.resources().stream().map(this::resource).toList())
+                .withConstraints(withoutWeaker(configured.constraints()).stream()
+                        .map(WholeConfiguration::withoutFencing).toList())
+                .withProperties(List.of(properties(configured))).withOpDefaults(List.of())
+                .withRscDefaults(configured.rscDefaults().stream()
+                        .map(set -> set.withValues(told(set.values()))).toList())
+                .withFencing(List.of());
+    }
+
+    /** Of two orders between the same actions only the first would count: that is to be the stronger one. */
+    private static List<Constraint> withoutWeaker(List<Constraint> constraints) {
+        var mandatory = new HashSet<List<ResourceAction>>();
+        for (var constraint : constraints) {
+            if (constraint instanceof Order order && order.kind() == Kind.MANDATORY) {
+                mandatory.add(List.of(order.first(), order.then()));
+            }
+        }
+        return constraints.stream().filter(constraint -> !(constraint instanceof Order order
+                && order.kind() != Kind.MANDATORY
+                && mandatory.contains(List.of(order.first(), order.then())))).toList();
+    }
+
+    /** Where fencing is possible its node is gone in this CIB; where it is not, the resource stops. */
+    private static Constraint withoutFencing(Constraint constraint) {
+        return constraint instanceof Constraint.Ticket ticket && ticket.lossPolicy().equalsIgnoreCase("fence")
+                ? new Constraint.Ticket(ticket.id(), ticket.ticket(), ticket.subject(), "stop",
+                        ticket.extras())
+                : constraint;
+    }
+
+    private static NvSet properties(Configuration configured) {
+        var names = new LinkedHashSet<String>();
+        configured.properties().forEach(set -> names.addAll(set.values().keySet()));
+        var values = new TreeMap<String, String>();
+        names.forEach(name -> configured.property(name).ifPresent(value -> values.put(name, value)));
+        values.keySet().removeAll(ALIASES);
+        values.putAll(OURS);
+        return NvSet.of(values);
+    }
+
+    private Resource resource(Resource resource) {
+        return switch (resource) {
+            case Resource.Primitive primitive -> primitive(primitive);
+            case Resource.Derived derived -> situation.configuration().primitive(derived.id())
+                    .<Resource>map(whole -> Resource.Derived.of(derived.template(), primitive(whole)))
+                    .orElse(derived);
+            case Resource.Group group ->
+                new Resource.Group(group.id(), group.members(), List.of(), group.meta(), group.extras());
+            case Resource.Clone clone -> new Resource.Clone(clone.id(), clone.member(), clone.form(),
+                    List.of(), clone.meta(), clone.extras());
+            case Resource.Template(var definition) -> new Resource.Template(
+                    definition.withParams(List.of()).withOperations(List.of()).withMeta(List.of()));
+            case Resource.Bundle _,Resource.Tag _ -> resource;
+        };
+    }
+
+    private Resource.Primitive primitive(Resource.Primitive written) {
+        var whole = situation.configuration().primitive(written.id()).orElse(written);
+        var isMultiplied = situation.configuration().cloneOf(written.id()).isPresent();
+        var meta = isMultiplied ? own(whole) : effective(whole);
+        var operations = new ArrayList<Operation>();
+        whole.operations().stream().filter(operation -> !isForStopped(operation))
+                .forEach(operation -> operations.add(operation(operation)));
+        return new Resource.Primitive(whole.id(), whole.agent(), List.of(), meta, operations,
+                whole.utilization(), whole.extras());
+    }
+
+    /** What a clone says holds for its instances unless they say otherwise: so nothing is filled in. */
+    private List<NvSet> own(Resource.Primitive primitive) {
+        var sets = new ArrayList<NvSet>();
+        if (frozen.stream().anyMatch(id -> id.resource().equals(primitive.id()))) {
+            sets.add(new NvSet("", Score.INFINITY, List.of(), new TreeMap<>(Map.of("is-managed", "false"))));
+        }
+        primitive.meta().forEach(set -> {
+            var values = told(set.values());
+            sets.add(new NvSet("", set.score(), set.rules(), values));
+        });
+        return sets;
+    }
+
+    private List<NvSet> effective(Resource.Primitive primitive) {
+        var all = situation.attributes().meta(primitive);
+        var meta = told(all);
+        if (all.containsKey(MIGRATE) && FeatureLevel.of(situation.state()) >= FeatureLevel.CLONES) {
+            meta.put(MIGRATE, all.get(MIGRATE));
+        }
+        situation.resource(primitive.id()).ifPresent(view -> {
+            meta.put("multiple-active", EnumWords.word(view.options().recovery().multipleActive())
+                    .replace('-', '_'));
+            meta.put("resource-stickiness", view.options().stickiness().toString());
+        });
+        if (frozen.contains(primitive.id())) {
+            meta.put("is-managed", "false");
+        }
+        return List.of(NvSet.of(meta));
+    }
+
+    private static SortedMap<String, String> told(SortedMap<String, String> meta) {
+        var told = new TreeMap<>(meta);
+        told.keySet().removeAll(NOT_TOLD);
+        return told;
+    }
+
+    private static boolean isForStopped(Operation operation) {
+        return Role.parse(operation.attributes().getOrDefault("role", "Started"))
+                .filter(role -> role == Role.STOPPED).isPresent();
+    }
+
+    /** Where fencing is on and yet this is asked, it has been found impossible: the rest is recovery. */
+    private Operation operation(Operation operation) {
+        var attributes = new TreeMap<>(situation.attributes().attributes(operation));
+        if (situation.options().fencing().enabled()
+                && attributes.getOrDefault("on-fail", "").equalsIgnoreCase("fence")) {
+            attributes.put("on-fail", operation.name().equals("stop") ? "block" : "restart");
+        }
+        return new Operation(operation.name(), attributes, NvSet.of(Map.of()));
+    }
+}

@@ -1,0 +1,110 @@
+package org.quorate.decision.cib;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.cib.Element;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Score;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.Owner;
+import org.quorate.state.Request;
+
+/**
+ * What speaks for a node and stands in no configuration, as locations: a move that was asked for, and the
+ * start of a resource that was adopted and has not begun. No configured constraint can have their ids.
+ */
+public final class Wishes {
+
+    /** Begins the id of the location of a move. */
+    public static final String MOVE = "#move-";
+    /** Begins the id of the location that keeps a resource where it is about to start. */
+    public static final String GRANT = "#grant-";
+
+    /** Begins the id of the location that keeps a resource where it is. */
+    public static final String STAY = "#stay-";
+
+    /** Begins the id of the locations that keep a resource for a node that was shut down. */
+    public static final String LOCK = "#lock-";
+
+    private Wishes() {}
+
+    static List<Element> locations(Situation situation, Map<ResourceId, NodeName> stays) {
+        var moves = new LinkedHashMap<ResourceId, NodeName>();
+        var locations = new ArrayList<Element>();
+        for (var resource : situation.resources().values()) {
+            resource.requests().stream().flatMap(request -> goal(request).stream()).findFirst()
+                    .ifPresent(to -> moves.putIfAbsent(top(situation, resource), to));
+            locations.addAll(locks(situation, resource));
+            lastGranted(situation, resource).ifPresent(node -> locations.add(location(GRANT,
+                    resource.id(), node, resource.options().stickiness())));
+        }
+        moves.forEach((resource, to) -> {
+            var location = location(MOVE, resource, to, Score.INFINITY);
+            locations
+                    .add(situation.configuration().resource(resource).filter(Resource.Clone.class::isInstance)
+                            .isPresent() ? location.with("role", "Promoted") : location);
+        });
+        stays.forEach((resource, node) -> locations.add(location(STAY, resource, node, Score.INFINITY)));
+        return locations;
+    }
+
+    /** The node that the resource waits for, by a shutdown lock. */
+    public static Optional<NodeName> lockedTo(ResourceView resource) {
+        return resource.requests().stream().filter(Request.Lock.class::isInstance)
+                .map(request -> ((Request.Lock) request).to()).findFirst();
+    }
+
+    /** While its node is down it runs on no other; when the node is back it prefers that. */
+    private static List<Element> locks(Situation situation, ResourceView resource) {
+        return lockedTo(resource).flatMap(situation::node).map(home -> switch (home.availability()) {
+            case LEAVING, LEFT ->
+                situation.nodes().keySet().stream().filter(node -> !node.equals(home.name()))
+                        .map(node -> location(LOCK + node + "-", resource.id(), node, Score.MINUS_INFINITY))
+                        .toList();
+            default -> List.of(location(LOCK, resource.id(), home.name(), Score.INFINITY));
+        }).orElse(List.of());
+    }
+
+    /** Where the operator wants it to be. */
+    private static Optional<NodeName> goal(Request request) {
+        return switch (request) {
+            case Request.Move(var to, _, _) -> Optional.of(to);
+            case Request.Stay(var on, _) -> Optional.of(on);
+            case Request.Lock _,Request.Restart _ -> Optional.empty();
+        };
+    }
+
+    private static ResourceId top(Situation situation, ResourceView resource) {
+        return situation.configuration().topOf(resource.id());
+    }
+
+    private static Element location(String prefix, ResourceId resource, NodeName node, Score score) {
+        return Element.of("rsc_location", "id", prefix + resource, "rsc", resource.value(), "node",
+                node.value(), "score", score.toString());
+    }
+
+    /**
+     * Where it was about to start when the transition was replaced: between its stop and its start it runs
+     * nowhere.
+     */
+    public static Optional<NodeName> lastGranted(Situation situation, ResourceView resource) {
+        if (!resource.history().activeNodes().isEmpty()) {
+            return Optional.empty();
+        }
+        return resource.history().status().owners().stream().filter(owner -> isThere(situation, owner))
+                .max(Comparator.comparing(Owner::grantedBy)).map(Owner::node);
+    }
+
+    private static boolean isThere(Situation situation, Owner owner) {
+        return situation.node(owner.node())
+                .filter(node -> node.isMember() && node.incarnation().equals(owner.incarnation()))
+                .isPresent();
+    }
+}

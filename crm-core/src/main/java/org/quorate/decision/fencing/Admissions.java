@@ -1,0 +1,50 @@
+package org.quorate.decision.fencing;
+
+import java.time.Instant;
+import java.util.Set;
+import java.util.TreeMap;
+import org.quorate.agent.Admission;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Configuration;
+import org.quorate.model.OptionCatalog;
+import org.quorate.model.Resource.Primitive;
+import org.quorate.model.Role;
+import org.quorate.rules.EffectiveAttributes;
+import org.quorate.rules.NodeFacts;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Fencing;
+import org.quorate.state.Progress;
+
+/** Which fence devices may have to let a node in before a resource starts there ("unfencing"). */
+public final class Admissions {
+
+    /** Values of the meta-attribute {@code requires} with which a resource runs on any node. */
+    private static final Set<String> WITHOUT = Set.of("nothing", "quorum", "fencing");
+
+    private Admissions() {}
+
+    public static Admission of(ClusterState state, EffectiveAttributes attributes, Primitive resource,
+            NodeName node) {
+        var configuration = state.configuration();
+        if (!hasDevices(configuration) || resource.isFenceDevice()
+                || WITHOUT.contains(attributes.meta(resource).getOrDefault("requires", ""))
+                || !OptionCatalog.isOn(configuration, "fencing-enabled")) {
+            return Admission.FREE;
+        }
+        var devices = new FenceDevices(configuration, attributes, Instant.EPOCH);
+        var facts = new NodeFacts(node, new TreeMap<>());
+        var able = configuration.primitives().stream().filter(Primitive::isFenceDevice)
+                .filter(device -> attributes.options(device).targetRole() != Role.STOPPED)
+                .map(device -> devices.device(device, facts))
+                .filter(device -> device.covers(node.value()) != org.quorate.agent.FenceDevice.Cover.NO)
+                .toList();
+        var cutOff = state.fencings().stream().filter(fencing -> fencing.target().equals(node))
+                .filter(fencing -> fencing.ending() == Progress.Ending.SUCCEEDED).map(Fencing::at)
+                .max(Instant::compareTo).orElse(Instant.EPOCH);
+        return new Admission(able, cutOff);
+    }
+
+    private static boolean hasDevices(Configuration configuration) {
+        return configuration.primitives().stream().anyMatch(Primitive::isFenceDevice);
+    }
+}

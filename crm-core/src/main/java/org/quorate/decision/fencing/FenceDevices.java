@@ -1,0 +1,74 @@
+package org.quorate.decision.fencing;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.agent.FenceDevice;
+import org.quorate.agent.FenceDevice.Cover;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Configuration;
+import org.quorate.model.Constraint;
+import org.quorate.model.Resource.Primitive;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.rules.EffectiveAttributes;
+import org.quorate.rules.NodeFacts;
+import org.quorate.rules.Rules;
+
+/** The configured fence devices: primitives of class stonith whose target-role is not Stopped. */
+final class FenceDevices {
+
+    /** Says of a device that it lets nodes in; a meta-attribute, and taken as a parameter. */
+    private static final String PROVIDES = "provides";
+
+    private final Configuration configuration;
+    private final EffectiveAttributes attributes;
+    private final Instant now;
+
+    FenceDevices(Configuration configuration, EffectiveAttributes attributes, Instant now) {
+        this.configuration = configuration;
+        this.attributes = attributes;
+        this.now = now;
+    }
+
+    /**
+     * What can fence the node, in the order in which it is tried: the levels of the topology where that has
+     * any for it, else each device by itself, in order of definition. A device that does not say which nodes
+     * it can fence is asked when it is to act.
+     */
+    List<Means> against(NodeName target) {
+        var levels = Topology.against(configuration, target);
+        var all = levels.isEmpty()
+                ? configuration.primitives().stream().filter(Primitive::isFenceDevice)
+                        .map(device -> Means.of(device.id())).toList()
+                : levels;
+        return all.stream()
+                .filter(means -> means.devices().stream().allMatch(device -> canFence(device, target)))
+                .toList();
+    }
+
+    private boolean canFence(ResourceId id, NodeName target) {
+        return configuration.primitive(id).filter(Primitive::isFenceDevice)
+                .filter(primitive -> attributes.options(primitive).targetRole() != Role.STOPPED)
+                .filter(primitive -> device(primitive, new NodeFacts(target, new TreeMap<>()))
+                        .covers(target.value()) != Cover.NO)
+                .isPresent();
+    }
+
+    /** The device as the agent on that node is told of it. */
+    FenceDevice device(Primitive primitive, NodeFacts by) {
+        var parameters = new TreeMap<>(attributes.parameters(primitive, by));
+        Optional.ofNullable(attributes.meta(primitive).get(PROVIDES))
+                .ifPresent(what -> parameters.put(PROVIDES, what));
+        return new FenceDevice(primitive.id().value(), primitive.agent().type(), parameters);
+    }
+
+    /** Whether a location keeps the device off the node altogether: it may not be reached from there. */
+    boolean isBanned(ResourceId device, NodeFacts by) {
+        return configuration.constraints().stream()
+                .anyMatch(constraint -> constraint instanceof Constraint.Location location
+                        && location.resource().equals(device) && Rules.score(location.preference(), by, now)
+                                .isMinusInfinite());
+    }
+}

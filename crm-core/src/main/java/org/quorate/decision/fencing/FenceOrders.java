@@ -1,0 +1,58 @@
+package org.quorate.decision.fencing;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Optional;
+import org.quorate.agent.FenceAction;
+import org.quorate.agent.FenceDevice;
+import org.quorate.agent.FenceOrder;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Resource.Primitive;
+import org.quorate.rules.EffectiveAttributes;
+import org.quorate.rules.NodeFacts;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Work;
+
+/** What the node that carries out a fence action tells its devices. */
+public final class FenceOrders {
+
+    private FenceOrders() {}
+
+    /** Empty when what the action names is not configured any more. */
+    public static Optional<FenceOrder> of(ClusterState state, Work.Fence fence, Instant now) {
+        var configuration = state.configuration();
+        var attributes = new EffectiveAttributes(configuration, now);
+        var devices = new FenceDevices(configuration, attributes, now);
+        var by = facts(state, fence.by());
+        var named = devices.against(fence.target()).stream()
+                .filter(means -> means.name().equals(fence.device())).findFirst()
+                .map(Means::devices).orElse(java.util.List.of(fence.device()));
+        var found = new ArrayList<FenceDevice>();
+        for (var id : named) {
+            var primitive = configuration.primitive(id).filter(Primitive::isFenceDevice);
+            if (primitive.isEmpty()) {
+                return Optional.empty();
+            }
+            found.add(devices.device(primitive.get(), by));
+        }
+        var delay = FencingDelay.of(state, attributes, fence.target());
+        return Optional
+                .of(new FenceOrder(found, action(fence.kind()), fence.target().value(), fence.timeout(),
+                        delay));
+    }
+
+    private static NodeFacts facts(ClusterState state, NodeName node) {
+        var permanent = state.configuration().node(node).map(entry -> entry.attributes().values())
+                .orElse(new java.util.TreeMap<>());
+        var status = state.nodes().get(node);
+        return NodeFacts.of(node, permanent,
+                status == null ? new java.util.TreeMap<>() : status.attributes());
+    }
+
+    private static FenceAction action(Work.FenceKind kind) {
+        return switch (kind) {
+            case REBOOT -> FenceAction.REBOOT;
+            case OFF -> FenceAction.OFF;
+        };
+    }
+}

@@ -1,0 +1,217 @@
+package org.quorate.decision.fencing;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.membership.NodeName;
+import org.quorate.model.MetaAttributes.Exclusivity;
+import org.quorate.model.OptionCatalog;
+import org.quorate.rules.ResourceOptions.Control;
+import org.quorate.rules.Words;
+import org.quorate.decision.situation.Availability;
+import org.quorate.decision.situation.NodeView;
+import org.quorate.decision.situation.Observed;
+import org.quorate.decision.situation.FailureResponse;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.Activity;
+import org.quorate.state.Claims;
+import org.quorate.state.Fencing;
+import org.quorate.state.NodeStatus.Presence;
+import org.quorate.state.Owner;
+import org.quorate.state.Progress;
+import org.quorate.state.Reason;
+import org.quorate.state.Work.FenceKind;
+
+/**
+ * The nodes that must be fenced and whether they can be.
+ *
+ * @param needs why, by node
+ */
+public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, FenceVerdict> verdicts) {
+
+    public FencePlan {
+        needs = Collections.unmodifiableSortedMap(new TreeMap<>(needs));
+        verdicts = Collections.unmodifiableSortedMap(new TreeMap<>(verdicts));
+    }
+
+    public static FencePlan of(Situation situation) {
+        var needs = new TreeMap<NodeName, Reason>();
+        for (var resource : situation.resources().values()) {
+            addLost(situation, resource, needs);
+            addFailed(situation, resource, needs);
+        }
+        addUnconfigured(situation, needs);
+        addRequested(situation, needs);
+        LostTickets.add(situation, needs);
+        var verdicts = new TreeMap<NodeName, FenceVerdict>();
+        needs.keySet().forEach(node -> verdicts.put(node, verdict(situation, node, needs.keySet())));
+        return new FencePlan(needs, verdicts);
+    }
+
+    /** What is to be done to a node that is fenced: option {@code fencing-action}. */
+    public static FenceKind kind(Situation situation) {
+        return OptionCatalog.property(situation.state().configuration(), "fencing-action").equals("off")
+                ? FenceKind.OFF
+                : FenceKind.REBOOT;
+    }
+
+    public Optional<FenceVerdict> verdict(NodeName node) {
+        return Optional.ofNullable(verdicts.get(node));
+    }
+
+    /** The members that will be fenced: nothing else is ordered there. */
+    public SortedMap<NodeName, Reason> condemned(Situation situation) {
+        var result = new TreeMap<NodeName, Reason>();
+        needs.forEach((name, reason) -> {
+            var isMember = situation.node(name).filter(NodeView::isMember).isPresent();
+            if (isMember && verdicts.get(name) instanceof FenceVerdict.Possible) {
+                result.put(name, reason);
+            }
+        });
+        return result;
+    }
+
+    /** A lost node may still run an at-most-one resource. */
+    private static void addLost(Situation situation, ResourceView resource,
+            SortedMap<NodeName, Reason> needs) {
+        if (resource.options().exclusivity() != Exclusivity.AT_MOST_ONE) {
+            return;
+        }
+        for (var owner : resource.history().status().owners()) {
+            if (isOnLostNode(situation, owner)) {
+                needs.putIfAbsent(owner.node(), Reason.of(Reason.Kind.NODE_LOST, "node", owner.node().value(),
+                        "resource", resource.id().value()));
+            }
+        }
+    }
+
+    /** What is configured no more may be promoted there, and would be in the way of another instance. */
+    private static void addUnconfigured(Situation situation, SortedMap<NodeName, Reason> needs) {
+        situation.state().resources().forEach((id, status) -> {
+            if (!situation.resources().containsKey(id) && Claims.hasSolePromotion(situation.state(), id)
+                    && Claims.isSole(situation.state(), id.resource())) {
+                status.owners().stream()
+                        .filter(owner -> owner.promotion().isPresent() && isOnLostNode(situation, owner))
+                        .forEach(owner -> needs.putIfAbsent(owner.node(), Reason.of(Reason.Kind.NODE_LOST,
+                                "node", owner.node().value(), "resource", id.value())));
+            }
+        });
+    }
+
+    /** On one that has left too: what an earlier life left there, its last one may not have looked at. */
+    static boolean isOnLostNode(Situation situation, Owner owner) {
+        return situation.node(owner.node()).filter(n -> n.availability() == Availability.LOST
+                || (owner.isLost() && n.availability() == Availability.LEFT)).isPresent();
+    }
+
+    /** Somebody asked for it, by the transient attribute {@code terminate}: it ends with the node's life. */
+    private static void addRequested(Situation situation, SortedMap<NodeName, Reason> needs) {
+        situation.state().nodes().forEach((node, status) -> {
+            var isThere = status.isMember() || status.presence() == Presence.LOST;
+            if (isThere && Words.isTrue(status.attributes().getOrDefault("terminate", ""))) {
+                needs.putIfAbsent(node,
+                        Reason.of(Reason.Kind.FENCING, "node", node.value(), "why", "it was asked for"));
+            }
+        });
+    }
+
+    /** A failure that the configuration answers with fencing. */
+    private static void addFailed(Situation situation, ResourceView resource,
+            SortedMap<NodeName, Reason> needs) {
+        if (situation.options().membership().maintenance()
+                || resource.options().control() != Control.MANAGED) {
+            return;
+        }
+        resource.history().on().forEach((node, observed) -> failedOperation(observed)
+                .filter(key -> resource.onFail(key) == FailureResponse.FENCE)
+                .filter(_ -> situation.node(node).filter(n -> n.availability() != Availability.MAINTENANCE)
+                        .isPresent())
+                .ifPresent(key -> needs.putIfAbsent(node, Reason.of(Reason.Kind.FAILED, "operation", key,
+                        "node", node.value(), "resource", resource.id().value(), "on-fail", "fence"))));
+    }
+
+    private static Optional<String> failedOperation(Observed observed) {
+        return switch (observed.activity()) {
+            case Activity.Failing(_, var key) -> Optional.of(key);
+            case Activity.StopFailed _ -> Optional.of("stop_0");
+            case Activity.Active _,Activity.Inactive _,Activity.Unknown _ -> Optional.empty();
+        };
+    }
+
+    /** One try: what with, and by which node. */
+    private record Way(Means means, NodeName by) {}
+
+    /** Attempts go round what can fence the node, and for each of it round the nodes that may use it. */
+    private static FenceVerdict verdict(Situation situation, NodeName target, Set<NodeName> needed) {
+        if (!situation.options().fencing().enabled()) {
+            return new FenceVerdict.Impossible(FenceVerdict.Why.DISABLED);
+        }
+        var devices = new FenceDevices(situation.configuration(), situation.attributes(), situation.now());
+        var means = devices.against(target);
+        if (means.isEmpty()) {
+            return new FenceVerdict.Impossible(FenceVerdict.Why.NO_DEVICE);
+        }
+        var ways = ways(situation, devices, means, runners(situation, needed));
+        if (ways.isEmpty()) {
+            return new FenceVerdict.Impossible(FenceVerdict.Why.NOBODY);
+        }
+        int failed = failedAttempts(situation, target);
+        long most = (long) situation.options().fencing().maxAttempts() * means.size();
+        if (failed >= Math.min(most, Fencing.HISTORY)) {
+            return new FenceVerdict.Impossible(FenceVerdict.Why.GAVE_UP);
+        }
+        var way = ways.get(failed % ways.size());
+        return new FenceVerdict.Possible(way.means().name(), way.by(), failed);
+    }
+
+    private static List<Way> ways(Situation situation, FenceDevices devices, List<Means> means,
+            List<NodeView> runners) {
+        var ways = new ArrayList<Way>();
+        for (int round = 0; round < runners.size(); round++) {
+            for (var one : means) {
+                var able = runners.stream()
+                        .filter(node -> one.devices().stream()
+                                .noneMatch(device -> devices.isBanned(device, node.facts())))
+                        .sorted(Comparator.comparing(node -> !looksAfter(situation, one, node.name())))
+                        .toList();
+                if (round < able.size()) {
+                    ways.add(new Way(one, able.get(round).name()));
+                }
+            }
+        }
+        return ways;
+    }
+
+    /** Whether the device runs there, and so was seen to answer. */
+    private static boolean looksAfter(Situation situation, Means means, NodeName node) {
+        return means.devices().stream().allMatch(device -> situation.state().resource(device).on(node)
+                .activity() instanceof Activity.Active);
+    }
+
+    /** Members that need no fencing themselves: the available ones first, of these the least busy. */
+    private static List<NodeView> runners(Situation situation, Set<NodeName> needed) {
+        var busyNodes = new HashSet<NodeName>();
+        situation.resources().values().forEach(r -> busyNodes.addAll(r.history().activeNodes()));
+        return situation.members().stream().filter(node -> !needed.contains(node.name()))
+                .sorted(Comparator.<NodeView, Boolean>comparing(n -> n.availability() == Availability.LEAVING)
+                        .thenComparing(n -> busyNodes.contains(n.name())).thenComparing(NodeView::name))
+                .toList();
+    }
+
+    /** Since the node was last seen to change. */
+    private static int failedAttempts(Situation situation, NodeName target) {
+        var status = situation.state().nodes().get(target);
+        return status == null
+                ? 0
+                : (int) situation.state().fencings().stream().filter(f -> f.target().equals(target))
+                        .filter(f -> f.ending() == Progress.Ending.FAILED)
+                        .filter(f -> !f.at().isBefore(status.since())).count();
+    }
+}

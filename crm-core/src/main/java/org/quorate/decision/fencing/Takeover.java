@@ -1,0 +1,134 @@
+package org.quorate.decision.fencing;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.quorate.membership.NodeName;
+import org.quorate.model.MetaAttributes.Exclusivity;
+import org.quorate.model.ResourceId;
+import org.quorate.decision.situation.Availability;
+import org.quorate.decision.situation.NodeView;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.OtherOwner;
+import org.quorate.state.Owner;
+import org.quorate.state.Reason;
+import org.quorate.state.Work.Run;
+
+/**
+ * Whether a resource may be started on a node in spite of its possible owners (design.md section 6).
+ *
+ * <p>An owner that is a member must have it stopped in the same transition. A lost one must be fenced; where
+ * that is impossible, or has failed once, waiting is enough if something makes the resource harmless on that
+ * node: an armed watchdog, or a guardian for a resource that killing ends. The node that starts does the
+ * waiting.
+ */
+public sealed interface Takeover {
+
+    /** What a member may have, and must not any more when another begins. */
+    record Held(ResourceId resource, NodeName node) implements Comparable<Held> {
+
+        @Override
+        public int compareTo(Held other) {
+            int byResource = resource.compareTo(other.resource);
+            return byResource != 0 ? byResource : node.compareTo(other.node);
+        }
+    }
+
+    /** It may, when that is held no more and after these fence actions. */
+    record Allowed(List<Held> held, List<NodeName> fences) implements Takeover {
+
+        public Allowed {
+            held = List.copyOf(held);
+            fences = List.copyOf(fences);
+        }
+    }
+
+    /** It must not. */
+    record Denied(List<Reason> reasons) implements Takeover {
+
+        public Denied {
+            reasons = List.copyOf(reasons);
+        }
+    }
+
+    /**
+     * Whether that start, or promotion, of the resource may be.
+     */
+    static Takeover of(Situation situation, FencePlan plan, ResourceView resource, Run claim) {
+        if (resource.options().exclusivity() == Exclusivity.AT_LEAST_ONE) {
+            return new Allowed(List.of(), List.of());
+        }
+        var held = new TreeSet<Held>();
+        var fences = new TreeSet<NodeName>();
+        var reasons = new ArrayList<Reason>();
+        for (var other : OtherOwner.of(situation.state(), claim)) {
+            var owner = other.owner();
+            if (FencePlan.isOnLostNode(situation, owner)) {
+                askLost(situation, plan, resource, owner, new Answers(fences, reasons));
+            } else if (!owner.isLost() && !isItself(other, claim)) {
+                situation.node(owner.node()).filter(NodeView::isMember).ifPresent(
+                        node -> askMember(new Held(other.resource(), node.name()), node, held, reasons));
+            }
+        }
+        for (var active : resource.history().activeNodes()) {
+            situation.node(active)
+                    .filter(n -> n.availability() == Availability.TO_BE_FENCED
+                            && held.add(new Held(resource.id(), active)))
+                    .ifPresent(node -> reasons.add(beingFenced(resource.id(), node)));
+        }
+        return reasons.isEmpty()
+                ? new Allowed(List.copyOf(held), List.copyOf(fences))
+                : new Denied(reasons);
+    }
+
+    private static boolean isItself(OtherOwner other, Run claim) {
+        return other.resource().equals(claim.resource()) && other.owner().node().equals(claim.node());
+    }
+
+    private static void askMember(Held one, NodeView node, SortedSet<Held> held, List<Reason> reasons) {
+        held.add(one);
+        if (node.availability() == Availability.TO_BE_FENCED) {
+            reasons.add(beingFenced(one.resource(), node));
+        } else if (!node.availability().isManaged()) {
+            reasons.add(Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", node.name().value(), "resource",
+                    one.resource().value(), "why", "it is in maintenance"));
+        }
+    }
+
+    private static Reason beingFenced(ResourceId resource, NodeView node) {
+        return Reason.of(Reason.Kind.FENCING, "node", node.name().value(), "resource", resource.value(),
+                "why", "it is being fenced");
+    }
+
+    /** What the lost owners ask for: nodes to fence before, or reasons not to start at all. */
+    record Answers(SortedSet<NodeName> fences, List<Reason> reasons) {}
+
+    private static void askLost(Situation situation, FencePlan plan, ResourceView resource, Owner owner,
+            Answers answers) {
+        var isHarmless = isHarmless(situation, resource, owner);
+        var verdict = plan.verdict(owner.node())
+                .orElse(new FenceVerdict.Impossible(FenceVerdict.Why.NO_DEVICE));
+        switch (verdict) {
+            case FenceVerdict.Possible possible -> {
+                if (!isHarmless || possible.failed() == 0) {
+                    answers.fences().add(owner.node());
+                }
+            }
+            case FenceVerdict.Impossible(var why) -> {
+                if (!isHarmless && (why != FenceVerdict.Why.DISABLED || owner.isEndedByFencingAlone())) {
+                    answers.reasons().add(Reason.of(Reason.Kind.FENCING, "node", owner.node().value(),
+                            "resource", resource.id().value(), "why", why.words(), "isolation",
+                            owner.isolation().name().toLowerCase(Locale.ROOT)));
+                }
+            }
+        }
+    }
+
+    private static boolean isHarmless(Situation situation, ResourceView resource, Owner owner) {
+        return !situation.options().fencing().keepsWithoutQuorum()
+                && KillableAgents.isEndedAlone(owner, resource.primitive(), resource.options());
+    }
+}

@@ -1,0 +1,81 @@
+package org.quorate.decision.ordering;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.quorate.model.Configuration;
+import org.quorate.rules.ClusterOptions;
+import org.quorate.state.Action;
+import org.quorate.state.ActionId;
+import org.quorate.state.Work;
+
+/**
+ * Options {@code batch-limit} and {@code migration-limit}. Actions are laid in as many lanes as may run at
+ * once, and each waits for the one before it in its lane. Fencing, probes, monitors and notifications wait in
+ * no lane: a start may depend on them without the transition saying so.
+ */
+public final class Lanes {
+
+    private final int most;
+    /** The last action of each lane, the oldest first. */
+    private final List<ActionId> lasts = new ArrayList<>();
+
+    private Lanes(int most) {
+        this.most = most;
+    }
+
+    /**
+     * The same actions within the limits of the configuration.
+     *
+     * @param actions each after all that it waits for
+     * @param transition the number of the new ones; what is in flight waits for nothing more
+     */
+    public static List<Action> limited(List<Action> actions, long transition, Configuration configuration) {
+        var cluster = new Lanes(ClusterOptions.batchLimit(configuration));
+        int migrations = ClusterOptions.migrationLimit(configuration);
+        if (cluster.most == 0 && migrations == 0) {
+            return actions;
+        }
+        var nodes = new HashMap<String, Lanes>();
+        var limited = new ArrayList<Action>();
+        for (var action : actions) {
+            var after = new TreeSet<>(action.after());
+            if (action.work() instanceof Work.Run run && run.task() != Work.Task.MONITOR
+                    && run.task() != Work.Task.NOTIFY) {
+                after.addAll(cluster.enter(action, transition));
+                ends(run).forEach(node -> after.addAll(
+                        nodes.computeIfAbsent(node, _ -> new Lanes(migrations)).enter(action, transition)));
+            }
+            limited.add(new Action(action.id(), action.work(), List.copyOf(after), action.reason()));
+        }
+        return limited;
+    }
+
+    /** A migration loads both of its nodes. */
+    private static List<String> ends(Work.Run run) {
+        return run.isMigration()
+                ? Stream.of(Work.Run.SOURCE, Work.Run.TARGET).map(end -> run.told().getOrDefault(end, ""))
+                        .toList()
+                : List.of();
+    }
+
+    /** What the action has to wait for besides. */
+    private List<ActionId> enter(Action action, long transition) {
+        if (most == 0) {
+            return List.of();
+        }
+        lasts.stream().filter(action.after()::contains).findFirst().ifPresent(lasts::remove);
+        var before = new ArrayList<ActionId>();
+        while (action.id().transition() == transition && lasts.size() >= most) {
+            // What is in flight already may be the slow one: a lane of new actions is the better place.
+            var last = lasts.stream().filter(id -> id.transition() == transition).findFirst()
+                    .orElse(lasts.getFirst());
+            lasts.remove(last);
+            before.add(last);
+        }
+        lasts.add(action.id());
+        return before;
+    }
+}

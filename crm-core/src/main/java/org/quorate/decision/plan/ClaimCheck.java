@@ -1,0 +1,216 @@
+package org.quorate.decision.plan;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Operation;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.fencing.FencePlan;
+import org.quorate.decision.fencing.Takeover;
+import org.quorate.decision.fencing.Takeover.Held;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.Action;
+import org.quorate.state.Claims;
+import org.quorate.state.Reason;
+import org.quorate.state.Work.Run;
+import org.quorate.state.Work.Task;
+
+/**
+ * Whether each new start or promotion that makes an owner may be ordered now (design: "Taking over"). Not
+ * before every node has said whether it runs the resource, or what must be with it: what a probe finds
+ * after another node was made the owner would have to be stopped. And where there must be one owner
+ * alone: not beside another claim that is under way, for each would wait for the other to be lost, nor
+ * beside possible owners that nothing ends.
+ */
+final class ClaimCheck {
+
+    private final Situation situation;
+    private final FencePlan fencing;
+    private final Ties places;
+    private final Map<ResourceId, List<Draft>> drafts = new HashMap<>();
+    private final Map<Draft, List<NodeName>> fences = new HashMap<>();
+    private final List<Draft> besides = new ArrayList<>();
+    private final List<Denial> denials = new ArrayList<>();
+
+    /** For how long a claim is denied. */
+    enum Term {
+        /** Until something that is under way has ended. */
+        SOON, LASTING
+    }
+
+    /** It must not be, for these reasons. */
+    record Denial(Draft draft, Run claim, Term term, List<Reason> reasons) {
+
+        Denial {
+            reasons = List.copyOf(reasons);
+        }
+    }
+
+    private ClaimCheck(Situation situation, FencePlan fencing, List<Draft> all) {
+        places = Ties.ofPlaces(situation.configuration());
+        this.situation = situation;
+        this.fencing = fencing;
+        for (var draft : all) {
+            if (draft.work() instanceof Run run) {
+                drafts.computeIfAbsent(run.resource(), _ -> new ArrayList<>()).add(draft);
+            }
+        }
+    }
+
+    static ClaimCheck of(Situation situation, FencePlan fencing, List<Draft> drafts) {
+        var check = new ClaimCheck(situation, fencing, drafts);
+        for (var draft : drafts) {
+            if (!draft.isCarried() && draft.work() instanceof Run run
+                    && Claims.isMadeBy(situation.state(), run)) {
+                situation.resource(run.resource()).ifPresent(resource -> check.check(draft, run, resource));
+            }
+        }
+        return check;
+    }
+
+    List<Denial> denials() {
+        return List.copyOf(denials);
+    }
+
+    /** What must be done besides, so that no possible owner is left. */
+    List<Draft> besides() {
+        return List.copyOf(besides);
+    }
+
+    /** The nodes that must be fenced before the claim. */
+    Map<Draft, List<NodeName>> fences() {
+        return Map.copyOf(fences);
+    }
+
+    private void check(Draft draft, Run run, ResourceView resource) {
+        var soon = new ArrayList<Reason>();
+        unsettled(run).ifPresent(soon::add);
+        if (Claims.isSole(situation.state(), run.resource())) {
+            claimedElsewhere(run).ifPresent(soon::add);
+        }
+        if (!soon.isEmpty()) {
+            denials.add(new Denial(draft, run, Term.SOON, soon));
+            return;
+        }
+        switch (Takeover.of(situation, fencing, resource, run)) {
+            case Takeover.Denied(var reasons) ->
+                denials.add(new Denial(draft, run, Term.LASTING, reasons));
+            case Takeover.Allowed(var held, var toFence) -> {
+                fences.put(draft, toFence);
+                held.stream().filter(one -> !isEnded(one, run)).forEach(one -> end(draft, run, one));
+            }
+        }
+    }
+
+    private java.util.Optional<Reason> unsettled(Run claim) {
+        return places.of(claim.resource()).stream()
+                .flatMap(id -> drafts.getOrDefault(id, List.of()).stream()).map(Draft::work)
+                .map(Run.class::cast).filter(Run::isProbe).findFirst()
+                .map(probe -> Reason.of(Reason.Kind.UNKNOWN_STATE, "node", probe.node().value(), "resource",
+                        probe.resource().value()));
+    }
+
+    private java.util.Optional<Reason> claimedElsewhere(Run claim) {
+        return situation.inFlight().stream().map(Action::work).filter(Run.class::isInstance)
+                .map(Run.class::cast)
+                .filter(run -> Claims.isMadeBy(situation.state(), run) && isInTheWay(run, claim))
+                .findFirst()
+                .map(run -> Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", run.node().value(), "resource",
+                        run.resource().value(), "why", "its start there is under way"));
+    }
+
+    /** It claims the same elsewhere, or both promote an instance, and only one may be. */
+    private boolean isInTheWay(Run run, Run claim) {
+        return run.resource().equals(claim.resource())
+                ? !run.node().equals(claim.node())
+                : Claims.isSolePromotion(situation.state(), run)
+                        && Claims.isSolePromotion(situation.state(), claim)
+                        && run.resource().resource().equals(claim.resource().resource());
+    }
+
+    /** Whether the plan, or what is in flight, ends what that node may have. */
+    private boolean isEnded(Held held, Run claim) {
+        return drafts.getOrDefault(held.resource(), List.of()).stream().map(Draft::work)
+                .map(Run.class::cast).anyMatch(run -> run.node().equals(held.node()) && ends(run, claim));
+    }
+
+    /** Where a migration comes from it is stopped only after it has arrived. */
+    static boolean ends(Run run, Run claim) {
+        return switch (claim.task()) {
+            case PROMOTE -> run.task() == Task.STOP || run.task() == Task.DEMOTE;
+            case MIGRATE_FROM -> run.node().value().equals(claim.told().get(Run.SOURCE))
+                    ? run.handsOverTo(claim)
+                    : run.task() == Task.STOP;
+            default -> run.task() == Task.STOP;
+        };
+    }
+
+    /** A possible owner that does not run it is stopped all the same; one that is not promoted is probed. */
+    private void end(Draft draft, Run claim, Held held) {
+        var why = Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", held.node().value(), "resource",
+                held.resource().value());
+        var task = claim.task() == Task.PROMOTE ? Task.MONITOR : Task.STOP;
+        var key = Operation.key(task.word(), Duration.ZERO);
+        if (task == Task.STOP || !isLookedAt(held)) {
+            situation.node(held.node()).ifPresent(node -> situation.state().definition(held.resource())
+                    .ifPresent(primitive -> besides.add(Draft.fresh(new Run(held.node(), node.incarnation(),
+                            held.resource(), task, Duration.ZERO, Role.STOPPED,
+                            situation.attributes().timeout(primitive, key)), why))));
+        }
+        if (task == Task.MONITOR) {
+            denials.add(new Denial(draft, claim, Term.SOON, List.of(why)));
+        }
+    }
+
+    /** One probe is enough, however long it takes. */
+    private boolean isLookedAt(Held held) {
+        return situation.inFlight().stream().anyMatch(action -> action.work() instanceof Run run
+                && run.isProbe() && run.resource().equals(held.resource())
+                && run.node().equals(held.node()));
+    }
+
+    /** The drafts without those that are denied, and without whatever waits for them. */
+    static Set<Draft> without(List<Denial> denials, List<org.quorate.decision.ordering.Edge> edges) {
+        var dropped = new HashSet<Draft>();
+        denials.forEach(denial -> dropped.add(denial.draft()));
+        var thens = new HashMap<Draft, List<Draft>>();
+        edges.forEach(edge -> thens.computeIfAbsent(edge.first(), _ -> new ArrayList<>()).add(edge.then()));
+        var open = new ArrayList<>(dropped);
+        while (!open.isEmpty()) {
+            for (var then : thens.getOrDefault(open.removeLast(), List.of())) {
+                if (!then.isCarried() && dropped.add(then)) {
+                    open.add(then);
+                }
+            }
+        }
+        return dropped;
+    }
+
+    /** Whether what is claimed is well where it is: it runs, or it, or another instance, is promoted. */
+    static boolean isWell(Situation situation, Run claim) {
+        var claimed = Claims.isSolePromotion(situation.state(), claim)
+                ? situation.configuration().primitivesOf(claim.resource().resource())
+                : List.of(claim.resource());
+        return claimed.stream().flatMap(id -> situation.resource(id).stream())
+                .anyMatch(resource -> isWell(resource, claim));
+    }
+
+    private static boolean isWell(ResourceView resource, Run claim) {
+        return resource.history().on().values().stream().anyMatch(observed -> observed.isActive()
+                && !resource.isToRecover(observed)
+                && (claim.task() != Task.PROMOTE || observed.role().filter(role -> role == Role.PROMOTED)
+                        .isPresent()));
+    }
+
+    static boolean isFailing(ResourceView resource) {
+        return resource.history().on().values().stream().anyMatch(resource::isToRecover);
+    }
+}

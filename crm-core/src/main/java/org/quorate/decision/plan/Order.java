@@ -1,0 +1,183 @@
+package org.quorate.decision.plan;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.quorate.membership.NodeName;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.actions.Drafts;
+import org.quorate.decision.ordering.Edge;
+import org.quorate.decision.ordering.Edge.Strength;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.ActionId;
+import org.quorate.state.Claims;
+import org.quorate.state.OtherOwner;
+import org.quorate.state.Work;
+import org.quorate.state.Work.Run;
+import org.quorate.state.Work.Task;
+
+/**
+ * What comes before what besides the order of the plan: what is in flight before anything new for the
+ * same resource on its node, and, where the plan does not know of it, for what is tied to it; all that
+ * ends an owner, and fencing, before what makes the next one.
+ */
+final class Order {
+
+    /** A resource on a node. */
+    private record Place(Object resource, NodeName node) {}
+
+    private final Situation situation;
+    private final Ties ties;
+    private final List<Draft> all;
+    private final Steps steps;
+    private final List<Edge> edges = new ArrayList<>();
+
+    private Order(Situation situation, Ties ties, List<Draft> all, Steps steps) {
+        this.situation = situation;
+        this.ties = ties;
+        this.all = all;
+        this.steps = steps;
+    }
+
+    /** @param fences the nodes that must be fenced before a draft */
+    static List<Edge> of(Situation situation, Ties ties, List<Draft> all, Steps steps,
+            Map<Draft, List<NodeName>> fences) {
+        var order = new Order(situation, ties, all, steps);
+        order.edges.addAll(steps.edges());
+        order.addCarried();
+        order.addAfterFlight();
+        order.addClaims(new Drafts(all), fences);
+        order.addCancels();
+        order.addRemovals();
+        return order.edges;
+    }
+
+    /** What is in flight keeps the prerequisites that have not ended. */
+    private void addCarried() {
+        var byId = new HashMap<ActionId, Draft>();
+        all.stream().filter(Draft::isCarried).forEach(draft -> byId.put(draft.id(), draft));
+        for (var action : situation.inFlight()) {
+            var then = byId.get(action.id());
+            for (var prerequisite : action.after()) {
+                var first = byId.get(prerequisite);
+                if (first != null && then != null) {
+                    edges.add(new Edge(first, then, Strength.SAFETY));
+                }
+            }
+        }
+    }
+
+    private void addAfterFlight() {
+        var carried = new HashMap<Place, List<Draft>>();
+        var changing = new ArrayList<Draft>();
+        var migrating = all.stream().filter(Draft::isCarried)
+                .filter(draft -> draft.work() instanceof Run run && run.isMigration() && !steps.has(draft))
+                .toList();
+        for (var draft : all) {
+            var place = place(draft.work());
+            if (draft.isCarried() && place != null) {
+                carried.computeIfAbsent(place, _ -> new ArrayList<>()).add(draft);
+                if (Steps.changes(draft.work()) && !steps.has(draft)) {
+                    changing.add(draft);
+                }
+            }
+        }
+        for (var draft : all) {
+            var place = place(draft.work());
+            if (draft.isCarried() || place == null) {
+                continue;
+            }
+            carried.getOrDefault(place, List.of()).forEach(first -> add(first, draft, Strength.SAFETY));
+            migrating.stream().filter(first -> isOfSameResource(first.work(), draft.work()))
+                    .forEach(first -> add(first, draft, Strength.SAFETY));
+            if (Steps.changes(draft.work())) {
+                changing.stream().filter(first -> isTied(first.work(), draft.work()))
+                        .forEach(first -> add(first, draft, Strength.CONSTRAINT));
+            }
+        }
+    }
+
+    private static @org.jspecify.annotations.Nullable Place place(Work work) {
+        return switch (work) {
+            case Run run -> new Place(run.resource(), run.node());
+            case Work.Cancel cancel -> new Place(cancel.resource(), cancel.node());
+            case Work.Fence _ -> null;
+        };
+    }
+
+    private static boolean isOfSameResource(Work one, Work other) {
+        return one instanceof Run first && other instanceof Run then
+                && first.resource().equals(then.resource());
+    }
+
+    private boolean isTied(Work one, Work other) {
+        return one instanceof Run first && other instanceof Run then
+                && !first.resource().equals(then.resource())
+                && ties.areTied(first.resource(), then.resource());
+    }
+
+    private void addClaims(Drafts drafts, Map<Draft, List<NodeName>> fences) {
+        for (var draft : all) {
+            if (draft.isCarried() || !(draft.work() instanceof Run claim)
+                    || !Claims.isSoleMadeBy(situation.state(), claim)) {
+                continue;
+            }
+            drafts.of(claim.resource()).stream().filter(other -> other.work() instanceof Run run
+                    && ClaimCheck.ends(run, claim))
+                    .forEach(end -> add(end, draft, Strength.SAFETY));
+            OtherOwner.of(situation.state(), claim).stream()
+                    .filter(other -> !other.resource().equals(claim.resource()))
+                    .forEach(other -> drafts.of(other.resource()).stream()
+                            .filter(end -> end.work() instanceof Run run && other.isEndedBy(run)
+                                    && run.node().equals(other.owner().node()))
+                            .forEach(end -> add(end, draft, Strength.SAFETY)));
+            for (var target : fences.getOrDefault(draft, List.of())) {
+                situation.node(target).ifPresent(node -> drafts.fences(target, node.incarnation())
+                        .forEach(fence -> add(fence, draft, Strength.SAFETY)));
+            }
+        }
+    }
+
+    /** A monitor that recurs with another definition begins when the old one has been cancelled. */
+    private void addCancels() {
+        record Key(Place place, String key) {}
+        var cancels = new HashMap<Key, Draft>();
+        for (var draft : all) {
+            if (draft.work() instanceof Work.Cancel cancel) {
+                cancels.put(new Key(new Place(cancel.resource(), cancel.node()), cancel.key()), draft);
+            }
+        }
+        for (var draft : all) {
+            if (draft.work() instanceof Run run && run.isRecurring()) {
+                var cancel = cancels.get(new Key(new Place(run.resource(), run.node()), run.key()));
+                if (cancel != null) {
+                    add(cancel, draft, Strength.SAFETY);
+                }
+            }
+        }
+    }
+
+    /** What left the configuration together is stopped one after the other, the last defined first. */
+    private void addRemovals() {
+        var removed = situation.state().cib().removed().reversed();
+        var last = new HashMap<NodeName, Draft>();
+        for (var primitive : removed) {
+            for (var draft : all) {
+                if (!draft.isCarried() && draft.work() instanceof Run run && run.task() == Task.STOP
+                        && run.resource().equals(primitive.id())) {
+                    var before = last.put(run.node(), draft);
+                    if (before != null) {
+                        add(before, draft, Strength.CONSTRAINT);
+                    }
+                }
+            }
+        }
+    }
+
+    private void add(Draft first, Draft then, Strength strength) {
+        if (!then.isCarried() && first != then) {
+            edges.add(new Edge(first, then, strength));
+        }
+    }
+}

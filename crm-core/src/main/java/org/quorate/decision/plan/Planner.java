@@ -1,0 +1,278 @@
+package org.quorate.decision.plan;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.policy.Plan;
+import org.quorate.policy.Policy;
+import org.quorate.policy.cluster.Cluster;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.actions.Recovery;
+import org.quorate.decision.cib.PlanCib;
+import org.quorate.decision.cib.Restraints;
+import org.quorate.decision.fencing.FencePlan;
+import org.quorate.decision.ordering.Edge;
+import org.quorate.decision.plan.ClaimCheck.Denial;
+import org.quorate.decision.plan.ClaimCheck.Term;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.Action;
+import org.quorate.state.ActionId;
+import org.quorate.state.Claims;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Reason;
+import org.quorate.state.Work;
+import org.quorate.state.Work.Run;
+import org.quorate.transition.Readiness;
+
+/**
+ * Asks {@code policy} for a plan until it is one that may be carried out.
+ *
+ * <p>What is in flight is told as not begun, and is expected in the plan. What the plan lacks, or has after
+ * something new, is told as done, and the plan is made again. What may not be claimed now is told as a
+ * restraint, and the plan is made again. Each time there is one thing more that the plan has to reckon with,
+ * so that it ends; should it not have ended after {@link #ROUNDS}, what is still denied is left out with all
+ * that waits for it.
+ */
+public final class Planner {
+
+    private static final int ROUNDS = 10;
+
+    private final ClusterState state;
+    private final Instant now;
+    private final List<Action> inFlight;
+    private final Ties ties;
+    private final Set<ActionId> counted = new TreeSet<>();
+    private final Set<Draft> looks = new LinkedHashSet<>();
+    private Restraints restraints;
+
+    private Planner(ClusterState state, Instant now) {
+        this.state = state;
+        this.now = now;
+        inFlight = Readiness.inFlight(state);
+        restraints = Restraints.NONE.staying(starting());
+        ties = Ties.of(state.configuration());
+    }
+
+    /** What is about to start somewhere is not to start elsewhere because that has become a little better. */
+    private Map<ResourceId, NodeName> starting() {
+        var starting = new TreeMap<ResourceId, NodeName>();
+        for (var action : inFlight) {
+            if (action.work() instanceof Run run
+                    && run.isStart()
+                    && state.configuration().cloneOf(run.resource()).isEmpty()) {
+                starting.put(run.resource(), run.node());
+            }
+        }
+        return starting;
+    }
+
+    /**
+     * What came of it.
+     *
+     * @param cluster where everything belongs, and why
+     * @param drafts what is to be done, the most urgent first
+     * @param frozen what is left alone for the sake of what may not be claimed now
+     * @param denials what may not be claimed now
+     * @param risks the data that promotions give up
+     */
+    public record Planned(Situation situation, Cluster cluster, List<Draft> drafts, List<Edge> edges,
+            Set<ResourceId> frozen, List<Denied> denials, Map<ResourceId, Reason> risks) {
+
+        public Planned {
+            drafts = List.copyOf(drafts);
+            edges = List.copyOf(edges);
+            denials = List.copyOf(denials);
+        }
+
+        /** Whether something waits for what is under way and will be looked at again then. */
+        public boolean isWaiting() {
+            return denials.stream().anyMatch(Denied::isSoonOver);
+        }
+    }
+
+    /** A resource that should be started or promoted, and may not be. */
+    public record Denied(ResourceId resource, List<Reason> reasons, boolean isSoonOver) {
+
+        public Denied {
+            reasons = List.copyOf(reasons);
+        }
+    }
+
+    /** One look at the plan. */
+    record Look(Situation situation, FencePlan fencing, Cluster cluster, Steps steps,
+            ClaimCheck claims) {}
+
+    public static Planned plan(ClusterState state, Instant now) {
+        return new Planner(state, now).plan();
+    }
+
+    private Planned plan() {
+        var denied = new ArrayList<Denied>();
+        var freshest = new Freshest(this::look, restraints);
+        for (int round = 1; round < ROUNDS; round++) {
+            var look = freshest.look();
+            if (!countMore(look) && !restrain(look, denied) && !awaitStops(look, denied) && !support(look)
+                    && !keep(look)) {
+                return planned(freshest, denied, List.of());
+            }
+            freshest = new Freshest(this::look, restraints);
+        }
+        return planned(freshest, denied, freshest.look().claims().denials());
+    }
+
+    private Look look(Restraints told) {
+        var done = inFlight.stream().filter(action -> counted.contains(action.id())).toList();
+        var seen = Situation.of(state, now, inFlight, done);
+        var fencing = FencePlan.of(seen);
+        var situation = seen.condemning(fencing.condemned(seen));
+        var cluster = Policy.read(PlanCib.of(situation, told), now);
+        Plan plan = Policy.decide(cluster);
+        var steps = Steps.of(situation, plan,
+                inFlight.stream().filter(action -> !counted.contains(action.id())).toList());
+        return new Look(situation, fencing, cluster, steps,
+                ClaimCheck.of(situation, fencing, steps.drafts()));
+    }
+
+    /**
+     * What is in flight and not in the plan, or there after something new, counts as done from now on, with
+     * what comes before it for the same resource on the same node. Else what a service needs would be stopped
+     * while it starts.
+     */
+    private boolean countMore(Look look) {
+        var more = new TreeSet<ActionId>();
+        for (var action : inFlight) {
+            if (action.work() instanceof Run run && Steps.changes(run) && !counted.contains(action.id())
+                    && (!look.steps().has(action) || look.steps().isEarly(action))) {
+                inFlight.stream().filter(before -> before.id().compareTo(action.id()) <= 0)
+                        .filter(before -> isOf(before.work(), run)).map(Action::id).forEach(more::add);
+            }
+        }
+        for (var action : inFlight) {
+            if (more.contains(action.id()) && action.work() instanceof Run run) {
+                restraints = restraints.notStaying(run.resource());
+            }
+        }
+        return counted.addAll(more);
+    }
+
+    private static boolean isOf(Work work, Run run) {
+        return switch (work) {
+            case Run other -> other.resource().equals(run.resource()) && other.node().equals(run.node());
+            case Work.Cancel cancel ->
+                cancel.resource().equals(run.resource()) && cancel.node().equals(run.node());
+            case Work.Fence _ -> false;
+        };
+    }
+
+    /**
+     * What may not be claimed is not: where it runs well it is left as it is, else it is banned
+     * everywhere, so that what failed is stopped all the same and nothing starts that needs it. What
+     * needs it and runs is left alone where the ban will soon be over. Not so where something of all that has
+     * failed: that is stopped now, and what needs it before.
+     */
+    private boolean restrain(Look look, List<Denied> denied) {
+        var before = restraints;
+        for (var denial : look.claims().denials()) {
+            var id = denial.claim().resource();
+            var banned = Claims.isSolePromotion(state, denial.claim()) ? id.resource() : id;
+            denied.add(new Denied(id, denial.reasons(), denial.term() == Term.SOON));
+            boolean isTiedToFailure = ties.of(id).stream()
+                    .flatMap(tied -> look.situation().resource(tied).stream())
+                    .anyMatch(ClaimCheck::isFailing);
+            boolean isWell = !isTiedToFailure && ClaimCheck.isWell(look.situation(), denial.claim());
+            if (isWell || restraints.banned().contains(banned)) {
+                restraints = restraints.freezing(Set.of(id));
+            } else {
+                restraints = restraints.banning(Set.of(banned));
+            }
+            if (denial.term() == Term.SOON && !isTiedToFailure) {
+                restraints = restraints.freezing(tiedThatRun(look.situation(), id));
+            }
+        }
+        look.claims().besides().stream()
+                .filter(draft -> draft.work() instanceof Run run && run.isProbe()).forEach(looks::add);
+        return !restraints.equals(before);
+    }
+
+    /** What is restarted is promoted by a later plan. */
+    private boolean awaitStops(Look look, List<Denied> denied) {
+        var before = restraints;
+        for (var promotion : Restarts.promotedTooEarly(look.situation(), look.steps().drafts())) {
+            var id = promotion.resource();
+            var nodes = new TreeSet<>(Restarts.waiting(look.situation(), promotion));
+            nodes.addAll(restraints.stale().getOrDefault(id, List.of()));
+            restraints = restraints.notPromoting(id, nodes);
+            denied.add(new Denied(id, List.of(), true));
+        }
+        return !restraints.equals(before);
+    }
+
+    /** What something still rests on is left as it is. */
+    private boolean support(Look look) {
+        var before = restraints;
+        restraints = restraints.freezing(Supports.takenAway(look.situation(), look.steps().drafts()));
+        return !restraints.equals(before);
+    }
+
+    private Set<ResourceId> tiedThatRun(Situation situation, ResourceId id) {
+        var frozen = new TreeSet<ResourceId>();
+        ties.of(id).stream().flatMap(tied -> situation.resource(tied).stream())
+                .filter(resource -> !resource.history().activeNodes().isEmpty()
+                        && !ClaimCheck.isFailing(resource))
+                .forEach(resource -> frozen.add(resource.id()));
+        return frozen;
+    }
+
+    /** What would not stay where it is to move is not moved. */
+    private boolean keep(Look look) {
+        var fickle = Moves.fickle(look.situation(), look.cluster(), look.steps().drafts(), restraints);
+        var before = restraints;
+        restraints = restraints.staying(fickle);
+        return !restraints.equals(before);
+    }
+
+    private Planned planned(Freshest freshest, List<Denied> denied, List<Denial> left) {
+        var look = freshest.look();
+        denied.addAll(freshest.denials());
+        var drafts = new ArrayList<Draft>();
+        inFlight.stream().filter(action -> !look.steps().has(action))
+                .forEach(action -> drafts.add(Draft.carried(action)));
+        drafts.addAll(Recovery.fences(look.situation(), look.fencing()));
+        drafts.addAll(Recovery.removals(look.situation()));
+        drafts.addAll(look.claims().besides());
+        drafts.addAll(looks);
+        drafts.addAll(look.steps().drafts());
+        drafts.addAll(Recovery.leftovers(look.situation(), drafts));
+        var owed = OwedNotifications.of(look.situation(), drafts, look.steps());
+        drafts.addAll(owed.drafts());
+        var edges = Order.of(look.situation(), ties, drafts, look.steps(), look.claims().fences());
+        edges.addAll(owed.edges());
+        if (!left.isEmpty()) {
+            left.forEach(denial -> denied.add(new Denied(denial.claim().resource(), denial.reasons(), true)));
+            drafts.removeAll(ClaimCheck.without(left, edges));
+        }
+        return new Planned(look.situation(), look.cluster(), urgentFirst(drafts), edges,
+                restraints.frozen(), denied, freshest.risks());
+    }
+
+    /** Where not all can be adopted at once, what recovers comes before what is new. */
+    private static List<Draft> urgentFirst(List<Draft> drafts) {
+        var sorted = new ArrayList<>(drafts);
+        sorted.sort(java.util.Comparator.comparing(draft -> !draft.isCarried() && !isUrgent(draft)));
+        return sorted;
+    }
+
+    private static boolean isUrgent(Draft draft) {
+        return draft.work() instanceof Work.Fence || switch (draft.reason().kind()) {
+            case FAILED, NODE_LOST, NODE_LEAVING, NODE_STANDBY, FENCING -> true;
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,102 @@
+package org.quorate.decision.plan;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.quorate.membership.NodeName;
+import org.quorate.model.DataPosition;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.Reason;
+import org.quorate.state.Work;
+
+/** What the nodes hold of one promotable resource's data, and what a promotion would give up. */
+final class Replicas {
+
+    /** Begins the node attribute by which an operator agrees to a loss. */
+    private static final String CONSENT = "data-loss-agreed-";
+    /** After a demotion the last transactions, and the samples that tell of them, are still on their way. */
+    private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+    private final Situation situation;
+    private final ResourceView resource;
+    private final String dataLoss;
+    private final SortedMap<NodeName, DataPosition> positions = new TreeMap<>();
+    /** Stands for all positions: consent to one loss is none to another. */
+    private final String fingerprint;
+
+    /**
+     * What a node lacks.
+     *
+     * @param transactions how many; {@link Long#MAX_VALUE} where nobody knows
+     */
+    record Gap(NodeName node, long transactions, Reason reason) {}
+
+    Replicas(Situation situation, ResourceView resource) {
+        this.situation = situation;
+        this.resource = resource;
+        dataLoss = situation.attributes().meta(resource.primitive()).getOrDefault("data-loss", "allow")
+                .toLowerCase(Locale.ROOT);
+        var said = new StringBuilder();
+        situation.state().nodes().forEach((node, status) -> {
+            var text = status.attributes().getOrDefault(DataPosition.ATTRIBUTE + resource.id(), "");
+            if (situation.state().voters().allow(node)) {
+                DataPosition.parse(text).ifPresent(position -> positions.put(node, position));
+                said.append(node).append('=').append(text).append(' ');
+            }
+        });
+        fingerprint = UUID.nameUUIDFromBytes(said.toString().getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    boolean mayLoseData() {
+        return dataLoss.equals("allow");
+    }
+
+    boolean isAgreed(NodeName node) {
+        return dataLoss.equals("ask") && situation.node(node)
+                .flatMap(view -> view.facts().attribute(CONSENT + resource.id())).filter(fingerprint::equals)
+                .isPresent();
+    }
+
+    /** Whether an instance is being demoted, or was a moment ago. */
+    boolean areCatchingUp() {
+        var progress = situation.state().progress();
+        return progress.transition().actions().stream()
+                .anyMatch(action -> action.work() instanceof Work.Run run && run.task() == Work.Task.DEMOTE
+                        && run.resource().equals(resource.id()) && !progress.hasEnded(action))
+                || resource.history().on().values().stream()
+                        .flatMap(observed -> Stream.ofNullable(observed.known().operations().get("demote_0")))
+                        .anyMatch(demoted -> Duration.between(demoted.at(), situation.now()).abs()
+                                .compareTo(CATCH_UP) < 0);
+    }
+
+    /** Empty where the node has all that any other is known to have. */
+    Optional<Gap> gap(NodeName node) {
+        var unknown = Stream.concat(Stream.of(node), resource.history().activeNodes().stream())
+                .filter(one -> !positions.containsKey(one)).findFirst();
+        if (unknown.isPresent() && !mayLoseData()) {
+            return Optional.of(gap(node, Long.MAX_VALUE, Map.of("unknown", unknown.get().value())));
+        }
+        var own = positions.getOrDefault(node, DataPosition.NOTHING);
+        return positions.entrySet().stream().map(other -> {
+            long lacks = own.lacksOf(other.getValue());
+            return gap(node, lacks, Map.of("lacks", Long.toString(lacks), "holder", other.getKey().value()));
+        }).filter(gap -> gap.transactions() > 0).max(Comparator.comparingLong(Gap::transactions));
+    }
+
+    private Gap gap(NodeName node, long transactions, Map<String, String> what) {
+        var facts = new TreeMap<>(what);
+        facts.putAll(Map.of("node", node.value(), "resource", resource.id().value(), "data-loss", dataLoss));
+        if (dataLoss.equals("ask")) {
+            facts.putAll(Map.of("attribute", CONSENT + resource.id(), "value", fingerprint));
+        }
+        return new Gap(node, transactions, new Reason(Reason.Kind.DATA_LOSS, facts));
+    }
+}

@@ -1,0 +1,262 @@
+package org.quorate.decision.plan;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeMap;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Operation;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.policy.Plan;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.ordering.Edge;
+import org.quorate.decision.ordering.Edge.Strength;
+import org.quorate.decision.situation.NodeView;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.Action;
+import org.quorate.state.ActionId;
+import org.quorate.state.Work;
+import org.quorate.state.Work.Run;
+import org.quorate.state.Work.Task;
+
+/**
+ * The steps of a plan as work for nodes. A step that is in flight already is that very action. Points in the
+ * order, and steps that a running cluster takes care of by itself, fall out: an order through one of them
+ * becomes one between those around it.
+ */
+final class Steps {
+
+    private static final String PROMOTED = "8";
+    private static final String NOTIFY = "notify_";
+    private static final String MIGRATE = "migrate_";
+    /** The plan names a notification after the point that it follows; agents know the operation. */
+    private static final Map<String, String> OPERATIONS = Map.of("running", "start", "stopped", "stop",
+            "promoted", "promote", "demoted", "demote");
+    private static final BitSet NOTHING = new BitSet();
+
+    private final Situation situation;
+    private final Map<Work, Action> inFlight = new HashMap<>();
+    private final Map<Integer, Draft> drafts = new LinkedHashMap<>();
+    private final List<Edge> edges = new ArrayList<>();
+    private final Set<ActionId> carried = new HashSet<>();
+    /** New drafts that change something, or wait for one that does. */
+    private final Set<Draft> changing = new HashSet<>();
+    private final Set<ActionId> early = new HashSet<>();
+    /** What comes before each new draft, by number; what is in flight already waits for nothing new. */
+    private final Map<Draft, BitSet> before = new HashMap<>();
+    private final Map<Draft, Integer> numbers = new HashMap<>();
+
+    private Steps(Situation situation, List<Action> inFlight) {
+        this.situation = situation;
+        inFlight.forEach(action -> this.inFlight.put(shape(action.work()), action));
+    }
+
+    /** @param inFlight what the plan does not count as done */
+    static Steps of(Situation situation, Plan plan, List<Action> inFlight) {
+        var steps = new Steps(situation, inFlight);
+        var behind = new HashMap<Integer, SequencedSet<Draft>>();
+        var announced = steps.announced(plan);
+        for (var step : plan.steps()) {
+            var firsts = new LinkedHashSet<Draft>();
+            for (var id : step.after()) {
+                firsts.addAll(behind.getOrDefault(id, new LinkedHashSet<>()));
+            }
+            var draft = steps.draft(step).filter(one -> !steps.announcesAgain(one, announced));
+            if (draft.isEmpty()) {
+                behind.put(step.id(), firsts);
+                continue;
+            }
+            behind.put(step.id(), new LinkedHashSet<>(List.of(draft.get())));
+            steps.drafts.put(step.id(), draft.get());
+            if (draft.get().isCarried()) {
+                steps.carried.add(draft.get().id());
+                if (firsts.stream().anyMatch(steps.changing::contains)) {
+                    steps.early.add(draft.get().id());
+                }
+            } else {
+                steps.addBehind(firsts, draft.get());
+                if (changes(draft.get().work()) || firsts.stream().anyMatch(steps.changing::contains)) {
+                    steps.changing.add(draft.get());
+                }
+            }
+        }
+        return steps;
+    }
+
+    /** What a clone is about to do. */
+    private record Occasion(ResourceId top, String operation) {}
+
+    /** What has begun wherever the plan has it: the instances were told before. */
+    private Set<Occasion> announced(Plan plan) {
+        var hasBegun = new HashMap<Occasion, Boolean>();
+        if (!inFlight.isEmpty()
+                && plan.steps().stream().anyMatch(step -> step.what().task().equals("notify"))) {
+            for (var step : plan.steps()) {
+                if (work(step).orElse(null) instanceof Run run && changes(run)) {
+                    hasBegun.merge(
+                            new Occasion(situation.configuration().topOf(run.resource()), run.task().word()),
+                            inFlight.containsKey(shape(run)), Boolean::logicalAnd);
+                }
+            }
+        }
+        hasBegun.values().removeIf(has -> !has);
+        return hasBegun.keySet();
+    }
+
+    private boolean announcesAgain(Draft draft, Set<Occasion> announced) {
+        return !draft.isCarried() && draft.work() instanceof Run run && run.task() == Task.NOTIFY
+                && "pre".equals(run.told().get("notify_type"))
+                && announced.contains(new Occasion(situation.configuration().topOf(run.resource()),
+                        run.told().getOrDefault("notify_operation", "")));
+    }
+
+    /** Each after what comes just before it; what comes before that follows. */
+    private void addBehind(SequencedSet<Draft> firsts, Draft draft) {
+        var all = new BitSet();
+        for (var first : firsts) {
+            all.or(before.getOrDefault(first, NOTHING));
+        }
+        for (var first : firsts) {
+            int number = numbers.computeIfAbsent(first, _ -> numbers.size());
+            if (!all.get(number)) {
+                edges.add(new Edge(first, draft, Strength.CONSTRAINT));
+            }
+        }
+        firsts.forEach(first -> all.set(numbers.getOrDefault(first, 0)));
+        before.put(draft, all);
+    }
+
+    List<Draft> drafts() {
+        return List.copyOf(drafts.values());
+    }
+
+    List<Edge> edges() {
+        return List.copyOf(edges);
+    }
+
+    boolean has(Draft draft) {
+        return draft.isCarried() && carried.contains(draft.id());
+    }
+
+    /** Whether the plan has a step that is that action. */
+    boolean has(Action action) {
+        return carried.contains(action.id());
+    }
+
+    /** Whether the plan has it after something that is yet to be done: it cannot wait for that any more. */
+    boolean isEarly(Action action) {
+        return early.contains(action.id());
+    }
+
+    /** Whether something else runs after it, or in another role. */
+    static boolean changes(Work work) {
+        return work instanceof Run run && switch (run.task()) {
+            case START, STOP, PROMOTE, DEMOTE, MIGRATE_TO, MIGRATE_FROM -> true;
+            case MONITOR, NOTIFY, RELOAD -> false;
+        };
+    }
+
+    private Optional<Draft> draft(Plan.Step step) {
+        return work(step).map(work -> {
+            var action = inFlight.get(shape(work));
+            return action == null
+                    ? Draft.fresh(work, Reasons.of(situation, step, work))
+                    : Draft.carried(action);
+        });
+    }
+
+    /** What makes two actions one, whatever their timeouts are and whatever is told beside. */
+    private static Work shape(Work work) {
+        return switch (work) {
+            case Run run -> new Run(run.node(), run.incarnation(), run.resource(), run.task(), run.interval(),
+                    Role.STOPPED, Duration.ZERO, run.isMigration()
+                            ? run.told()
+                            : run.task() == Task.NOTIFY ? occasion(run.told()) : Map.of());
+            case Work.Cancel _,Work.Fence _ -> work;
+        };
+    }
+
+    private static Map<String, String> occasion(Map<String, String> told) {
+        return Map.of("type", told.getOrDefault("notify_type", ""), "operation",
+                told.getOrDefault("notify_operation", ""));
+    }
+
+    /** Empty for what is no work of a node's agents. */
+    private Optional<Work> work(Plan.Step step) {
+        var what = step.what();
+        var node = what.isPseudo() || !NodeName.isValid(what.node())
+                ? Optional.<NodeView>empty()
+                : situation.node(new NodeName(what.node()));
+        if (node.isEmpty() || !ResourceId.isKnown(what.resource())) {
+            return Optional.empty();
+        }
+        var resource = new ResourceId(what.resource());
+        var interval = Duration.ofMillis(what.intervalMs());
+        return switch (what.task()) {
+            case "start" -> run(step, node.get(), resource, Task.START);
+            case "stop" -> run(step, node.get(), resource, Task.STOP);
+            case "promote" -> run(step, node.get(), resource, Task.PROMOTE);
+            case "demote" -> run(step, node.get(), resource, Task.DEMOTE);
+            case "monitor" -> run(step, node.get(), resource, Task.MONITOR);
+            case "notify" -> run(step, node.get(), resource, Task.NOTIFY);
+            case "migrate_to" -> run(step, node.get(), resource, Task.MIGRATE_TO);
+            case "migrate_from" -> run(step, node.get(), resource, Task.MIGRATE_FROM);
+            case "reload-agent" -> run(step, node.get(), resource, Task.RELOAD);
+            case "cancel" -> Optional.of(Operation.key(what.detail(), interval))
+                    .filter(key -> recurs(resource, node.get(), key)).map(key -> new Work.Cancel(
+                            node.get().name(), node.get().incarnation(), resource, key));
+            default -> Optional.empty();
+        };
+    }
+
+    /** The record of a failure outlives the monitor that found it. */
+    private boolean recurs(ResourceId resource, NodeView node, String key) {
+        return situation.resource(resource).flatMap(view -> view.history().on(node.name()))
+                .filter(observed -> observed.monitors().contains(key)).isPresent();
+    }
+
+    private Optional<Work> run(Plan.Step step, NodeView node, ResourceId resource, Task task) {
+        var primitive = situation.configuration().primitive(resource);
+        var interval = task == Task.MONITOR ? Duration.ofMillis(step.what().intervalMs()) : Duration.ZERO;
+        var key = Operation.key(task.word(), interval);
+        return primitive.map(found -> new Run(node.name(), node.incarnation(), resource, task, interval,
+                role(step, resource, task), situation.attributes().timeout(found, key), told(step)));
+    }
+
+    private Role role(Plan.Step step, ResourceId resource, Task task) {
+        var isPromotable = situation.configuration().cloneOf(resource).filter(Resource.Clone::isPromotable)
+                .isPresent();
+        var running = isPromotable ? Role.UNPROMOTED : Role.STARTED;
+        return switch (task) {
+            case START, DEMOTE, NOTIFY, RELOAD, MIGRATE_TO, MIGRATE_FROM -> running;
+            case STOP -> Role.STOPPED;
+            case PROMOTE -> Role.PROMOTED;
+            case MONITOR -> step.what().intervalMs() == 0
+                    ? Role.STOPPED
+                    : PROMOTED.equals(step.meta().get("op_target_rc")) ? Role.PROMOTED : running;
+        };
+    }
+
+    private static Map<String, String> told(Plan.Step step) {
+        var told = new TreeMap<>(step.meta());
+        told.keySet().removeIf(name -> !name.startsWith(NOTIFY) && !name.startsWith(MIGRATE));
+        var point = told.get("notify_operation");
+        if (point != null) {
+            told.put("notify_key_operation", point);
+            told.put("notify_key_type", told.getOrDefault("notify_type", ""));
+            told.put("notify_operation", OPERATIONS.getOrDefault(point, point));
+        }
+        return told;
+    }
+}

@@ -1,0 +1,68 @@
+package org.quorate.decision.plan;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.model.Constraint;
+import org.quorate.model.Constraint.Order;
+import org.quorate.model.Constraint.OrderedAction;
+import org.quorate.model.ResourceId;
+import org.quorate.rules.ResourceOptions.Control;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
+import org.quorate.state.Work.Run;
+import org.quorate.state.Work.Task;
+
+/**
+ * What something on the same node rests on. It is not taken away under that: neither where that cannot be
+ * stopped, nor while nobody knows whether it runs. Pacemaker's transition would wait there for ever.
+ */
+final class Supports {
+
+    private final Situation situation;
+    private final Ties places;
+    private final List<Run> runs;
+
+    private Supports(Situation situation, List<Draft> drafts) {
+        this.situation = situation;
+        places = Ties.ofPlaces(situation.configuration());
+        runs = drafts.stream().map(Draft::work).filter(Run.class::isInstance).map(Run.class::cast).toList();
+    }
+
+    /** What the drafts would stop or demote too early. */
+    static Set<ResourceId> takenAway(Situation situation, List<Draft> drafts) {
+        var supports = new Supports(situation, drafts);
+        var early = new TreeSet<ResourceId>();
+        for (var constraint : situation.configuration().constraints()) {
+            if (constraint instanceof Order order && order.kind() == Constraint.Kind.MANDATORY
+                    && order.symmetry() == Constraint.Symmetry.SYMMETRICAL
+                    && order.then().action() == OrderedAction.START) {
+                supports.runs.stream().filter(run -> supports.isEarly(run, order)).map(Run::resource)
+                        .forEach(early::add);
+            }
+        }
+        return early;
+    }
+
+    private boolean isEarly(Run run, Order order) {
+        boolean takesAway = switch (order.first().action()) {
+            case START -> run.task() == Task.STOP;
+            case PROMOTE -> run.task() == Task.DEMOTE;
+            case STOP, DEMOTE -> false;
+        };
+        var configuration = situation.configuration();
+        return takesAway && configuration.primitivesOf(order.first().resource()).contains(run.resource())
+                && configuration.primitivesOf(order.then().resource()).stream()
+                        .filter(then -> places.areTied(then, run.resource()))
+                        .flatMap(then -> situation.resource(then).stream())
+                        .anyMatch(then -> staysOn(then, run));
+    }
+
+    private boolean staysOn(ResourceView then, Run under) {
+        return then.options().control() == Control.MANAGED
+                && then.history().on(under.node()).filter(on -> on.isActive() || on.isUnknown()).isPresent()
+                && runs.stream().noneMatch(run -> run.task() == Task.STOP && run.resource().equals(then.id())
+                        && run.node().equals(under.node()));
+    }
+}

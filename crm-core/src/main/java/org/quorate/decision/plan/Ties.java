@@ -1,0 +1,122 @@
+package org.quorate.decision.plan;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.quorate.model.Configuration;
+import org.quorate.model.Constraint;
+import org.quorate.model.Constraint.Location;
+import org.quorate.model.Constraint.LocationOfMany;
+import org.quorate.model.Constraint.Order;
+import org.quorate.model.Constraint.OrderOfSets;
+import org.quorate.model.Constraint.Ticket;
+import org.quorate.model.Resource;
+import org.quorate.model.Resource.Bundle;
+import org.quorate.model.Resource.Derived;
+import org.quorate.model.Resource.Group;
+import org.quorate.model.Resource.Primitive;
+import org.quorate.model.ResourceId;
+
+/** Which primitives constraints, groups and clones bind to each other, directly or through others. */
+final class Ties {
+
+    /** The next on the way to the one that stands for all it is tied to; that one has none. */
+    private final Map<ResourceId, ResourceId> next = new HashMap<>();
+    private final Map<ResourceId, SortedSet<ResourceId>> members = new HashMap<>();
+    private final Configuration configuration;
+
+    private Ties(Configuration configuration) {
+        this.configuration = configuration;
+    }
+
+    /** By any constraint. */
+    static Ties of(Configuration configuration) {
+        return of(configuration,
+                constraint -> !(constraint instanceof Location || constraint instanceof LocationOfMany));
+    }
+
+    /** By what must run on one node. */
+    static Ties ofPlaces(Configuration configuration) {
+        return of(configuration, constraint -> switch (constraint) {
+            case Constraint.Colocation colocation -> colocation.score().isInfinite();
+            case Constraint.ColocationOfSets colocation -> colocation.score().isInfinite();
+            case Location _,LocationOfMany _,Order _,OrderOfSets _,Ticket _ -> false;
+        });
+    }
+
+    private static Ties of(Configuration configuration, Predicate<Constraint> counts) {
+        var ties = new Ties(configuration);
+        for (var resource : configuration.resources()) {
+            if (!(resource instanceof Resource.Tag || resource instanceof Resource.Template)) {
+                ties.tie(List.of(resource.id()));
+            }
+        }
+        for (var constraint : configuration.constraints()) {
+            if (counts.test(constraint)) {
+                ties.tie(constraint.resources());
+            }
+        }
+        for (var primitive : configuration.instances()) {
+            ties.members.computeIfAbsent(ties.representative(primitive.id()), _ -> new TreeSet<>())
+                    .add(primitive.id());
+        }
+        return ties;
+    }
+
+    private void tie(List<ResourceId> named) {
+        ResourceId first = null;
+        for (var id : named) {
+            for (var primitive : primitives(id)) {
+                if (first == null) {
+                    first = primitive;
+                } else {
+                    tie(first, primitive);
+                }
+            }
+        }
+    }
+
+    private void tie(ResourceId one, ResourceId other) {
+        var a = representative(one);
+        var b = representative(other);
+        if (!a.equals(b)) {
+            next.put(a, b);
+        }
+    }
+
+    private List<ResourceId> primitives(ResourceId id) {
+        return configuration.resource(id).map(resource -> switch (resource) {
+            case Resource.Tag tag -> tag.objects().stream().filter(ResourceId::isValid).map(ResourceId::new)
+                    .filter(object -> configuration.resource(object).isPresent() && !object.equals(id))
+                    .flatMap(object -> configuration.primitivesOf(object).stream()).toList();
+            case Resource.Template _ -> configuration.resources().stream()
+                    .filter(other -> other instanceof Derived derived
+                            && derived.template().equals(id))
+                    .map(Resource::id).toList();
+            case Primitive _,Derived _,Group _,Resource.Clone _,Bundle _ -> configuration.primitivesOf(id);
+        }).orElse(List.of());
+    }
+
+    private ResourceId representative(ResourceId id) {
+        var last = id;
+        for (var then = next.get(last); then != null; then = next.get(last)) {
+            last = then;
+        }
+        if (!last.equals(id)) {
+            next.put(id, last);
+        }
+        return last;
+    }
+
+    /** All that it is tied to, itself included. */
+    SortedSet<ResourceId> of(ResourceId primitive) {
+        return members.getOrDefault(representative(primitive), new TreeSet<>(List.of(primitive)));
+    }
+
+    boolean areTied(ResourceId one, ResourceId other) {
+        return representative(one).equals(representative(other));
+    }
+}

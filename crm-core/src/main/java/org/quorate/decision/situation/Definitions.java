@@ -1,0 +1,101 @@
+package org.quorate.decision.situation;
+
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.state.Action;
+import org.quorate.state.FeatureLevel;
+import org.quorate.state.Reloadable;
+import org.quorate.state.Request;
+import org.quorate.state.Work;
+
+/** Whether what ran on a node ran with another definition than the configured one. */
+public final class Definitions {
+
+    private static final String START = "start_0";
+
+    private Definitions() {}
+
+    /** Whether its start did. Nothing is known of a resource that was found running, or is being started. */
+    public static boolean isStartStale(Situation situation, ResourceView resource, NodeView node) {
+        var observed = resource.history().on(node.name());
+        var start = observed.map(o -> o.known().operations().get(START));
+        return start.isPresent() && !start.get().digest().isEmpty()
+                && observed.get().inFlight().stream().noneMatch(Definitions::isStartOrStop)
+                && !start.get().digest().equals(digest(situation, resource, node, START));
+    }
+
+    /** Of a start, or of a recurring monitor, as it is defined now. */
+    static String digest(Situation situation, ResourceView resource, NodeView node, String key) {
+        return key.equals(START)
+                ? DefinitionDigests.ofParameters(situation.attributes(), resource.primitive(), node.facts())
+                : DefinitionDigests.ofMonitor(situation.attributes(), resource.primitive(), node.facts(),
+                        key);
+    }
+
+    /** Whether a recurring monitor does. */
+    public static boolean isMonitorStale(Situation situation, ResourceView resource, NodeView node,
+            String key) {
+        var record = resource.history().on(node.name()).map(o -> o.known().operations().get(key));
+        return record.isPresent() && !record.get().digest().isEmpty()
+                && !record.get().digest().equals(digest(situation, resource, node, key));
+    }
+
+    /**
+     * What was done there with another definition, by key. A restart that was asked for and has not been made
+     * since is one more reason to start it anew.
+     */
+    public static Set<String> stale(Situation situation, ResourceView resource, NodeView node) {
+        var observed = resource.history().on(node.name());
+        var stale = new TreeSet<String>();
+        if (node.isMember() && observed.isPresent()) {
+            if (isStartStale(situation, resource, node) || isRestartAsked(resource, observed.get())) {
+                stale.add(START);
+            }
+            observed.get().monitors().stream().filter(key -> isMonitorStale(situation, resource, node, key))
+                    .forEach(stale::add);
+        }
+        return stale;
+    }
+
+    /**
+     * Whether what changed since it was started there can be given to its agent while its service goes on.
+     * Nodes of an earlier version would not know what to do.
+     */
+    public static boolean isReloadable(Situation situation, ResourceView resource, NodeView node) {
+        var observed = resource.history().on(node.name());
+        if (observed.isEmpty() || isRestartAsked(resource, observed.get())
+                || FeatureLevel.of(situation.state()) < FeatureLevel.CLONES) {
+            return false;
+        }
+        var start = observed.get().known().operations().get(START);
+        var reloadable = start == null ? Reloadable.NOTHING : start.reloadable();
+        return !reloadable.parameters().isEmpty()
+                && reloadable.others()
+                        .equals(DefinitionDigests.ofOthers(situation.attributes(), resource.primitive(),
+                                node.facts(), reloadable.parameters()));
+    }
+
+    /** Once: when its last start is of a transition no later than the one in force when it was asked. */
+    private static boolean isRestartAsked(ResourceView resource, Observed observed) {
+        return observed.isActive() && resource.requests().stream()
+                .anyMatch(request -> request instanceof Request.Restart(var asked)
+                        && lastStart(observed) <= asked);
+    }
+
+    /** The transition of the last start that counts; -1 where it was found running. */
+    private static long lastStart(Observed observed) {
+        var inFlight = observed.inFlight().stream()
+                .filter(action -> action.work() instanceof Work.Run run && run.isStart())
+                .mapToLong(action -> action.id().transition()).max();
+        if (inFlight.isPresent()) {
+            return inFlight.getAsLong();
+        }
+        var record = observed.known().operations().get(START);
+        return record == null ? -1 : record.action().transition();
+    }
+
+    private static boolean isStartOrStop(Action action) {
+        return action.work() instanceof Work.Run run
+                && (run.isStart() || run.task() == Work.Task.STOP);
+    }
+}

@@ -1,0 +1,65 @@
+package org.quorate.decision.situation;
+
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Failures;
+
+/**
+ * Failures of a start or a monitor that was defined otherwise than today count no more: what made it fail may
+ * be mended.
+ */
+final class MendedFailures {
+
+    private final Situation situation;
+
+    private MendedFailures(Situation situation) {
+        this.situation = situation;
+    }
+
+    static Situation forgotten(Situation situation) {
+        var mended = new MendedFailures(situation);
+        var changed = new LinkedHashMap<ResourceId, ResourceView>();
+        situation.resources().forEach((id, resource) -> mended.without(resource)
+                .ifPresent(view -> changed.put(id, view)));
+        if (changed.isEmpty()) {
+            return situation;
+        }
+        var all = new LinkedHashMap<>(situation.resources());
+        all.putAll(changed);
+        return situation.with(all);
+    }
+
+    /** Empty when nothing is to be forgotten. */
+    private Optional<ResourceView> without(ResourceView resource) {
+        var changed = new TreeMap<NodeName, Observed>();
+        resource.history().on().forEach((node, observed) -> {
+            var counting = new TreeMap<>(observed.failures());
+            counting.entrySet().removeIf(
+                    entry -> isMended(resource, node, entry.getKey(), entry.getValue()));
+            if (counting.size() < observed.failures().size()) {
+                changed.put(node, observed.withFailures(counting));
+            }
+        });
+        return changed.isEmpty() ? Optional.empty() : Optional.of(with(resource, changed));
+    }
+
+    private boolean isMended(ResourceView resource, NodeName node, String key, Failures failure) {
+        var then = failure.last().digest();
+        return !then.isEmpty() && situation.node(node)
+                .filter(view -> !then.equals(Definitions.digest(situation, resource, view, key)))
+                .isPresent();
+    }
+
+    private static ResourceView with(ResourceView resource, SortedMap<NodeName, Observed> changed) {
+        var history = resource.history();
+        var on = new TreeMap<>(history.on());
+        on.putAll(changed);
+        return new ResourceView(resource.primitive(), resource.options(),
+                new History(history.resource(), history.status(), on), resource.requests(),
+                resource.onFail());
+    }
+}

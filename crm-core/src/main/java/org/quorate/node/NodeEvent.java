@@ -1,0 +1,71 @@
+package org.quorate.node;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.SortedSet;
+import org.quorate.agent.AgentOutcome;
+import org.quorate.membership.Incarnation;
+import org.quorate.membership.Timings;
+import org.quorate.model.ResourceId;
+import org.quorate.state.ActionId;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Outcome;
+
+/** What a node's hands react to. */
+public sealed interface NodeEvent {
+
+    /** An entry was applied; the state as it is now (states in between may be left out). */
+    record Applied(ClusterState state) implements NodeEvent {}
+
+    /** The lease of this incarnation was taken or extended. */
+    record LeaseHeld(Incarnation mine, long untilBootNanos, Duration lease) implements NodeEvent {
+
+        /** By the usual times. */
+        public LeaseHeld(Incarnation mine, long untilBootNanos) {
+            this(mine, untilBootNanos, Timings.DEFAULT.lease());
+        }
+    }
+
+    record LeaseEnded(Incarnation mine, String why) implements NodeEvent {}
+
+    /** A voter says that this incarnation is lost. */
+    record DeclaredLost(Incarnation mine) implements NodeEvent {}
+
+    /**
+     * The run of an action ended.
+     *
+     * @param reloadable the parameters that its agent can be given anew while its service goes on
+     */
+    record ActionEnded(ActionId action, AgentOutcome outcome, Duration took, SortedSet<String> reloadable)
+            implements
+                NodeEvent {
+
+        public ActionEnded(ActionId action, AgentOutcome outcome, Duration took) {
+            this(action, outcome, took, Collections.emptySortedSet());
+        }
+    }
+
+    /** A recurring monitor had its first result, or another one than before. */
+    record MonitorReported(long ticket, AgentOutcome outcome, Duration took) implements NodeEvent {}
+
+    /** The question was answered: none of the owners it asked about can be active any more. */
+    record TakeoverCleared(ActionId action, long question) implements NodeEvent {}
+
+    /** The log answered a command of this node. */
+    record Answered(NodeEffect.Submit submitted, Outcome outcome) implements NodeEvent {}
+
+    /** The log did not answer a command of this node; it may be in the log or not. */
+    record NotAnswered(NodeEffect.Submit submitted, String why) implements NodeEvent {}
+
+    /** One resource has been made harmless: stopped, or its processes and addresses removed. */
+    record Isolated(ResourceId resource, String how) implements NodeEvent {}
+
+    /** The administrator wants this node to leave the cluster in good order. */
+    record LeaveAsked() implements NodeEvent {}
+
+    /** The administrator wants the daemon restarted, and nothing else. */
+    record RestartAsked() implements NodeEvent {}
+
+    /** The time asked for with {@link NodeEffect.WakeAt} has come. */
+    record Woken() implements NodeEvent {}
+}

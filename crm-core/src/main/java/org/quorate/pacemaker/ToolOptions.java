@@ -1,0 +1,162 @@
+package org.quorate.pacemaker;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.quorate.model.Suggestion;
+
+/**
+ * The options of a command, as {@code getopt_long} and GLib read them: {@code -n x}, {@code -nx},
+ * {@code -Gqn x}, {@code --name x}, {@code --name=x}.
+ */
+final class ToolOptions {
+
+    /** Whether a value comes after an option. */
+    enum Value {
+        NONE, GIVEN,
+        /** What comes next is its value unless it is an option too. */
+        PERHAPS
+    }
+
+    private record Option(String name, Value value) {}
+
+    /** By {@code -n} and by {@code --name}. */
+    private final Map<String, Option> options = new TreeMap<>();
+
+    private ToolOptions() {}
+
+    /** Those that all commands have. */
+    static ToolOptions common() {
+        return new ToolOptions().with(Value.NONE, "verbose", "-V").with(Value.NONE, "help", "-?")
+                .with(Value.NONE, "version", "-$");
+    }
+
+    /** All spellings in order, those with a value marked. */
+    String help() {
+        return options.entrySet().stream()
+                .map(entry -> entry.getKey() + (entry.getValue().value() == Value.NONE ? "" : " ..."))
+                .collect(Collectors.joining("  "));
+    }
+
+    /** An option that stands alone, with its other spellings. */
+    ToolOptions flag(String name, String... spellings) {
+        return with(Value.NONE, name, spellings);
+    }
+
+    /** An option with a value, with its other spellings. */
+    ToolOptions value(String name, String... spellings) {
+        return with(Value.GIVEN, name, spellings);
+    }
+
+    ToolOptions with(Value value, String name, String... spellings) {
+        var option = new Option(name, value);
+        options.put("--" + name, option);
+        for (var spelling : spellings) {
+            options.put(spelling, option);
+        }
+        return this;
+    }
+
+    /** What was given. */
+    record Given(Map<String, List<String>> values, List<String> rest) {
+
+        boolean has(String name) {
+            return values.containsKey(name);
+        }
+
+        /** The last value of an option. */
+        Optional<String> text(String name) {
+            return Optional.ofNullable(values.get(name)).map(List::getLast);
+        }
+
+        String needed(String name) {
+            return text(name).filter(value -> !value.isEmpty()).orElseThrow(() -> new Refused(
+                    ExitStatus.USAGE, "--" + name + " is missing"));
+        }
+
+        /** The one of these options that was given, or the first where none was. */
+        String oneOf(String... names) {
+            var given = List.of(names).stream().filter(this::has).toList();
+            if (given.size() > 1) {
+                throw new Refused(ExitStatus.USAGE, "--" + String.join(" and --", given)
+                        + " do not go together");
+            }
+            return given.isEmpty() ? names[0] : given.getFirst();
+        }
+    }
+
+    /** Throws {@link Refused} where an option is not known or has no value; other words are kept. */
+    Given parse(List<String> arguments) {
+        var given = new Given(new TreeMap<>(), new ArrayList<>());
+        var words = new ArrayList<>(arguments);
+        while (!words.isEmpty()) {
+            var word = words.removeFirst();
+            if (word.equals("--")) {
+                given.rest().addAll(words);
+                words.clear();
+            } else if (word.startsWith("--")) {
+                parseLong(word, words, given);
+            } else if (word.startsWith("-") && word.length() > 1) {
+                parseShort(word, words, given);
+            } else {
+                given.rest().add(word);
+            }
+        }
+        return given;
+    }
+
+    private void parseLong(String word, List<String> next, Given given) {
+        int equals = word.indexOf('=');
+        var name = equals < 0 ? word : word.substring(0, equals);
+        var option = option(name);
+        if (equals < 0) {
+            add(given, option, valueOf(name, option, next));
+        } else if (option.value() == Value.NONE) {
+            throw new Refused(ExitStatus.USAGE, name + " takes no value");
+        } else {
+            add(given, option, word.substring(equals + 1));
+        }
+    }
+
+    /** One letter after the other; the first with a value has all that is left. */
+    private void parseShort(String word, List<String> next, Given given) {
+        for (int i = 1; i < word.length(); i++) {
+            var name = "-" + word.charAt(i);
+            var option = option(name);
+            if (option.value() != Value.NONE && i + 1 < word.length()) {
+                add(given, option, word.substring(i + 1));
+                return;
+            }
+            add(given, option, valueOf(name, option, next));
+        }
+    }
+
+    private Option option(String name) {
+        var option = options.get(name);
+        if (option == null) {
+            throw new Refused(ExitStatus.USAGE, "there is no option " + name
+                    + (name.startsWith("--") ? Suggestion.hint(name, options.keySet()) : ""));
+        }
+        return option;
+    }
+
+    private static String valueOf(String name, Option option, List<String> next) {
+        return switch (option.value()) {
+            case NONE -> "";
+            case PERHAPS -> next.isEmpty() || next.getFirst().startsWith("-") ? "" : next.removeFirst();
+            case GIVEN -> {
+                if (next.isEmpty()) {
+                    throw new Refused(ExitStatus.USAGE, name + " needs a value");
+                }
+                yield next.removeFirst();
+            }
+        };
+    }
+
+    private static void add(Given given, Option option, String value) {
+        given.values().computeIfAbsent(option.name(), _ -> new ArrayList<>()).add(value);
+    }
+}

@@ -1,0 +1,17 @@
+package org.quorate.policy.outcome;
+
+import java.util.List;
+import org.quorate.policy.Plan;
+import org.quorate.policy.cluster.Cluster;
+
+/** From the working set, its orderings applied, to the plan. */
+public final class PlanAssembly {
+
+    private PlanAssembly() {}
+
+    public static Plan plan(Cluster cluster) {
+        var graph = Graph.of(cluster.actions().all());
+        var because = new Because(cluster);
+        return new Plan(graph.steps(because), Changes.of(cluster, because), List.copyOf(cluster.warnings()));
+    }
+}

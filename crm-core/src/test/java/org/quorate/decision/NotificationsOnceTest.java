@@ -1,0 +1,64 @@
+package org.quorate.decision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.state.Story.n;
+import static org.quorate.state.Story.r;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.state.Action;
+import org.quorate.state.Command;
+import org.quorate.state.Story;
+import org.quorate.state.Transition;
+import org.quorate.state.Work;
+
+class NotificationsOnceTest {
+
+    private final Story story = Story.ofUpgraded(2);
+
+    @BeforeEach
+    void aPromotionIsUnderWay() {
+        story.configure(Story.primitive("a"), Story.clone("c", "a", "promotable", "true", "notify", "true"));
+        Settling.settle(story, run -> run.isProbe() ? 7 : 0);
+        story.apply(new Command.SetAttributes("score", n("n1"), new TreeMap<>(Map.of("master-a", "5")),
+                Story.NOON));
+        var first = Scheduler.schedule(story.state(), Story.NOON).transition();
+        story.apply(new Command.AdoptTransition(first, Story.NOON));
+        assertThat(notifications(first, "pre")).hasSize(2);
+        notifications(first, "pre").forEach(action -> story.apply(Story.result(action, 0)));
+
+    }
+
+    /** Agents write attributes while they promote, and each makes the DC decide again. */
+    @Test
+    void aDecisionMeanwhileAnnouncesItNoSecondTime() {
+        var second = Scheduler.schedule(story.state(), Story.NOON).transition();
+
+        assertThat(notifications(second, "pre")).isEmpty();
+        assertThat(notifications(second, "post")).hasSize(2)
+                .allMatch(action -> isOf(action, "promote"));
+    }
+
+    @Test
+    void allHearOfItThoughItIsWantedNoMore() {
+        story.apply(story.edit(new ConfigurationEdit.SetMeta(r("c"), "target-role", "Unpromoted")));
+
+        var second = Scheduler.schedule(story.state(), Story.NOON).transition();
+
+        assertThat(notifications(second, "post")).filteredOn(action -> isOf(action, "promote")).hasSize(2);
+        assertThat(notifications(second, "post")).filteredOn(action -> isOf(action, "demote")).hasSize(2);
+    }
+
+    private static boolean isOf(Action action, String operation) {
+        return action.work() instanceof Work.Run run && operation.equals(run.told().get("notify_operation"));
+    }
+
+    private static List<Action> notifications(Transition transition, String type) {
+        return transition.actions().stream().filter(action -> action.work() instanceof Work.Run run
+                && run.task() == Work.Task.NOTIFY && type.equals(run.told().get("notify_type"))).toList();
+    }
+}

@@ -1,0 +1,32 @@
+package org.quorate.crmsh.keepalived;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.membership.NodeName;
+
+/** What keepalived is told on one node. */
+record NodeConf(NodeName node, String file, List<Statement> statements) {
+
+    NodeConf {
+        statements = List.copyOf(statements);
+    }
+
+    Stream<Statement> all(String keyword) {
+        return statements.stream().filter(statement -> statement.is(keyword));
+    }
+
+    /** The block of that keyword and name; newer versions drop the {@code vrrp_} of some keywords. */
+    Optional<Statement> named(String keyword, String name) {
+        return statements.stream()
+                .filter(statement -> statement.is(keyword) || ("vrrp_" + statement.keyword()).equals(keyword))
+                .filter(statement -> statement.argument(0).filter(word -> word.text().equals(name))
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** The last line of {@code global_defs} with that keyword. */
+    Optional<Statement> global(String keyword) {
+        return all("global_defs").flatMap(block -> block.all(keyword)).reduce((_, later) -> later);
+    }
+}

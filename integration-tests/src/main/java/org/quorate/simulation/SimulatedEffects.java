@@ -1,0 +1,149 @@
+package org.quorate.simulation;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.quorate.agent.AgentAction;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.AgentOutcome;
+import org.quorate.dc.DcEvent;
+import org.quorate.membership.lease.HeartbeatEvent;
+import org.quorate.node.AskingToJoin;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEffect.GuardUntil;
+import org.quorate.node.NodeEvent;
+import org.quorate.state.ActionId;
+import org.quorate.state.Command;
+import org.quorate.state.Outcome;
+import org.quorate.state.Work;
+
+/** Does what the pure side wants done, as {@code Effects} of the daemon. */
+final class SimulatedEffects {
+
+    private static final long LIMIT = 30_000_000_000L;
+    private static final long BRIEF_LIMIT = 3_000_000_000L;
+    private static final long LOOK_EVERY = 10_000_000L;
+
+    private final Daemon daemon;
+    private final Machine machine;
+    private final Executor executor;
+    private final PromotionScores scores;
+    private final Map<Long, ActionId> questions = new HashMap<>();
+    private GuardUntil guard = new GuardUntil(GuardUntil.NOTHING);
+
+    SimulatedEffects(Daemon daemon) {
+        this.daemon = daemon;
+        this.machine = daemon.machine();
+        this.executor = new Executor(machine, daemon.life());
+        this.scores = new PromotionScores(daemon);
+    }
+
+    void propose(long number, Command command) {
+        daemon.submit(machine.world().seams().proposed(daemon, command), limit(command),
+                answer -> daemon.brain().offer(new DcEvent.ProposalEnded(number,
+                        answer instanceof Answer.Agreed agreed
+                                && !(agreed.outcome() instanceof Outcome.Refused)
+                                        ? DcEvent.Answer.TOOK_EFFECT
+                                        : DcEvent.Answer.CAME_TO_NOTHING)));
+    }
+
+    void perform(NodeEffect effect) {
+        switch (effect) {
+            case NodeEffect.RunAction(var action, var call) when stoodStill(call) ->
+                daemon.brain().offer(new NodeEvent.ActionEnded(action,
+                        new AgentOutcome.CouldNotRun("stood still"), Duration.ZERO));
+            case NodeEffect.RunAction(var action, var call) -> {
+                machine.world().begins(machine, action, call);
+                executor.run(action, call, AgentRun.Purpose.ORDERED,
+                        (outcome, took) -> {
+                            machine.world().ended(machine, call, outcome);
+                            scores.ended(call, outcome);
+                            daemon.brain().offer(new NodeEvent.ActionEnded(action, outcome, took));
+                        });
+            }
+            case NodeEffect.KillAction(var action) -> executor.cancel(action);
+            case NodeEffect.RunFence(var action, var fence) -> fence(action, fence);
+            case NodeEffect.StartMonitor(var ticket, var call, var interval) ->
+                executor.watch(ticket, call, interval, (outcome, took) -> {
+                    machine.world().ended(machine, call, outcome);
+                    scores.ended(call, outcome);
+                    daemon.brain().offer(new NodeEvent.MonitorReported(ticket, outcome, took));
+                });
+            case NodeEffect.CancelMonitor(var ticket) -> executor.unwatch(ticket);
+            case NodeEffect.Submit submit when submit.command() instanceof Command.NodeJoined ->
+                submitWhenAllowed(submit, machine.clock().boot() + AskingToJoin.LIMIT.toNanos());
+            case NodeEffect.Submit submit -> submit(submit);
+            case NodeEffect.Ask(var action, var question) -> {
+                machine.world().happened(Happening.TAKEOVER_WAITED);
+                questions.put(question.id(), action);
+                daemon.heart().post(
+                        new HeartbeatEvent.Asked(machine.world().seams().asked(daemon, question)));
+            }
+            case NodeEffect.Withdraw(var question) -> {
+                questions.remove(question);
+                daemon.heart().post(new HeartbeatEvent.Withdrawn(question));
+            }
+            case NodeEffect.TakeIncarnation(var incarnation) ->
+                daemon.heart().post(new HeartbeatEvent.IncarnationTaken(incarnation));
+            case NodeEffect.GuardUntil until -> {
+                guard = until;
+                machine.guardian().until(until.bootNanos(), daemon.life().number());
+            }
+            case NodeEffect.Isolate(var chains, var deadline) -> chains.forEach(chain -> executor
+                    .isolate(chain, deadline,
+                            resource -> daemon.brain().offer(new NodeEvent.Isolated(resource, "let go"))));
+            case NodeEffect.Exit(var why) -> machine.exit(why);
+            case NodeEffect.WakeAt _,NodeEffect.Say _ ->
+                throw new IllegalStateException("done by the loop");
+        }
+    }
+
+    private void fence(ActionId action, Work.Fence fence) {
+        var world = machine.world();
+        long asked = world.agenda().now();
+        world.powerSwitch().reboot(fence.device(), world.machine(fence.target()), fence.timeout(),
+                outcome -> daemon.life().run(() -> daemon.brain().offer(new NodeEvent.ActionEnded(action,
+                        outcome, Duration.ofNanos(world.agenda().now() - asked)))));
+    }
+
+    /** As the daemon's {@code Admission} does. */
+    private void submitWhenAllowed(NodeEffect.Submit submit, long until) {
+        var view = daemon.heart().state().view(machine.clock().boot());
+        if (AskingToJoin.isAllowed(machine.name(), daemon.standings().voters(), view)) {
+            submit(submit);
+        } else if (machine.clock().boot() < until) {
+            daemon.life().in(LOOK_EVERY, () -> submitWhenAllowed(submit, until));
+        } else {
+            machine.world().happened(Happening.NOT_ADMITTED);
+            daemon.brain().offer(new NodeEvent.NotAnswered(submit,
+                    "it hears no majority of voters, or is behind the log"));
+        }
+    }
+
+    private void submit(NodeEffect.Submit submit) {
+        daemon.submit(submit.command(), limit(submit.command()),
+                answer -> daemon.brain().offer(switch (answer) {
+                    case Answer.Agreed(var outcome) -> new NodeEvent.Answered(submit, outcome);
+                    case Answer.NotTaken(var why) -> new NodeEvent.NotAnswered(submit, why);
+                    case Answer.Unknown(var why) -> new NodeEvent.NotAnswered(submit, why);
+                }));
+    }
+
+    private boolean stoodStill(AgentCall call) {
+        return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE)
+                && guard.hasPassed(machine.clock().boot())
+                && !machine.world().seams().guardianSparesTheDaemon();
+    }
+
+    void takeoverCleared(long question) {
+        var action = questions.remove(question);
+        if (action != null) {
+            machine.world().happened(Happening.TAKEOVER_CLEARED);
+            daemon.brain().offer(new NodeEvent.TakeoverCleared(action, question));
+        }
+    }
+
+    private static long limit(Command command) {
+        return command.isOfTheMoment() ? BRIEF_LIMIT : LIMIT;
+    }
+}
