@@ -1,8 +1,10 @@
 package org.quorate.state;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.model.Role;
 
 /**
@@ -15,6 +17,9 @@ final class MonitorResults {
     private static final int RUNNING_PROMOTED = 8;
     private static final int DEGRADED = 190;
     private static final int DEGRADED_PROMOTED = 191;
+    /** The operations that set or find an instance's role. */
+    private static final Set<String> ROLE_OPERATIONS = Set.of("start_0", "promote_0", "demote_0",
+            "monitor_0");
 
     private MonitorResults() {}
 
@@ -89,6 +94,11 @@ final class MonitorResults {
         var role = Results.roleBefore(known);
         var operation = changed.operation();
         var recorded = known.withOperation(operation, withDigestOf(known, changed));
+        if (wasFoundPromoted(known)) {
+            return isFine(Role.UNPROMOTED, changed.result().exit())
+                    ? recorded
+                    : Results.counted(recorded, operation, changed.result());
+        }
         if (!isFine(role, changed.result().exit())) {
             var counted = Results.counted(recorded, operation, changed.result());
             return known.activity() instanceof Activity.StopFailed
@@ -101,6 +111,20 @@ final class MonitorResults {
         return recorded.withActivity(otherFailure(recorded, role)
                 .<Activity>map(other -> new Activity.Failing(role, other))
                 .orElse(new Activity.Active(role)));
+    }
+
+    /**
+     * Whether a monitor has found an instance promoted that the cluster left unpromoted. Its monitors still
+     * expect it unpromoted, and it is recovered whatever they say next.
+     */
+    private static boolean wasFoundPromoted(ResourceOnNode known) {
+        return known.activity() instanceof Activity.Failing(var role, var failed) && role == Role.PROMOTED
+                && isRecurring(failed) && known.operations().entrySet().stream()
+                        .filter(entry -> ROLE_OPERATIONS.contains(entry.getKey()))
+                        .max(Comparator.comparing(entry -> entry.getValue().action()))
+                        .filter(last -> !last.getKey().equals("promote_0")
+                                && isFine(Role.UNPROMOTED, last.getValue().exit()))
+                        .isPresent();
     }
 
     /** A change does not repeat with which definition the monitor runs. */
