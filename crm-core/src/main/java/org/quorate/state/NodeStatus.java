@@ -88,6 +88,11 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
 
     /** What makes the resources of a node harmless when its daemon cannot act. */
     public enum Isolation {
-        NONE, GUARDIAN, WATCHDOG
+        NONE, GUARDIAN, WATCHDOG,
+        /**
+         * For an {@link Owner} only: the target of a live migration that has not run migrate_from yet. No
+         * guardian or watchdog covers the resource, and it can arrive even after a reboot.
+         */
+        ARRIVING
     }
 }

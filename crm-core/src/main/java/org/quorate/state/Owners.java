@@ -69,9 +69,13 @@ public final class Owners {
      * to it: that may have arrived before its daemon knows, or has armed a watchdog.
      */
     static Isolation isolationOf(ClusterState state, Run run) {
+        if (run.task() == Work.Task.MIGRATE_FROM) {
+            return Isolation.ARRIVING;
+        }
         var node = state.nodes().get(run.node());
         return node != null && node.incarnation().equals(run.incarnation())
-                && run.task() != Work.Task.MIGRATE_FROM ? node.traits().isolation() : Isolation.NONE;
+                ? node.traits().isolation()
+                : Isolation.NONE;
     }
 
     /** Its node has taken over what was handed to it, and can end that like anything that it has started. */
@@ -303,6 +307,13 @@ public final class Owners {
     static ClusterState without(ClusterState state, NodeName node) {
         return everywhere(state, status -> status
                 .withOwners(status.owners().stream().filter(owner -> !owner.node().equals(node)).toList()));
+    }
+
+    /** The machine has rebooted. It can only have what a live migration has brought since. */
+    static ClusterState rebooted(ClusterState state, NodeName node) {
+        return everywhere(state, status -> status.withOwners(status.owners().stream()
+                .filter(owner -> !owner.node().equals(node) || owner.isolation() == Isolation.ARRIVING)
+                .toList()));
     }
 
     /** Nothing of that incarnation runs any more. */

@@ -58,7 +58,7 @@ final class Presences {
     private static ClusterState over(ClusterState state, NodeStatus known, Command.NodeJoined joined) {
         var after = gone(state, joined.node(), known.incarnation());
         return joined.traits().boot().isAnotherThan(known.traits().boot())
-                ? Owners.without(after, joined.node())
+                ? Owners.rebooted(after, joined.node())
                 : after;
     }
 

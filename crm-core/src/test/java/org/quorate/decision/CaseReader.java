@@ -306,7 +306,8 @@ final class CaseReader {
                     Role.STARTED, Duration.ofSeconds(20));
             default -> new Work.Run(node, incarnation, resource, Work.Task.valueOf(words[2].toUpperCase(
                     java.util.Locale.ROOT)), Duration.ZERO,
-                    words[2].equals("stop") ? Role.STOPPED : Role.STARTED, Duration.ofSeconds(20));
+                    words[2].equals("stop") ? Role.STOPPED : Role.STARTED, Duration.ofSeconds(20),
+                    options(words, 5));
         };
         var after = new ArrayList<ActionId>();
         for (int i = 5; i < words.length; i++) {

@@ -34,6 +34,7 @@ final class HouseRules {
             Map.entry("state", Set.of("model", "rules", "agent")),
             Map.entry("transition", Set.of("model", "rules", "agent", "state")),
             Map.entry("decision", Set.of("model", "rules", "agent", "state", "transition", "cib", "policy")),
+            Map.entry("history", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("dc", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("node", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("pacemaker",

@@ -54,12 +54,12 @@ class MigrationTest {
     void untilItIsTakenOnlyFencingEndsWhatMayHaveArrived() {
         migrate();
         story.ended(1, 0);
-        assertThat(isolationOfTheTarget()).isEqualTo(Isolation.NONE);
+        assertThat(isolationOfTheTarget()).isEqualTo(Isolation.ARRIVING);
 
         story.ended(2, 0);
 
         assertThat(isolationOfTheTarget()).isEqualTo(story.node("n2").traits().isolation())
-                .isNotEqualTo(Isolation.NONE);
+                .isNotEqualTo(Isolation.ARRIVING);
     }
 
     private Isolation isolationOfTheTarget() {
@@ -102,5 +102,26 @@ class MigrationTest {
         assertThat(story.activity("db", "n1")).isEqualTo(new Activity.Active(Role.STARTED));
         assertThat(story.resource("db").on(n("n1")).operations()).containsOnlyKeys("start_0");
         assertThat(story.state().progress().ending(action)).contains(Progress.Ending.FAILED);
+    }
+
+    /** The source may have reached the machine after it booted. */
+    @Test
+    void aTargetThatRebootedStaysAPossibleOwnerUntilItIsProbed() {
+        var first = Story.ofMembers(1).started("n1", 1, "db");
+        first.apply(Story.joined("n2", 1, booted("first")));
+        first.adopt(fresh(half(Task.MIGRATE_TO, "n1")), fresh(half(Task.MIGRATE_FROM, "n2"), 1));
+        first.ended(1, 0);
+
+        first.apply(Story.joined("n2", 2, booted("second")));
+        assertThat(first.owners("db")).isEqualTo("n1#1 n2#1(lost)");
+
+        first.adopt(fresh(Story.probe("n2", 2, "db")));
+        first.ended(1, 7);
+        assertThat(first.owners("db")).isEqualTo("n1#1");
+    }
+
+    private static NodeStatus.Traits booted(String boot) {
+        return new NodeStatus.Traits(NodeStatus.Kind.NODE, Isolation.GUARDIAN, FeatureLevel.NEWEST,
+                new Boot("machine", boot));
     }
 }

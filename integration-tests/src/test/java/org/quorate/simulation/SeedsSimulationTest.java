@@ -105,6 +105,17 @@ class SeedsSimulationTest {
         assertThat(result.broken()).as(found).isEmpty();
     }
 
+    /** The same, for seeds with live migration and slow decisions. */
+    @ParameterizedTest
+    @CsvSource({"930004637, 2+1, 'a migration target rebooted, received the service and was no owner'",
+            "930004472, 3, 'a monitor wrongly said promoted, and its next success counted as a failure'"})
+    void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape, String found) {
+        var result = Simulation.run(Scenario.draw(seed, Shape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),
+                Trace.Reader.NOBODY);
+
+        assertThat(result.broken()).as(found).isEmpty();
+    }
+
     @Test
     void everyKindOfTroubleIsDrawn() {
         var kinds = new HashSet<Class<?>>();

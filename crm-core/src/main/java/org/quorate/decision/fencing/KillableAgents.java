@@ -50,7 +50,7 @@ public final class KillableAgents {
         return !owner.isEndedByFencingAlone() && switch (owner.isolation()) {
             case WATCHDOG -> true;
             case GUARDIAN -> isKillable(resource, options);
-            case NONE -> false;
+            case NONE, ARRIVING -> false;
         };
     }
 

@@ -47,6 +47,7 @@ final class Order {
         order.edges.addAll(steps.edges());
         order.addCarried();
         order.addAfterFlight();
+        order.addAfterMigrations();
         order.addClaims(new Drafts(all), fences);
         order.addCancels();
         order.addRemovals();
@@ -94,6 +95,20 @@ final class Order {
             if (Steps.changes(draft.work())) {
                 changing.stream().filter(first -> isTied(first.work(), draft.work()))
                         .forEach(first -> add(first, draft, Strength.CONSTRAINT));
+            }
+        }
+    }
+
+    /**
+     * The target of a running migrate_to is fenced after that has ended. Fenced earlier, the machine could
+     * boot and receive the resource when it is no possible owner any more.
+     */
+    private void addAfterMigrations() {
+        for (var first : all) {
+            if (first.isCarried() && first.work() instanceof Run run && run.task() == Task.MIGRATE_TO) {
+                all.stream().filter(then -> then.work() instanceof Work.Fence fence
+                        && fence.target().value().equals(run.told().get(Run.TARGET)))
+                        .forEach(then -> add(first, then, Strength.SAFETY));
             }
         }
     }
