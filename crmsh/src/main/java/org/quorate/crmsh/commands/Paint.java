@@ -8,12 +8,17 @@ record Paint(boolean isOn) {
     /** What a colour says. */
     enum Tone {
 
-        GOOD("32"), BAD("31;1"), WARNING("33"), QUIET("2"), STRONG("1");
+        GOOD("32"), BAD("31;1"), WARNING("33"), QUIET("2"), STRONG("1"), KEYWORD("33"), NAME("36"), SCORE(
+                "35");
 
         private final String code;
 
         Tone(String code) {
             this.code = code;
+        }
+
+        String around(String text) {
+            return "\u001b[" + code + "m" + text + "\u001b[0m";
         }
     }
 
@@ -33,6 +38,6 @@ record Paint(boolean isOn) {
     /** The text with nothing in it that steers a terminal but the colour. */
     String as(Tone tone, String text) {
         var shown = Printable.line(text);
-        return isOn && !text.isEmpty() ? "\u001b[" + tone.code + "m" + shown + "\u001b[0m" : shown;
+        return isOn && !text.isEmpty() ? tone.around(shown) : shown;
     }
 }

@@ -11,6 +11,16 @@ public interface Screen {
     /** One line of what went wrong (standard error); may hold newlines. */
     void errorLine(String text);
 
+    /**
+     * Runs a command that asks nothing. Its output goes to a pager if it is taller than the terminal. A screen
+     * without a keyboard or without colours uses no pager.
+     *
+     * @param pager a shell command; empty for $PAGER, else less, else more
+     */
+    default void paged(String pager, Runnable command) {
+        command.run();
+    }
+
     /** Empties the screen; where it is no terminal, an empty line. */
     void clear();
 

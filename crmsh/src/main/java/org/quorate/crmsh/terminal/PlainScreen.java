@@ -26,6 +26,7 @@ final class PlainScreen implements Screen, AutoCloseable {
     private final Charset charset;
     private final PrintStream out;
     private final PrintStream err;
+    private final Pager pager;
     private CommandLine.Colours colours = CommandLine.Colours.AUTO;
 
     PlainScreen(Map<String, String> environment) {
@@ -34,6 +35,7 @@ final class PlainScreen implements Screen, AutoCloseable {
                 System.getProperty("stdout.encoding", System.getProperty("native.encoding", "UTF-8")));
         out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, charset);
         err = new PrintStream(new FileOutputStream(FileDescriptor.err), false, charset);
+        pager = new Pager(environment, charset, text -> print(out, text));
     }
 
     private static Charset charset(String name) {
@@ -46,7 +48,12 @@ final class PlainScreen implements Screen, AutoCloseable {
 
     @Override
     public void line(String text) {
-        print(out, text);
+        pager.line(text);
+    }
+
+    @Override
+    public void paged(String program, Runnable command) {
+        pager.during(program, traits(), command);
     }
 
     @Override

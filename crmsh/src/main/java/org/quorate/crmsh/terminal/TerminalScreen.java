@@ -18,16 +18,25 @@ final class TerminalScreen implements Screen {
 
     private final Terminal terminal;
     private final PlainScreen plain;
+    private final Pager pager;
 
     TerminalScreen(Terminal terminal, PlainScreen plain) {
         this.terminal = terminal;
         this.plain = plain;
+        pager = new Pager(System.getenv(), terminal.encoding(), text -> {
+            terminal.writer().println(text);
+            terminal.flush();
+        });
     }
 
     @Override
     public void line(String text) {
-        terminal.writer().println(text);
-        terminal.flush();
+        pager.line(text);
+    }
+
+    @Override
+    public void paged(String program, Runnable command) {
+        pager.during(program, traits(), command);
     }
 
     @Override
