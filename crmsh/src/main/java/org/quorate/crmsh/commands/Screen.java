@@ -12,8 +12,8 @@ public interface Screen {
     void errorLine(String text);
 
     /**
-     * Runs a command that asks nothing. Its output goes to a pager if it is taller than the terminal. A screen
-     * without a keyboard or without colours uses no pager.
+     * Runs a command that asks nothing. Its output goes to a pager if it is taller than the terminal.
+     * A screen without a keyboard or without colours uses no pager.
      *
      * @param pager a shell command; empty for $PAGER, else less, else more
      */
