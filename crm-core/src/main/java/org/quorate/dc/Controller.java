@@ -15,27 +15,29 @@ import org.quorate.state.NodeStatus;
 import org.quorate.transition.Readiness;
 
 /**
- * The designated controller. It runs on every node and acts on the one that leads the log: it declares nodes
- * lost, decides what should run where, and has its decisions adopted. Everything it knows is in the log, so
- * that the next DC goes on where this one stopped.
+ * The designated controller (DC). It runs on every node, but acts only on the leader of the log. It declares
+ * nodes lost, computes transitions and proposes them. All its knowledge is in the log, so the next DC
+ * continues where this one stopped.
  */
 public final class Controller {
 
     /** Leadership is not handed over more often than this. */
     static final Duration TRANSFER_PAUSE = Duration.ofSeconds(10);
 
-    /** How long all must have been quiet before leadership moves away from busy nodes. */
+    /** How long the cluster must be idle before leadership moves away from a busy node. */
     static final Duration QUIET = Duration.ofMillis(500);
 
-    /** When a proposal came to nothing and nothing else has happened, the next try comes after this. */
+    /** The delay before a failed proposal is retried, if nothing else has happened. */
     static final Duration RETRY = Duration.ofMillis(100);
 
-    /** So many times as long as a decision took the DC rests before it looks for what time has brought. */
+    /**
+     * The pause before a timer may trigger the next decision, as a multiple of the last decision's duration.
+     */
     private static final int REST = 2;
 
     private Controller() {}
 
-    /** What follows from an event. */
+    /** The new state and the effects of an event. */
     public record Step(DcState state, List<DcEffect> effects) {
 
         public Step {
@@ -53,16 +55,16 @@ public final class Controller {
         };
     }
 
-    /** Attributes of nodes void no transition, and may call for another all the same. */
+    /** A changed node attribute does not invalidate a transition, but needs a new decision. */
     private static DcState applied(DcState state, ClusterState cluster, Instant now) {
         var after = state.withCluster(cluster);
         return Attributes.areSame(state.cluster(), cluster) ? after : after.decided(after.considered(), now);
     }
 
     /**
-     * The step when it has taken so long, until {@code now}: what only waits is looked at again after a rest,
-     * {@link #REST} times as long. In big clusters and on busy machines the DC would else decide without a
-     * pause, and tell the log each time of all that is under way.
+     * Delays the next timed decision until {@link #REST} times {@code took} after {@code now}. Otherwise the
+     * DC of a big cluster or on a busy machine would decide without a pause. Each time it would write all
+     * actions in flight to the log.
      */
     public static Step paced(Step step, Duration took, Instant now) {
         var soonest = now.plus(took.multipliedBy(REST));
@@ -89,7 +91,7 @@ public final class Controller {
         return new Step(step.state(), effects);
     }
 
-    /** Its daemon is being restarted; its silence is told again as long as it lasts. */
+    /** Whether its daemon is in a planned restart. Its silence is reported again as long as it lasts. */
     private static boolean isExpectedBack(NodeStatus node, Instant now) {
         return node.presence() == NodeStatus.Presence.RESTARTING
                 && now.isBefore(node.since().plus(Command.NodeRestarting.WINDOW));
@@ -108,8 +110,8 @@ public final class Controller {
     }
 
     /**
-     * What took effect, or came to nothing, is looked at in the light of the news; without news a little
-     * later.
+     * Decides again after a proposal has ended. If it failed and the state is unchanged, it waits a moment
+     * first.
      */
     private static Step proposalEnded(DcState state, DcEvent.ProposalEnded ended, Instant now) {
         if (!state.open().contains(ended.proposal())) {
@@ -154,16 +156,16 @@ public final class Controller {
         return new Step(considered.proposed(number), effects);
     }
 
-    /** Time alone asks for a new look no more often than this. */
+    /** A timer triggers a decision at most once per {@link #RETRY}. */
     private static Instant notSoonerThan(Instant now, Instant wanted) {
         var soonest = now.plus(RETRY);
         return wanted.isBefore(soonest) ? soonest : wanted;
     }
 
     /**
-     * A result that was expected changes no plan: what comes after it is in the adopted one. When all has
-     * ended there may be more to do. An entry without effect, such as a refused proposal, is no reason:
-     * each look because of it could make another.
+     * Whether a new decision is needed. An expected result needs none, because the adopted transition covers
+     * what follows. A completed transition needs one. An entry without effect, such as a refused proposal,
+     * needs none: each such decision could cause another such entry.
      */
     private static boolean mayHaveChanged(DcState state, Instant now) {
         return !now.isBefore(state.nextLook())
@@ -178,7 +180,10 @@ public final class Controller {
                 && Seat.better(state.cluster(), state.self()).isPresent();
     }
 
-    /** Nothing to decide. When the DC sits where services run and another place is free, it moves there. */
+    /**
+     * No transition is needed. If the DC's node runs services and another node is free, leadership moves
+     * there.
+     */
     private static Step atRest(DcState state, Instant now) {
         var effects = new ArrayList<DcEffect>();
         var wake = state.nextLook();

@@ -13,15 +13,13 @@ public sealed interface DcEvent {
 
     record LeadershipChanged(Leadership leadership) implements DcEvent {}
 
-    /**
-     * A majority of voters, asked then, has heard nothing of this incarnation for dead-after, or it is stuck.
-     */
+    /** A majority of voters has not heard from this incarnation for failure-detection, or it is stuck. */
     record NodeSilent(NodeName node, Incarnation incarnation, String why) implements DcEvent {}
 
     /** The proposal of that number was answered. */
     record ProposalEnded(long proposal, Answer answer) implements DcEvent {}
 
-    /** What came of a proposal. */
+    /** The result of a proposal. */
     enum Answer {
         TOOK_EFFECT, CAME_TO_NOTHING
     }

@@ -11,11 +11,11 @@ import org.quorate.state.ClusterState;
  * What the controller remembers between events.
  *
  * @param cluster the newest applied state
- * @param open numbers of unanswered proposals of transitions; at most one
+ * @param open the numbers of unanswered transition proposals; at most one
  * @param lastNumber the last number given to a proposal
- * @param considered up to where this DC has decided
+ * @param considered the state of this DC's last decision
  * @param nextLook when time alone may change the decision
- * @param moved when leadership was last handed over, or asked to be
+ * @param moved when a transfer of leadership was last made or requested
  */
 public record DcState(NodeName self, Office office, ClusterState cluster, Set<Long> open, long lastNumber,
         Considered considered, Instant nextLook, Instant moved) {
@@ -35,10 +35,10 @@ public record DcState(NodeName self, Office office, ClusterState cluster, Set<Lo
     }
 
     /**
-     * What a decision was made from.
+     * Identifies the state that a decision was based on.
      *
-     * @param index of the state; -1 for no decision yet
-     * @param transition the adopted one
+     * @param index the log index of the state; -1 before the first decision
+     * @param transition the id of the adopted transition
      * @param ended how many of its actions had ended
      */
     public record Considered(long index, long transition, int ended) {

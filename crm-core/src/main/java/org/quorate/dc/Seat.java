@@ -12,15 +12,15 @@ import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Presence;
 
 /**
- * Where the DC should sit: where the services do not, so that the death of a busy node is not also an
- * election.
+ * Chooses a node without services for the DC, so that the loss of a busy node does not also need an election.
  */
 final class Seat {
 
     private Seat() {}
 
     /**
-     * A member that runs nothing at-most-one, when {@code self} runs something; a node before the arbiter.
+     * A member without at-most-one resources, if {@code self} has one. A data node is preferred to the
+     * arbiter.
      */
     static Optional<NodeName> better(ClusterState cluster, NodeName self) {
         if (isFree(cluster, self)) {
@@ -42,7 +42,7 @@ final class Seat {
                         .anyMatch(owner -> owner.node().equals(node)));
     }
 
-    /** Leadership moves when the state has been quiet, and not too often. */
+    /** When leadership may move: after an idle time, and not too soon after the last move. */
     static Instant due(DcState state, Instant now) {
         var quiet = state.cluster().progress().transition().computedAt().plus(Controller.QUIET);
         var pause = state.moved().equals(Instant.MIN) ? now : state.moved().plus(Controller.TRANSFER_PAUSE);

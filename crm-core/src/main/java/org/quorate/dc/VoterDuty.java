@@ -14,26 +14,25 @@ import org.quorate.state.Voter;
 import org.quorate.state.Voters;
 
 /**
- * What the DC does next about a change of voters. Looked at again after each step, by whoever leads then:
- * everything it needs is in the log and in the log's own configuration, so that a change of DC in the middle
- * loses nothing.
+ * The DC's next step in a change of voters. The current leader computes it again after each step. It needs
+ * only the log and the log's own configuration, so a change of DC loses nothing.
  *
- * <p>A voter that goes leaves our list first and the log's replicas after; one that comes has a complete
- * replica before our list has it. So our list is never ahead of the replicas: at any moment its voters are
- * all among them, and at most one replica is no voter.
+ * <p>A leaving voter is removed from the voter list first, then from the log's replicas. A new voter has a
+ * complete replica before it enters the list. So every voter is always a replica, and at most one replica is
+ * not a voter.
  */
 public sealed interface VoterDuty {
 
-    /** Nothing, now. */
+    /** There is nothing to do now. */
     record Nothing() implements VoterDuty {}
 
-    /** The awaited one is not taken in yet, for this reason. */
+    /** The awaited voter cannot be admitted yet. */
     record Waits(String why) implements VoterDuty {}
 
     /**
-     * What membership on this node sees of the voters.
+     * The voters as this node's membership sees them.
      *
-     * @param settled the newest version of the list that has settled, as far as it knows
+     * @param settled the newest version of the list that it knows to have settled
      * @param answering the listed voters that answer it
      */
     record Seen(long settled, SortedSet<NodeName> answering) {
@@ -43,7 +42,7 @@ public sealed interface VoterDuty {
         }
     }
 
-    /** The replicas are to change by one. */
+    /** Add or remove one replica. */
     record ChangePeers(SortedSet<LogPeer> from, SortedSet<LogPeer> to) implements VoterDuty {
 
         public ChangePeers {
@@ -52,7 +51,7 @@ public sealed interface VoterDuty {
         }
     }
 
-    /** A command is to be offered to the log. */
+    /** Propose a command to the log. */
     record Propose(Command command) implements VoterDuty {}
 
     /**
@@ -85,10 +84,12 @@ public sealed interface VoterDuty {
     }
 
     /**
-     * The replica first, then the voter; and either only while the present voters that answer would be a
-     * majority of the larger list by themselves. The newcomer cannot make up for one that is missing: it
-     * votes for no leader before the change of the replicas has reached it, and its answers to heartbeats
-     * count only once it is in the list. So should this leader fail in the middle, the others need it not.
+     * Adds the replica first, then the voter. Both steps require that the current voters that answer are a
+     * majority of the larger list. The others then do not need the new node if this leader fails in the
+     * middle.
+     *
+     * <p>The new node cannot replace a missing voter. It votes for no leader until the change of replicas
+     * reaches it, and its heartbeat answers count only once it is in the list.
      */
     private static VoterDuty takeIn(Voters voters, SortedSet<LogPeer> peers, SortedSet<NodeName> answering,
             Instant now) {
@@ -127,7 +128,7 @@ public sealed interface VoterDuty {
         return left;
     }
 
-    /** Whether there is, or will be, anything to do before the list has settled and nobody is awaited. */
+    /** Whether a change of voters is still in progress. */
     static boolean isOpen(Voters voters, SortedSet<LogPeer> peers) {
         return voters.areKnown()
                 && (!voters.haveSettled() || !voters.awaited().isEmpty()

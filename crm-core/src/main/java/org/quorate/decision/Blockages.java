@@ -18,7 +18,7 @@ import org.quorate.state.Reason;
 import org.quorate.state.Request;
 import org.quorate.state.Work;
 
-/** Collects what is not where it should be, or where the operator asked for it to be. */
+/** Collects the resources that are not where they should be, or not where the operator asked. */
 final class Blockages {
 
     private final Planned planned;
@@ -80,7 +80,7 @@ final class Blockages {
         };
     }
 
-    /** When all that is ordered is done. */
+    /** Whether the resource will run after the transition. */
     private boolean runs(ResourceId id) {
         return started.contains(id) || (!stopped.contains(id) && planned.situation().resource(id)
                 .filter(resource -> !resource.history().activeNodes().isEmpty()).isPresent());

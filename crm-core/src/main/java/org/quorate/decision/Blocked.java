@@ -4,7 +4,7 @@ import java.util.List;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Reason;
 
-/** A resource that is not where it should be, or not as it should be, and that no action will mend now. */
+/** A resource on the wrong node or in the wrong state, which no action can correct now. */
 public record Blocked(ResourceId resource, List<Reason> reasons) {
 
     public Blocked {

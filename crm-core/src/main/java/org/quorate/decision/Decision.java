@@ -10,11 +10,11 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Transition;
 
 /**
- * What the scheduler made of a state.
+ * The scheduler's result for one state.
  *
- * @param transition what to do; carries on what is in flight, under its own ids
+ * @param transition the actions; those in flight keep their ids
  * @param nextLook when time alone will change the decision; {@link Instant#MAX} for never
- * @param expired failures that count no more and may be forgotten
+ * @param expired expired failures, which may be deleted
  */
 public record Decision(Transition transition, List<Placement> placements, List<Blocked> blocked,
         List<ExpiredFailures> expired, Instant nextLook) {

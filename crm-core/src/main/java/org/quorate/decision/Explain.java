@@ -34,8 +34,8 @@ public final class Explain {
     }
 
     /**
-     * Empty for what is not configured. A group is explained by the first of its members that is held back,
-     * else the first.
+     * Empty if the resource is not configured. A group is explained by its first blocked member, else its
+     * first member.
      */
     public static Optional<Explanation> why(ClusterState state, Instant now, ResourceId resource) {
         var decision = Scheduler.schedule(state, now);
@@ -48,9 +48,7 @@ public final class Explain {
         return spot.role() == Role.PROMOTED ? " (promoted)" : "";
     }
 
-    /**
-     * What would keep a resource from a node even when it is asked to move there; empty when nothing would.
-     */
+    /** The reasons why the requested move would not take place; empty if it would. */
     public static List<String> whyNotThere(ClusterState state, Instant now, Command.MoveResource move) {
         var asked = Apply.apply(state, state.position().index() + 1, move);
         if (!(asked.outcome() instanceof Outcome.Refused)) {
@@ -58,7 +56,7 @@ public final class Explain {
             var places = members(state, move.resource()).stream()
                     .flatMap(member -> decision.placement(member).stream())
                     .flatMap(placement -> moved(state, placement).stream()).distinct().toList();
-            // A replica under load lacks something at most moments; the move waits until it has caught up.
+            // A replica under load is usually a little behind. The move waits until it has caught up.
             boolean isBehind = members(state, move.resource()).stream()
                     .flatMap(member -> blocked(decision, member).stream())
                     .anyMatch(reason -> reason.kind() == Reason.Kind.DATA_LOSS
@@ -71,7 +69,9 @@ public final class Explain {
         return List.of();
     }
 
-    /** Of instances that are told apart the promoted one is what moves, if any is. */
+    /**
+     * The node after the move. In a globally unique clone with one promoted instance, that instance moves.
+     */
     private static Optional<NodeName> moved(ClusterState state, Placement placement) {
         return Claims.hasSolePromotion(state, placement.resource())
                 && placement.choice() instanceof Choice.OnEach(var spots, _)
@@ -137,7 +137,7 @@ public final class Explain {
         return result;
     }
 
-    /** Nothing forbids the node, and yet its score is below 0. */
+    /** Explains a node that is not banned but has a negative score. */
     private static Explanation.Other unwanted(Placement placement, Candidate candidate) {
         var forbidding = candidate.influences().stream()
                 .filter(reason -> reason.facts().getOrDefault("score", "")

@@ -9,9 +9,9 @@ import org.quorate.model.ResourceId;
 /**
  * Why a resource is where it is, in words.
  *
- * @param headline where it runs, or should run, and why
- * @param blocked what keeps it from where it should be, each with what to do
- * @param others each other node with why not, and what would allow it
+ * @param headline where it runs or should run, and why
+ * @param blocked what blocks it, each with a remedy
+ * @param others why it is not on each other node, and what would change that
  */
 public record Explanation(ResourceId resource, String headline, List<String> blocked, List<Other> others) {
 
@@ -32,7 +32,7 @@ public record Explanation(ResourceId resource, String headline, List<String> blo
         }
     }
 
-    /** The whole text, a line each. */
+    /** The whole text, line by line. */
     public List<String> lines() {
         var lines = new ArrayList<String>();
         lines.add(headline);
@@ -41,7 +41,7 @@ public record Explanation(ResourceId resource, String headline, List<String> blo
         return List.copyOf(lines);
     }
 
-    /** Only why it is not on these nodes; where it belongs on one of them, the headline. */
+    /** One line for each of these nodes: why it is not there, or the headline if it belongs there. */
     public List<String> about(Collection<NodeName> nodes) {
         var lines = new ArrayList<String>();
         for (var node : nodes) {

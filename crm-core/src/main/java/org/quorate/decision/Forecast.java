@@ -25,8 +25,9 @@ import org.quorate.state.Work.Task;
 import org.quorate.transition.Readiness;
 
 /**
- * What a command would do to the resources that run: the transitions after it are played, and every agent
- * succeeds. What agents do by themselves, such as a new promotion score, is not foreseen.
+ * Predicts what a command would do to running resources. It simulates the following transitions and assumes
+ * that every agent succeeds. It cannot predict what agents do by themselves, such as setting a promotion
+ * score.
  */
 public final class Forecast {
 
@@ -42,8 +43,8 @@ public final class Forecast {
     /**
      * What happens to one resource.
      *
-     * @param interruption how long it does not serve, by what the operations meanwhile took the last
-     *        time; a stop is not recorded and counts as nothing. Empty where it serves on, or never again
+     * @param interruption the time without service, estimated from the last durations of the operations.
+     *     Empty if the service is not interrupted, or does not return
      */
     public record Effect(ResourceId resource, List<Run> steps, Optional<Duration> interruption) {
 
@@ -61,12 +62,12 @@ public final class Forecast {
         state = before;
     }
 
-    /** None where the command would be refused. */
+    /** The effects of the command; none if it would be refused. */
     public static List<Effect> of(ClusterState state, Command command) {
         var forecast = new Forecast(state, command.at());
         if (forecast.apply(command)) {
             for (int round = 0; round < MOST_TRANSITIONS && forecast.playNext(); round++) {
-                // Until the cluster is at rest.
+                // Repeat until the cluster is idle.
             }
         }
         return forecast.played.entrySet().stream()
@@ -121,7 +122,7 @@ public final class Forecast {
                         now)));
     }
 
-    /** The stop after a live migration ends nothing that serves. */
+    /** The stop after a live migration does not interrupt the service. */
     private static boolean interrupts(Run step, List<Run> all) {
         return step.task() == Task.DEMOTE
                 || (step.task() == Task.STOP && all.stream().noneMatch(Run::isMigration));

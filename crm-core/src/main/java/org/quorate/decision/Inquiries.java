@@ -23,10 +23,10 @@ import org.quorate.rules.NodeFacts;
 import org.quorate.rules.Rules;
 import org.quorate.state.ClusterState;
 
-/** What each node is asked about a configuration before it is committed. */
+/** Builds the validate-all calls that each node runs before a configuration is committed. */
 public final class Inquiries {
 
-    /** For one {@code validate-all}. */
+    /** The timeout of one {@code validate-all}. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final ClusterState state;
@@ -61,7 +61,7 @@ public final class Inquiries {
         return calls;
     }
 
-    /** Whether what it needs on a node may come only with a resource that starts before it. */
+    /** Whether the resource starts after another one, which may provide what it needs on the node. */
     public boolean restsOnOthers(ResourceId id) {
         var top = configuration.topOf(id);
         return configuration.groupOf(id).filter(group -> !group.members().getFirst().equals(id)).isPresent()
@@ -72,7 +72,7 @@ public final class Inquiries {
                         .anyMatch(top::equals);
     }
 
-    /** Itself, and all that it must run with. */
+    /** The resource, and all resources that it must run with. */
     private List<ResourceId> companions(ResourceId id) {
         var found = new ArrayList<>(List.of(configuration.topOf(id)));
         for (int i = 0; i < found.size(); i++) {
@@ -88,7 +88,7 @@ public final class Inquiries {
         return found;
     }
 
-    /** A ban that holds on every node reads a check which does not run yet: it rules none out. */
+    /** A ban that applies to every node is ignored: it reads a check that does not run yet. */
     private boolean isAllowed(List<Constraint.Location> locations, NodeFacts node) {
         return (OptionCatalog.isOn(configuration, "symmetric-cluster")
                 || locations.stream().anyMatch(location -> names(location.preference(), node)))
@@ -119,7 +119,7 @@ public final class Inquiries {
                     .of(new AgentCall(primitive.id().value(), primitive.agent(), AgentAction.VALIDATE_ALL,
                             attributes.parameters(primitive, node), meta, TIMEOUT));
         } catch (IllegalArgumentException e) {
-            // A name that no agent can be told is found by the check of its parameters.
+            // The name cannot be passed to an agent. The parameter check reports that.
             return Optional.empty();
         }
     }

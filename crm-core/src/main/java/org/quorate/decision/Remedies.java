@@ -12,7 +12,7 @@ final class Remedies {
     static Optional<String> of(Reason reason, ResourceId resource) {
         var facts = reason.facts();
         var node = facts.getOrDefault("node", "?");
-        // An instance of a clone has no name that could be typed.
+        // Commands do not take the instance number of a clone.
         var named = facts.getOrDefault("resource", resource.value()).replaceFirst(":\\d+$", "");
         return switch (reason.kind()) {
             case NODE_STANDBY -> Optional.of(facts.containsKey("operation")

@@ -22,16 +22,16 @@ import org.quorate.state.Reason;
 import org.quorate.state.Transition;
 import org.quorate.state.Work;
 
-/** The one decision of the cluster: from what is, to what should be done. */
+/** Decides what the cluster does next. It takes the state and the time, and returns a transition. */
 public final class Scheduler {
 
     /**
-     * So many new actions are adopted at once; the rest when these are done. An entry of the log stays
-     * below a megabyte so, and what is urgent does not wait behind it.
+     * The limit on new actions in one transition. The rest follow when these are done. This keeps a log entry
+     * below a megabyte, so urgent entries do not wait behind it.
      */
     static final int MOST_NEW = 2_000;
     /**
-     * What waits for something that is under way is looked at again after this, and longer in big
+     * The delay before a claim that waits for a running action is checked again. It is longer in big
      * clusters.
      */
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
@@ -40,9 +40,9 @@ public final class Scheduler {
     private Scheduler() {}
 
     /**
-     * What to do about this state at this instant. The same arguments give the same decision, on every node.
+     * Computes the decision. The same arguments give the same decision on every node.
      *
-     * @param now only to see what has expired (failures, moves) and to evaluate rules
+     * @param now used only to expire failures and moves, and to evaluate rules
      */
     public static Decision schedule(ClusterState state, Instant now) {
         var planned = Planner.plan(state, now);
@@ -58,7 +58,7 @@ public final class Scheduler {
                 Horizon.expired(situation), nextLook(planned, now));
     }
 
-    /** What a promotion gives up matters more than why it is. */
+    /** If a promotion loses data, that replaces its usual reason. */
     private static Action withRisk(Action action, Map<ResourceId, Reason> risks) {
         return action.work() instanceof Work.Run run && run.task() == Work.Task.PROMOTE
                 ? new Action(action.id(), run, action.after(),
@@ -66,7 +66,7 @@ public final class Scheduler {
                 : action;
     }
 
-    /** Why it may run nowhere is said best by why it may not stay where it is. */
+    /** Replaces the reason "no node" with the reason why the resource cannot stay on its node. */
     private static Action explained(Action action, Map<ResourceId, Placement> placements) {
         if (action.reason().kind() != Reason.Kind.NO_NODE || !(action.work() instanceof Work.Run run)) {
             return action;
@@ -93,7 +93,9 @@ public final class Scheduler {
         return waiting;
     }
 
-    /** New actions are numbered after all that they wait for, so that the first of them need no other. */
+    /**
+     * Applies {@link #MOST_NEW}. Actions are numbered after their prerequisites, so any prefix is complete.
+     */
     private static List<Action> firstOf(List<Action> actions, long transition) {
         return actions.stream()
                 .filter(action -> action.id().transition() != transition || action.id().number() <= MOST_NEW)

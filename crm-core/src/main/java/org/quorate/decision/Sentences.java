@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.quorate.state.Reason;
 
-/** Reasons in words, for an operator at night: what is, and what would change it. */
+/** Turns reasons into text for an operator. */
 public final class Sentences {
 
     private final Map<String, String> facts;

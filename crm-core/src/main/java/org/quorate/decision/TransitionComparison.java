@@ -11,8 +11,8 @@ import org.quorate.state.Progress;
 import org.quorate.state.Work;
 
 /**
- * Whether a freshly computed transition says anything that the adopted one does not. The same actions with
- * the same prerequisites under other numbers, or for other reasons, are nothing new.
+ * Checks whether a new transition differs from the adopted one. Only actions and prerequisites count. Numbers
+ * and reasons do not.
  */
 final class TransitionComparison {
 
@@ -33,12 +33,12 @@ final class TransitionComparison {
         return works;
     }
 
-    /** What is told of other instances changes as the transition goes on. */
+    /** Ignores the notify variables, which change as the transition proceeds. */
     private static Work shape(Work work) {
         return work instanceof Work.Run run ? run.untold() : work;
     }
 
-    /** How often each shape stands in the list. */
+    /** How often each shape occurs in the list. */
     private static Map<Shape, Integer> shapes(List<Action> actions, Progress progress,
             Map<ActionId, Work> works) {
         var counts = new HashMap<Shape, Integer>();

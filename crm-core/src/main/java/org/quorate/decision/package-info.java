@@ -1,5 +1,6 @@
 /**
- * From a cluster state and an instant to the transition that should run, with reasons.
+ * What this cluster does: takes the cluster state and the time, and returns the transition to run, with
+ * reasons.
  *
  * <p>Kind: pure.
  */

@@ -7,15 +7,15 @@ import org.quorate.model.TextMap;
 import org.quorate.state.Reason;
 
 /**
- * What the policy decided: the actions with their order, and the same in the words of an operator.
+ * The result of a decision: the ordered actions, and a summary of them for the operator.
  *
- * @param steps in an order in which they can be carried out
- * @param changes what an operator sees: one line per resource or node that changes
+ * @param steps in an order in which they can be executed
+ * @param changes the summary: one line per resource or node that changes
  * @param warnings about the configuration and the status, in whole sentences
  */
 public record Plan(List<Step> steps, List<Change> changes, List<String> warnings) {
 
-    /** Of a step's {@code meta}: the number of the instance, where its name does not tell. */
+    /** The key in a step's {@code meta} for the instance number, if the resource name does not contain it. */
     public static final String INSTANCE = "clone";
 
     public Plan {
@@ -28,7 +28,7 @@ public record Plan(List<Step> steps, List<Change> changes, List<String> warnings
      * One action.
      *
      * @param after the ids of the steps that come before it
-     * @param meta what its agent is told ({@code CRM_meta_*}), and the variables of a notification; by name
+     * @param meta the {@code CRM_meta_*} values and notification variables for its agent, sorted by name
      */
     public record Step(int id, What what, Optional<Reason> reason, List<Integer> after,
             Map<String, String> meta) {
@@ -40,10 +40,10 @@ public record Plan(List<Step> steps, List<Change> changes, List<String> warnings
     }
 
     /**
-     * What an action does, to what, where.
+     * The task, resource and node of an action.
      *
      * @param resource without {@code :N} for instances of anonymous clones; empty for none
-     * @param detail the kind of fencing, of notification, or the cancelled operation; empty for none
+     * @param detail the kind of fencing, the kind of notification, or the cancelled operation; empty for none
      */
     public record What(String task, String resource, String node, long intervalMs, String detail,
             boolean isPseudo) {}

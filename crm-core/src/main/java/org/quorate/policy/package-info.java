@@ -1,6 +1,5 @@
 /**
- * What the configuration wants of the cluster as it is: from a CIB and an instant to a plan of actions, with
- * reasons.
+ * What Pacemaker would do: takes a CIB and the time, and returns a plan of actions with reasons.
  *
  * <p>Kind: pure.
  */

@@ -16,10 +16,10 @@ import org.quorate.state.Progress;
 import org.quorate.state.Work;
 
 /**
- * What the graph of the adopted transition allows now.
+ * Finds the actions of the adopted transition that can run now.
  *
- * <p>An action is ready when every prerequisite has succeeded. A prerequisite that failed, was abandoned or
- * is not in the transition makes its dependents ready never; the DC will have scheduled again.
+ * <p>An action is ready when every prerequisite has succeeded. It never becomes ready if a prerequisite
+ * failed, was abandoned or is not in the transition. The DC then computes a new transition.
  */
 public final class Readiness {
 
@@ -28,9 +28,9 @@ public final class Readiness {
     /**
      * The actions that this node should be running now, by id.
      *
-     * @param endedLocally actions that this node ran with success and whose results are not yet committed;
-     *        they count as done for its own next actions
-     * @param failedLocally actions that ended otherwise here and whose results are not yet committed
+     * @param endedLocally actions that succeeded on this node and whose results are not yet committed; they
+     *     count as done for its own next actions
+     * @param failedLocally actions that did not succeed on this node and whose results are not yet committed
      */
     public static List<Action> ready(ClusterState state, NodeName node, Incarnation incarnation,
             Set<ActionId> endedLocally, Set<ActionId> failedLocally) {
@@ -59,10 +59,7 @@ public final class Readiness {
         return InFlight.of(state);
     }
 
-    /**
-     * Whether nothing of the adopted transition can run any more: each action ended, or waits for one that
-     * failed.
-     */
+    /** Whether no action can run any more: each has ended, or waits for one that failed. */
     public static boolean isComplete(Progress progress) {
         var byId = index(progress);
         var hopeless = new HashSet<ActionId>();

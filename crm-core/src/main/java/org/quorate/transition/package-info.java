@@ -1,5 +1,5 @@
 /**
- * What of an adopted transition is ready, in flight or done.
+ * Which actions of an adopted transition are ready, in flight or done.
  *
  * <p>Kind: pure.
  */

@@ -6,8 +6,8 @@ import org.quorate.state.Reason;
 import org.quorate.state.Work;
 
 /**
- * An action on its way into a transition. Two drafts are equal only if they are one object: the same work may
- * stand twice in a transition (in flight, and once more after a stop).
+ * An action that is not yet part of a transition. Drafts are equal by identity, because the same work can
+ * occur twice in a transition: in flight, and again after a stop.
  */
 public final class Draft {
 

@@ -9,7 +9,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Work;
 
-/** Drafts by what they are about. */
+/** An index of drafts by resource and by fencing target. */
 public final class Drafts {
 
     private final Map<ResourceId, List<Draft>> runs = new HashMap<>();
@@ -22,7 +22,7 @@ public final class Drafts {
                 case Work.Fence fence ->
                     fences.computeIfAbsent(fence.target(), _ -> new ArrayList<>()).add(draft);
                 case Work.Cancel _ -> {
-                    // nothing waits for it but the monitor that follows
+                    // Only the monitor that follows waits for a cancel.
                 }
             }
         }
@@ -33,7 +33,7 @@ public final class Drafts {
         return runs.getOrDefault(resource, List.of());
     }
 
-    /** What fences that incarnation of a node; what was ordered against an earlier one does not. */
+    /** The fence actions against that incarnation of a node. Those against an earlier one do not count. */
     public List<Draft> fences(NodeName target, Incarnation incarnation) {
         return fences.getOrDefault(target, List.of()).stream()
                 .filter(draft -> draft.work() instanceof Work.Fence fence

@@ -18,14 +18,14 @@ import org.quorate.state.Claims;
 import org.quorate.state.Reason;
 import org.quorate.state.Work;
 
-/** What no plan knows of: the fencing of nodes, and the end of what left the configuration. */
+/** Creates the actions that policy's plan lacks: fencing, and the stops of removed resources. */
 public final class Recovery {
 
     private Recovery() {}
 
     /**
-     * One for each node that must and can be fenced, unless that is under way: what was ordered against an
-     * earlier incarnation may have acted before this one began.
+     * One action for each node that must and can be fenced, unless one is in flight. An action against an
+     * earlier incarnation does not count, because it may have acted before this one started.
      */
     public static List<Draft> fences(Situation situation, FencePlan plan) {
         var drafts = new ArrayList<Draft>();
@@ -43,7 +43,7 @@ public final class Recovery {
         return drafts;
     }
 
-    /** What left the configuration and runs is stopped, wherever the cluster may act. */
+    /** Stops removed resources on all managed nodes. */
     public static List<Draft> removals(Situation situation) {
         var drafts = new ArrayList<Draft>();
         if (situation.options().membership().maintenance()
@@ -63,8 +63,8 @@ public final class Recovery {
     }
 
     /**
-     * What a migration may have left where the service came from is stopped, unless the plan does that. Only
-     * there is a possible owner that does not run what runs elsewhere.
+     * Stops the source of a migration, unless the plan does. Only a migration leaves an inactive possible
+     * owner of a resource that runs elsewhere.
      */
     public static List<Draft> leftovers(Situation situation, List<Draft> drafts) {
         var left = new ArrayList<Draft>();
@@ -89,7 +89,7 @@ public final class Recovery {
         return situation.node(node).filter(view -> view.availability().isManaged()).isPresent();
     }
 
-    /** Whether it is being stopped there, or could not be. */
+    /** Whether a stop is in flight on the node, or has failed there. */
     private static boolean isStopping(History history, NodeName node) {
         return history.on(node).filter(observed -> observed.activity() instanceof Activity.StopFailed
                 || observed.inFlight().stream().anyMatch(Recovery::isStop)).isPresent();

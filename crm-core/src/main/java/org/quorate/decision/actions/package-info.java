@@ -1,5 +1,5 @@
 /**
- * The actions that lead from what is to what should be, each with its reason.
+ * The draft actions of a transition, each with its reason.
  *
  * <p>Kind: pure.
  */

@@ -21,9 +21,9 @@ import org.quorate.state.Activity;
 import org.quorate.state.OpRecord;
 
 /**
- * What is known of a resource on a node, told as the operations that would leave it so: first the failures
- * that still count, then what brought it to where it is now, last the failure it has not recovered from.
- * Nothing has a time: what has expired is not told at all.
+ * Writes the state of a resource on a node as an operation history. The unexpired failures come first, then
+ * the operations that lead to its current role, then the failure that it has not recovered from. The entries
+ * have no times, because expired failures are left out.
  */
 final class HistoryCib {
 
@@ -35,12 +35,12 @@ final class HistoryCib {
     private static final Set<Integer> FOUND_NOTHING = Set.of(2, 5, NOT_RUNNING);
 
     private final ResourceId resource;
-    /** The operations that were done with another definition than the one that holds now. */
+    /** The operations that ran with an outdated definition. */
     private final Set<String> stale;
     private final boolean isReloadable;
     private final List<Element> operations = new ArrayList<>();
 
-    /** An agent may say that a resource without roles is promoted: then it runs. */
+    /** If the agent of a resource that is not promotable reports it as promoted, it counts as started. */
     private final boolean isPromotable;
 
     private HistoryCib(Situation situation, NodeView node, ResourceView resource) {
@@ -96,7 +96,7 @@ final class HistoryCib {
         }
     }
 
-    /** What recurs there, but for the monitor that has just failed. */
+    /** Adds the recurring monitors, except the one that has just failed. */
     private void watch(Observed observed, String current) {
         if (observed.isActive()) {
             observed.monitors().stream().filter(key -> !key.equals(current)).sorted()
@@ -105,12 +105,13 @@ final class HistoryCib {
     }
 
     /**
-     * What was found running where it should not counts as failed, though the look at it did not. So does
-     * what an agent could not look at and may run (decision 0058), whatever its exit code says of a probe.
+     * Adds a failure. A resource that was found running where it should not be counts as failed, although the
+     * monitor succeeded. So does one that may run but that its agent could not check, whatever the probe's
+     * exit code (docs/design/leases.md).
      */
     private void fail(String key, @Nullable OpRecord record) {
         if (key.startsWith("migrate_")) {
-            // Half handed over it is a failed resource like any other; nobody goes on with the other half.
+            // A failed migration is recovered like any other failure. It is never resumed.
             add("monitor_0", ERROR, NOT_RUNNING, 0);
             return;
         }

@@ -12,7 +12,7 @@ import org.quorate.decision.situation.FailureResponse;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
 
-/** One node's part of the status section: whether it is there, how often what failed there, what ran. */
+/** Writes one node's part of the status section: membership, fail counts and histories. */
 final class NodeStateCib {
 
     private NodeStateCib() {}

@@ -7,10 +7,10 @@ import org.quorate.decision.situation.Availability;
 import org.quorate.decision.situation.NodeView;
 import org.quorate.decision.situation.Situation;
 
-/** The nodes that run resources. Attributes that last and those that do not are one here. */
+/** Writes the nodes that can run resources. Permanent and transient attributes are merged. */
 final class NodesCib {
 
-    /** The words for what a node is not to do are said by us, by whatever it came to that. */
+    /** These attributes are not copied. The node's availability decides them. */
     private static final List<String> OURS = List.of("standby", "maintenance", "shutdown", "terminate");
 
     private NodesCib() {}

@@ -16,12 +16,12 @@ import org.quorate.decision.situation.Situation;
 import org.quorate.state.Claims;
 
 /**
- * Puts a situation into the words of a CIB from which the whole plan can be made. Whether a node must be
- * fenced is the scheduler's own verdict: fencing is off in this CIB, and who is to be fenced is gone.
+ * Writes a situation as a CIB for {@code policy}. The scheduler decides on fencing itself. So fencing is
+ * disabled in the CIB, and a node that will be fenced is offline.
  */
 public final class PlanCib {
 
-    /** Begins the id of a location that says what may not be for now. */
+    /** The id prefix of the locations that hold back a denied claim. */
     public static final String HOLD = "#hold-";
 
     private PlanCib() {}
@@ -50,7 +50,7 @@ public final class PlanCib {
                         Element.of("status").withChildren(states))));
     }
 
-    /** Of a promotable clone only the promotion. */
+    /** Bans the resource from the nodes. For a promotable clone it bans only the promotion. */
     private static List<Element> bans(Situation situation, ResourceId id, Collection<NodeName> nodes) {
         var bans = new ArrayList<Element>();
         for (var node : nodes) {
@@ -62,7 +62,7 @@ public final class PlanCib {
         return bans;
     }
 
-    /** What a location names that is about what is claimed. */
+    /** The resource that such a location names: the unique instance, the clone or the primitive. */
     static ResourceId claimed(Situation situation, ResourceId id) {
         return id.isInstance() ? id : situation.configuration().cloneOf(id).map(Resource::id).orElse(id);
     }

@@ -13,15 +13,14 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 
 /**
- * What {@code policy} is told besides the situation, so that its plan is one that may be carried out. A
- * start that must not be is never taken out of a finished plan: what was to run with it, after it or instead
- * of it would be wrong.
+ * Extra input for {@code policy} that makes its plan safe to execute. A denied start is never filtered out of
+ * a finished plan. The actions planned with it, after it or instead of it would then be wrong.
  *
- * @param frozen left as they are, whatever they do now
- * @param banned to be started, or promoted, nowhere; where instances are told apart and none may be promoted
- *        now, the resource that they are instances of
- * @param stays to be where they are at any price but a ban
- * @param stale not to be promoted on these nodes
+ * @param frozen resources that are left as they are
+ * @param banned resources that must not start, or be promoted, anywhere. If no instance of a globally unique
+ *     clone may be promoted, it holds the id without an instance number
+ * @param stays resources that stay on these nodes unless they are banned
+ * @param stale resources that must not be promoted on these nodes
  */
 public record Restraints(SortedSet<ResourceId> frozen, SortedSet<ResourceId> banned,
         SortedMap<ResourceId, NodeName> stays, SortedMap<ResourceId, List<NodeName>> stale) {
@@ -60,7 +59,7 @@ public record Restraints(SortedSet<ResourceId> frozen, SortedSet<ResourceId> ban
         return new Restraints(frozen, banned, all, stale);
     }
 
-    /** In the place of what was said of that resource before. */
+    /** Replaces the nodes on which the resource must not be promoted. */
     public Restraints notPromoting(ResourceId resource, Collection<NodeName> nodes) {
         var all = new TreeMap<>(stale);
         all.put(resource, List.copyOf(nodes));

@@ -25,20 +25,24 @@ import org.quorate.decision.situation.Situation;
 import org.quorate.state.FeatureLevel;
 
 /**
- * The configuration in force now, with all that must mean the same to {@code policy} as it means to us said
- * outright: defaults are filled in, sets with rules decided, and what the daemon does not do is left out. So
- * are parameters: whether those changed, the records of operations say. The nodes are not here: they are
- * more than those configured.
+ * Rewrites the configuration so that {@code policy} reads it as the daemon does. Defaults are filled in,
+ * rules in attribute sets are evaluated, and unsupported features are removed.
+ *
+ * <p>Parameters are removed too, because the history says whether they changed. So are the nodes, because the
+ * cluster has more than the configured ones.
  */
 final class WholeConfiguration {
 
-    /** What {@code policy} must not act on: the scheduler fences, and tells shutdown locks as locations. */
+    /**
+     * Options that are fixed for {@code policy}. The scheduler plans fencing, and writes shutdown locks as
+     * locations.
+     */
     private static final Map<String, String> OURS = Map.of("fencing-enabled", "false", "shutdown-lock",
             "false", "have-watchdog", "false", "enable-startup-probes", "true");
-    /** Names that mean an option of {@link #OURS} too. */
+    /** Other names of the options in {@link #OURS}. */
     private static final List<String> ALIASES = List.of("stonith-enabled");
     private static final String MIGRATE = "allow-migrate";
-    /** Meta-attributes of what is done by us, or not by every version. */
+    /** Meta-attributes that are handled outside {@code policy}, or that not every version supports. */
     private static final Set<String> NOT_TOLD = Set.of("remote-node", MIGRATE, "requires", "provides",
             "isolation", "exclusivity");
 
@@ -50,7 +54,7 @@ final class WholeConfiguration {
         this.frozen = frozen;
     }
 
-    /** @param frozen what is to be left alone */
+    /** @param frozen the resources to leave alone */
     static Configuration of(Situation situation, Set<ResourceId> frozen) {
         return new WholeConfiguration(situation, frozen).configuration();
     }
@@ -67,7 +71,7 @@ final class WholeConfiguration {
                 .withFencing(List.of());
     }
 
-    /** Of two orders between the same actions only the first would count: that is to be the stronger one. */
+    /** Of two orders between the same actions only the first would count, so this drops the weaker one. */
     private static List<Constraint> withoutWeaker(List<Constraint> constraints) {
         var mandatory = new HashSet<List<ResourceAction>>();
         for (var constraint : constraints) {
@@ -80,7 +84,9 @@ final class WholeConfiguration {
                 && mandatory.contains(List.of(order.first(), order.then())))).toList();
     }
 
-    /** Where fencing is possible its node is gone in this CIB; where it is not, the resource stops. */
+    /**
+     * Replaces loss-policy=fence with stop. If fencing is possible, the node is already offline in this CIB.
+     */
     private static Constraint withoutFencing(Constraint constraint) {
         return constraint instanceof Constraint.Ticket ticket && ticket.lossPolicy().equalsIgnoreCase("fence")
                 ? new Constraint.Ticket(ticket.id(), ticket.ticket(), ticket.subject(), "stop",
@@ -125,7 +131,7 @@ final class WholeConfiguration {
                 whole.utilization(), whole.extras());
     }
 
-    /** What a clone says holds for its instances unless they say otherwise: so nothing is filled in. */
+    /** Instances inherit the clone's meta-attributes, so no defaults are filled in. */
     private List<NvSet> own(Resource.Primitive primitive) {
         var sets = new ArrayList<NvSet>();
         if (frozen.stream().anyMatch(id -> id.resource().equals(primitive.id()))) {
@@ -166,7 +172,10 @@ final class WholeConfiguration {
                 .filter(role -> role == Role.STOPPED).isPresent();
     }
 
-    /** Where fencing is on and yet this is asked, it has been found impossible: the rest is recovery. */
+    /**
+     * Replaces on-fail=fence. With fencing enabled, policy sees such a failure only if the node cannot be
+     * fenced.
+     */
     private Operation operation(Operation operation) {
         var attributes = new TreeMap<>(situation.attributes().attributes(operation));
         if (situation.options().fencing().enabled()

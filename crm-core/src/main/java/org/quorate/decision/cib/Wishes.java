@@ -17,20 +17,20 @@ import org.quorate.state.Owner;
 import org.quorate.state.Request;
 
 /**
- * What speaks for a node and stands in no configuration, as locations: a move that was asked for, and the
- * start of a resource that was adopted and has not begun. No configured constraint can have their ids.
+ * Writes node preferences from outside the configuration as locations. Examples are a requested move, and an
+ * adopted start that has not begun. No configured constraint can have their ids.
  */
 public final class Wishes {
 
-    /** Begins the id of the location of a move. */
+    /** The id prefix of the location of a move. */
     public static final String MOVE = "#move-";
-    /** Begins the id of the location that keeps a resource where it is about to start. */
+    /** The id prefix of the location that keeps a resource where it is about to start. */
     public static final String GRANT = "#grant-";
 
-    /** Begins the id of the location that keeps a resource where it is. */
+    /** The id prefix of the location that keeps a resource where it is. */
     public static final String STAY = "#stay-";
 
-    /** Begins the id of the locations that keep a resource for a node that was shut down. */
+    /** The id prefix of the locations of a shutdown lock. */
     public static final String LOCK = "#lock-";
 
     private Wishes() {}
@@ -55,13 +55,13 @@ public final class Wishes {
         return locations;
     }
 
-    /** The node that the resource waits for, by a shutdown lock. */
+    /** The node of the resource's shutdown lock. */
     public static Optional<NodeName> lockedTo(ResourceView resource) {
         return resource.requests().stream().filter(Request.Lock.class::isInstance)
                 .map(request -> ((Request.Lock) request).to()).findFirst();
     }
 
-    /** While its node is down it runs on no other; when the node is back it prefers that. */
+    /** While the locked node is down, all others are banned. When it is back, it is preferred. */
     private static List<Element> locks(Situation situation, ResourceView resource) {
         return lockedTo(resource).flatMap(situation::node).map(home -> switch (home.availability()) {
             case LEAVING, LEFT ->
@@ -91,8 +91,8 @@ public final class Wishes {
     }
 
     /**
-     * Where it was about to start when the transition was replaced: between its stop and its start it runs
-     * nowhere.
+     * The node of an adopted start that has not run. Between stop and start the resource has no other
+     * stickiness.
      */
     public static Optional<NodeName> lastGranted(Situation situation, ResourceView resource) {
         if (!resource.history().activeNodes().isEmpty()) {

@@ -15,10 +15,10 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Fencing;
 import org.quorate.state.Progress;
 
-/** Which fence devices may have to let a node in before a resource starts there ("unfencing"). */
+/** Finds the fence devices that may have to unfence a node before a resource starts on it. */
 public final class Admissions {
 
-    /** Values of the meta-attribute {@code requires} with which a resource runs on any node. */
+    /** The values of the meta-attribute {@code requires} that need no unfencing. */
     private static final Set<String> WITHOUT = Set.of("nothing", "quorum", "fencing");
 
     private Admissions() {}

@@ -19,7 +19,7 @@ import org.quorate.rules.Rules;
 /** The configured fence devices: primitives of class stonith whose target-role is not Stopped. */
 final class FenceDevices {
 
-    /** Says of a device that it lets nodes in; a meta-attribute, and taken as a parameter. */
+    /** The meta-attribute that marks an unfencing device. It is passed on as a parameter. */
     private static final String PROVIDES = "provides";
 
     private final Configuration configuration;
@@ -33,9 +33,9 @@ final class FenceDevices {
     }
 
     /**
-     * What can fence the node, in the order in which it is tried: the levels of the topology where that has
-     * any for it, else each device by itself, in order of definition. A device that does not say which nodes
-     * it can fence is asked when it is to act.
+     * The ways to fence the node, in the order in which they are tried. These are its topology levels if it
+     * has any, else the single devices in order of definition. A device without a host list is asked when it
+     * is used.
      */
     List<Means> against(NodeName target) {
         var levels = Topology.against(configuration, target);
@@ -56,7 +56,7 @@ final class FenceDevices {
                 .isPresent();
     }
 
-    /** The device as the agent on that node is told of it. */
+    /** The device with its parameters on the node that runs the agent. */
     FenceDevice device(Primitive primitive, NodeFacts by) {
         var parameters = new TreeMap<>(attributes.parameters(primitive, by));
         Optional.ofNullable(attributes.meta(primitive).get(PROVIDES))
@@ -64,7 +64,7 @@ final class FenceDevices {
         return new FenceDevice(primitive.id().value(), primitive.agent().type(), parameters);
     }
 
-    /** Whether a location keeps the device off the node altogether: it may not be reached from there. */
+    /** Whether a location bans the device from the node. The device may be unreachable from there. */
     boolean isBanned(ResourceId device, NodeFacts by) {
         return configuration.constraints().stream()
                 .anyMatch(constraint -> constraint instanceof Constraint.Location location

@@ -13,12 +13,12 @@ import org.quorate.rules.NodeFacts;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Work;
 
-/** What the node that carries out a fence action tells its devices. */
+/** Builds the request to the fence devices for one fence action. */
 public final class FenceOrders {
 
     private FenceOrders() {}
 
-    /** Empty when what the action names is not configured any more. */
+    /** Empty if a device of the action is no longer configured. */
     public static Optional<FenceOrder> of(ClusterState state, Work.Fence fence, Instant now) {
         var configuration = state.configuration();
         var attributes = new EffectiveAttributes(configuration, now);

@@ -55,7 +55,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         return new FencePlan(needs, verdicts);
     }
 
-    /** What is to be done to a node that is fenced: option {@code fencing-action}. */
+    /** The value of the option {@code fencing-action}. */
     public static FenceKind kind(Situation situation) {
         return OptionCatalog.property(situation.state().configuration(), "fencing-action").equals("off")
                 ? FenceKind.OFF
@@ -66,7 +66,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         return Optional.ofNullable(verdicts.get(node));
     }
 
-    /** The members that will be fenced: nothing else is ordered there. */
+    /** The members that will be fenced. No other action is scheduled on them. */
     public SortedMap<NodeName, Reason> condemned(Situation situation) {
         var result = new TreeMap<NodeName, Reason>();
         needs.forEach((name, reason) -> {
@@ -92,7 +92,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         }
     }
 
-    /** What is configured no more may be promoted there, and would be in the way of another instance. */
+    /** A removed instance may still be promoted on a lost node, and would block the promotion of another. */
     private static void addUnconfigured(Situation situation, SortedMap<NodeName, Reason> needs) {
         situation.state().resources().forEach((id, status) -> {
             if (!situation.resources().containsKey(id) && Claims.hasSolePromotion(situation.state(), id)
@@ -105,13 +105,18 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         });
     }
 
-    /** On one that has left too: what an earlier life left there, its last one may not have looked at. */
+    /**
+     * Also true for a lost owner whose node has left since. The last incarnation may not have probed the
+     * resource.
+     */
     static boolean isOnLostNode(Situation situation, Owner owner) {
         return situation.node(owner.node()).filter(n -> n.availability() == Availability.LOST
                 || (owner.isLost() && n.availability() == Availability.LEFT)).isPresent();
     }
 
-    /** Somebody asked for it, by the transient attribute {@code terminate}: it ends with the node's life. */
+    /**
+     * Fencing requested by the transient attribute {@code terminate}, which ends with the node's incarnation.
+     */
     private static void addRequested(Situation situation, SortedMap<NodeName, Reason> needs) {
         situation.state().nodes().forEach((node, status) -> {
             var isThere = status.isMember() || status.presence() == Presence.LOST;
@@ -122,7 +127,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         });
     }
 
-    /** A failure that the configuration answers with fencing. */
+    /** Failures with on-fail=fence. */
     private static void addFailed(Situation situation, ResourceView resource,
             SortedMap<NodeName, Reason> needs) {
         if (situation.options().membership().maintenance()
@@ -145,10 +150,10 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         };
     }
 
-    /** One try: what with, and by which node. */
+    /** One attempt: the devices, and the node that runs them. */
     private record Way(Means means, NodeName by) {}
 
-    /** Attempts go round what can fence the node, and for each of it round the nodes that may use it. */
+    /** Attempts cycle through the devices or levels, and for each through the nodes that may use it. */
     private static FenceVerdict verdict(Situation situation, NodeName target, Set<NodeName> needed) {
         if (!situation.options().fencing().enabled()) {
             return new FenceVerdict.Impossible(FenceVerdict.Why.DISABLED);
@@ -189,13 +194,15 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         return ways;
     }
 
-    /** Whether the device runs there, and so was seen to answer. */
+    /** Whether the devices are started on the node, which shows that it can reach them. */
     private static boolean looksAfter(Situation situation, Means means, NodeName node) {
         return means.devices().stream().allMatch(device -> situation.state().resource(device).on(node)
                 .activity() instanceof Activity.Active);
     }
 
-    /** Members that need no fencing themselves: the available ones first, of these the least busy. */
+    /**
+     * The members that need no fencing themselves. Leaving nodes come last, and idle nodes before busy ones.
+     */
     private static List<NodeView> runners(Situation situation, Set<NodeName> needed) {
         var busyNodes = new HashSet<NodeName>();
         situation.resources().values().forEach(r -> busyNodes.addAll(r.history().activeNodes()));
@@ -205,7 +212,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
                 .toList();
     }
 
-    /** Since the node was last seen to change. */
+    /** The failed attempts since the node's state last changed. */
     private static int failedAttempts(Situation situation, NodeName target) {
         var status = situation.state().nodes().get(target);
         return status == null

@@ -6,10 +6,10 @@ import org.quorate.model.ResourceId;
 /** Whether a node can be fenced. */
 public sealed interface FenceVerdict {
 
-    /** By that device, run by that node; {@code failed} attempts went before. */
+    /** It can be fenced with this device from this node. {@code failed} counts the earlier attempts. */
     record Possible(ResourceId device, NodeName by, int failed) implements FenceVerdict {}
 
-    /** For this reason it cannot. */
+    /** It cannot be fenced. */
     record Impossible(Why why) implements FenceVerdict {}
 
     /** Why a node cannot be fenced. */

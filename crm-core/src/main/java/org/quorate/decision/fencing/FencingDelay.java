@@ -22,7 +22,7 @@ final class FencingDelay {
 
     private FencingDelay() {}
 
-    /** Nothing where more than half of the nodes are members: the lost ones are the fewer. */
+    /** Zero if more than half of the nodes are members, because the lost nodes are then a minority. */
     static Duration of(ClusterState state, EffectiveAttributes attributes, NodeName target) {
         var delay = Durations.parse(OptionCatalog.property(state.configuration(), "priority-fencing-delay"))
                 .filter(Duration::isPositive);
@@ -48,7 +48,9 @@ final class FencingDelay {
         return isFirst ? (delay.get().compareTo(LONGEST) < 0 ? delay.get() : LONGEST) : Duration.ZERO;
     }
 
-    /** The priorities of what runs well on members, and of what lost nodes may still have. */
+    /**
+     * Adds the priorities of healthy resources on members, and of resources that lost nodes may still run.
+     */
     private static void add(ClusterState state, EffectiveAttributes attributes,
             Map<NodeName, Integer> priorities) {
         for (var primitive : state.configuration().instances()) {

@@ -14,7 +14,7 @@ import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
 import org.quorate.state.Reason;
 
-/** Tickets with {@code loss-policy=fence}: without one, whoever runs what needs it is fenced. */
+/** Handles {@code loss-policy=fence}: when a ticket is lost, the nodes that run its resources are fenced. */
 final class LostTickets {
 
     private final Situation situation;
@@ -46,7 +46,7 @@ final class LostTickets {
             case Subject.Sets(var sets) -> sets.forEach(set -> add(constraint, set.members(),
                     set.option("role").flatMap(Role::parse).orElse(Role.STARTED)));
             case Subject.Pattern _ -> {
-                // no ticket is for a pattern
+                // A ticket constraint cannot have a pattern.
             }
         }
     }

@@ -4,9 +4,9 @@ import java.util.List;
 import org.quorate.model.ResourceId;
 
 /**
- * What is tried at once against a node: a fence device, or all those of one level of the fencing topology.
+ * The devices of one fencing attempt: a single device, or all devices of one topology level.
  *
- * @param name of the device; {@code fencing-level-2} for several, of which none does it alone
+ * @param name the name of the device, or a name like {@code fencing-level-2} for several
  */
 record Means(ResourceId name, List<ResourceId> devices) {
 

@@ -18,8 +18,8 @@ final class Topology {
     private Topology() {}
 
     /**
-     * What the topology says against a node, the lowest level first; empty where it says nothing of it. All
-     * levels with one target belong together; one that names the node comes before patterns and attributes.
+     * The levels for a node, the lowest first; empty if it has none. Only the levels of one target are used.
+     * A target that names the node wins over patterns and attributes.
      */
     static List<Means> against(Configuration configuration, NodeName node) {
         var levels = configuration.fencing();

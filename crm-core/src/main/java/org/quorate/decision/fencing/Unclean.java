@@ -9,7 +9,7 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 
-/** Lost nodes that may still have something that nothing but fencing ends. */
+/** Finds the lost nodes that may still run a resource that only fencing ends. */
 public final class Unclean {
 
     private Unclean() {}

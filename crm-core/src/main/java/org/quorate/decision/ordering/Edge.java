@@ -5,13 +5,13 @@ import org.quorate.decision.actions.Draft;
 /** {@code then} runs only after {@code first} has succeeded. */
 public record Edge(Draft first, Draft then, Strength strength) {
 
-    /** What gives way when constraints contradict each other and would form a cycle; the weakest first. */
+    /** Decides which edge is dropped from a cycle. The weakest is first. */
     public enum Strength {
         /** Optional and serialize orders. */
         WISH,
         /** Groups, mandatory orders, colocations. */
         CONSTRAINT,
-        /** What keeps a resource from running twice. */
+        /** Edges that keep a resource from running twice. */
         SAFETY
     }
 }

@@ -12,9 +12,9 @@ import org.quorate.state.ActionId;
 import org.quorate.state.Work;
 
 /**
- * Options {@code batch-limit} and {@code migration-limit}. Actions are laid in as many lanes as may run at
- * once, and each waits for the one before it in its lane. Fencing, probes, monitors and notifications wait in
- * no lane: a start may depend on them without the transition saying so.
+ * Applies {@code batch-limit} and {@code migration-limit}. There is one lane per action that may run at once,
+ * and each action waits for the previous one in its lane. Fencing, probes, monitors and notifications use no
+ * lane, because a start may depend on them without an edge in the transition.
  */
 public final class Lanes {
 
@@ -27,10 +27,10 @@ public final class Lanes {
     }
 
     /**
-     * The same actions within the limits of the configuration.
+     * Adds the prerequisites that keep the actions within the configured limits.
      *
-     * @param actions each after all that it waits for
-     * @param transition the number of the new ones; what is in flight waits for nothing more
+     * @param actions in topological order
+     * @param transition the id of the new transition; actions in flight get no new prerequisite
      */
     public static List<Action> limited(List<Action> actions, long transition, Configuration configuration) {
         var cluster = new Lanes(ClusterOptions.batchLimit(configuration));
@@ -53,7 +53,7 @@ public final class Lanes {
         return limited;
     }
 
-    /** A migration loads both of its nodes. */
+    /** A migration counts on both of its nodes. */
     private static List<String> ends(Work.Run run) {
         return run.isMigration()
                 ? Stream.of(Work.Run.SOURCE, Work.Run.TARGET).map(end -> run.told().getOrDefault(end, ""))
@@ -61,7 +61,7 @@ public final class Lanes {
                 : List.of();
     }
 
-    /** What the action has to wait for besides. */
+    /** Puts the action into a lane, and returns its extra prerequisites. */
     private List<ActionId> enter(Action action, long transition) {
         if (most == 0) {
             return List.of();
@@ -69,7 +69,7 @@ public final class Lanes {
         lasts.stream().filter(action.after()::contains).findFirst().ifPresent(lasts::remove);
         var before = new ArrayList<ActionId>();
         while (action.id().transition() == transition && lasts.size() >= most) {
-            // What is in flight already may be the slow one: a lane of new actions is the better place.
+            // An action in flight may be slow, so prefer a lane that ends with a new action.
             var last = lasts.stream().filter(id -> id.transition() == transition).findFirst()
                     .orElse(lasts.getFirst());
             lasts.remove(last);

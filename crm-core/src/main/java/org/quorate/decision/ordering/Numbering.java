@@ -65,7 +65,7 @@ public final class Numbering {
         return List.copyOf(actions);
     }
 
-    /** Kahn's algorithm; among what is free the first draft is first. */
+    /** Kahn's algorithm. Among the ready drafts, the earliest comes first. */
     private List<Draft> sorted() {
         var open = new HashMap<Draft, Integer>();
         var free = new PriorityQueue<Draft>(Comparator.comparing(d -> ordinal.getOrDefault(d, 0)));
@@ -95,7 +95,7 @@ public final class Numbering {
         return sorted;
     }
 
-    /** Leaves out the weakest edge that stands in a cycle: of equals, the one into the last draft. */
+    /** Drops the weakest edge on a cycle. Among equals it drops the one into the last draft. */
     private void cut(Set<Draft> placed, Map<Draft, Integer> open, PriorityQueue<Draft> free) {
         for (var strength : Strength.values()) {
             for (var draft : drafts.reversed()) {

@@ -1,5 +1,5 @@
 /**
- * What must have succeeded before what.
+ * The prerequisites and numbers of actions.
  *
  * <p>Kind: pure.
  */

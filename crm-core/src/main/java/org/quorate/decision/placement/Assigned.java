@@ -19,17 +19,17 @@ import org.quorate.policy.cluster.Weight;
 import org.quorate.rules.ResourceOptions.Control;
 import org.quorate.decision.placement.Placement.Spot;
 
-/** What policy made of a CIB, as a value: the seat of each primitive, by its name. */
+/** The assignments of policy as an immutable value, by name of the primitive. */
 record Assigned(Map<String, Seat> seats) {
 
     private static final Seat NONE = new Seat(List.of(), Control.MANAGED, Map.of());
 
     /**
-     * Where a primitive belongs.
+     * The assignment of a primitive.
      *
-     * @param spots empty for nowhere; more than one for the instances of a clone alone
+     * @param spots empty for nowhere; more than one only for a clone
      * @param control whether policy leaves it alone
-     * @param weights what made the score of each node that comes into question
+     * @param weights the parts of the score of each candidate node
      */
     record Seat(List<Spot> spots, Control control, Map<String, List<Weight.Part>> weights) {
 
@@ -42,7 +42,7 @@ record Assigned(Map<String, Seat> seats) {
             return spots.stream().map(Spot::node).findFirst();
         }
 
-        /** Empty where the node does not come into question. */
+        /** Empty if the node is not a candidate. */
         Optional<List<Weight.Part>> parts(NodeName candidate) {
             return Optional.ofNullable(weights.get(candidate.value()));
         }
@@ -70,7 +70,7 @@ record Assigned(Map<String, Seat> seats) {
                 primitive.is(Flag.MANAGED) ? Control.MANAGED : Control.UNMANAGED, weights);
     }
 
-    /** Of two instances of a clone. */
+    /** Merges the assignments of two clone instances. */
     private static Seat joined(Seat one, Seat other) {
         return new Seat(Stream.concat(one.spots().stream(), other.spots().stream()).toList(), one.control(),
                 one.weights());

@@ -10,10 +10,10 @@ import org.quorate.state.Reason;
 /**
  * A node that a resource could run on.
  *
- * @param score what the node is worth; below 0 the resource must not run there
- * @param reasons what made the score, in the order in which the rules were applied
- * @param bans those of them that forbid the node whatever else speaks for it
- * @param influences what keeps from the node others that are to run with it: counted, but no own reasons
+ * @param score the node's score; below 0 the resource must not run there
+ * @param reasons the parts of the score, in the order in which the rules were applied
+ * @param bans those reasons that have the score -INFINITY
+ * @param influences the negative preferences of its dependents; they count in the score, but are listed apart
  */
 public record Candidate(NodeName node, Score score, List<Reason> reasons, List<Reason> bans,
         List<Reason> influences) {
@@ -50,7 +50,7 @@ public record Candidate(NodeName node, Score score, List<Reason> reasons, List<R
         return all;
     }
 
-    /** With what another adds that is to run with it; told only where it speaks against the node. */
+    /** Adds the preference of a dependent. It is listed only if it is negative. */
     public Candidate influenced(Score more, Reason by) {
         return new Candidate(node, score.plus(more), reasons, bans,
                 more.value() < 0 ? with(influences, by) : influences);

@@ -22,7 +22,9 @@ import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
 import org.quorate.state.Reason;
 
-/** The nodes of a resource with policy's scores, and what those are made of in our words. */
+/**
+ * Turns policy's node scores for a resource into candidates, with reasons that name the user's configuration.
+ */
 final class CandidateScores {
 
     private final Situation situation;
@@ -39,7 +41,10 @@ final class CandidateScores {
         }
     }
 
-    /** Policy names the rule that gave a score; one without an id has that of {@code ConfigurationCib}. */
+    /**
+     * Policy names the rule that gave a score. A rule without an id has the one that {@code ConfigurationCib}
+     * generates.
+     */
     private void addRules(Constraint constraint, List<Rule> rules) {
         for (int i = 0; i < rules.size(); i++) {
             var own = rules.get(i).id();
@@ -48,7 +53,7 @@ final class CandidateScores {
         }
     }
 
-    /** One for each node that runs resources, by name. */
+    /** One candidate for each node that can run resources, by name. */
     List<Candidate> of(ResourceView resource, Assigned.Seat seat) {
         var candidates = new ArrayList<Candidate>();
         for (var node : situation.nodes().values()) {
@@ -73,7 +78,10 @@ final class CandidateScores {
         return candidate;
     }
 
-    /** That it is not wanted, or is left alone, says nothing about any node. */
+    /**
+     * Adds one part of the score. Parts from target-role or from being unmanaged are not about a node, and
+     * are skipped.
+     */
     private Candidate plus(Candidate candidate, ResourceView resource, Weight.Part part) {
         if (part.reason().facts().getOrDefault("constraint", "").startsWith(PlanCib.HOLD)) {
             return candidate;
@@ -121,7 +129,7 @@ final class CandidateScores {
                 : constraint.id().value(), "node", node.value(), "score", part.score().toString());
     }
 
-    /** What dependents wish counts, but is no reason of the resource's own. */
+    /** The preferences of dependents count as influences, not as the resource's own reasons. */
     private Candidate colocated(Candidate candidate, ResourceView resource, Weight.Part part) {
         var id = part.reason().facts().getOrDefault("constraint", "");
         var with = part.reason().facts().getOrDefault("with", "");

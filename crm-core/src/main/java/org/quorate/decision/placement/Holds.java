@@ -18,7 +18,7 @@ public final class Holds {
 
     private Holds() {}
 
-    /** No reasons: the resource is the cluster's to move. */
+    /** Empty if the cluster may move the resource. */
     static List<Reason> of(Situation situation, ResourceView resource) {
         var reasons = new ArrayList<Reason>();
         if (situation.options().membership().maintenance()) {
@@ -46,7 +46,7 @@ public final class Holds {
         return reasons;
     }
 
-    /** Whether its recurring monitors rest as well. */
+    /** Whether it is in maintenance, which also pauses its recurring monitors. */
     public static boolean isInMaintenance(Situation situation, ResourceView resource) {
         return situation.options().membership().maintenance()
                 || resource.options().control() == Control.MAINTENANCE

@@ -19,7 +19,7 @@ import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
 import org.quorate.state.Reason;
 
-/** Where {@code policy} wants each resource, with what made it so. */
+/** Reports where {@code policy} assigned each resource, and why. */
 public final class Placements {
 
     private final Situation situation;
@@ -33,10 +33,9 @@ public final class Placements {
     }
 
     /**
-     * What policy has decided, with what made it so.
+     * The placements of a finished decision.
      *
-     * @param waiting what was told as not to be touched though it may be, with the reasons where it has its
-     *        own
+     * @param waiting the resources that the planner holds back for now, each with its reasons if it has any
      */
     public static SequencedMap<ResourceId, Placement> of(Situation situation, Cluster decided,
             Map<ResourceId, List<Reason>> waiting) {
@@ -65,7 +64,7 @@ public final class Placements {
                 sorted);
     }
 
-    /** Whether it is on several nodes, or in one of two roles. */
+    /** Whether it can run on several nodes or in two roles. */
     private boolean hasSpots(ResourceView resource) {
         return situation.configuration().cloneOf(resource.id())
                 .filter(clone -> clone.isPromotable() || !resource.id().isInstance()).isPresent();
@@ -85,7 +84,7 @@ public final class Placements {
                 : reasons);
     }
 
-    /** Why it is left alone; policy may have blocked it for the sake of another member of its group. */
+    /** Why it is left alone. Policy may have blocked it because of another member of its group. */
     private List<Reason> holds(ResourceView resource, Assigned.Seat seat) {
         var own = Holds.of(situation, resource);
         if (!own.isEmpty() || seat.control() == Control.MANAGED) {
@@ -119,7 +118,7 @@ public final class Placements {
         return Reason.of(Reason.Kind.NO_NODE, "resource", resource.id().value());
     }
 
-    /** Fencing that is switched off leaves nothing but to stop it (Pacemaker Explained, "on-fail"). */
+    /** With fencing disabled, on-fail=fence means stop (Pacemaker Explained, "on-fail"). */
     private boolean isFinal(FailureResponse onFail) {
         return onFail == FailureResponse.STOP
                 || (onFail == FailureResponse.FENCE && !situation.options().fencing().enabled());

@@ -1,5 +1,5 @@
 /**
- * Where each resource belongs: as {@code policy} assigns it, with reasons, and what is to be left alone.
+ * Where {@code policy} assigned each resource and why, and which resources are left alone.
  *
  * <p>Kind: pure.
  */

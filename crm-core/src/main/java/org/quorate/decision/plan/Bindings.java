@@ -8,12 +8,12 @@ import org.quorate.model.Constraint.Order;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Reason;
 
-/** By what one resource depends on another, in words for an operator. */
+/** Finds the group or constraint by which one resource depends on another, as a reason for the operator. */
 public final class Bindings {
 
     private Bindings() {}
 
-    /** Why what happens to {@code first} concerns the other; empty where nothing binds them directly. */
+    /** Why a change of {@code first} affects {@code then}; empty if nothing links them directly. */
     static Optional<Reason> between(Configuration configuration, ResourceId first, ResourceId then) {
         var group = configuration.groupOf(then).filter(found -> found.members().contains(first));
         if (group.isPresent()) {
@@ -34,7 +34,7 @@ public final class Bindings {
                                 "first", first.value(), "then", then.value()));
                     }
                     case Constraint.Location _,Constraint.LocationOfMany _,Constraint.Ticket _ -> {
-                        // these bind no two resources
+                        // These do not link two resources.
                     }
                 }
             }
@@ -42,7 +42,7 @@ public final class Bindings {
         return Optional.empty();
     }
 
-    /** With what else the constraint says. */
+    /** Completes a colocation reason with the constraint's primary and score. */
     static Reason colocated(Configuration configuration, Reason planned) {
         var id = planned.facts().getOrDefault("constraint", "");
         return ResourceId.isValid(id)
@@ -67,10 +67,9 @@ public final class Bindings {
     }
 
     /**
-     * The first resource that must run before this one and does not, as the reason for which it does not
-     * either.
+     * The reason why a resource does not run, if one that must run before it does not.
      *
-     * @param running what runs, or will when all that is ordered is done
+     * @param running whether a resource will run after the transition
      */
     public static Optional<Reason> missing(Configuration configuration, ResourceId then,
             java.util.function.Predicate<ResourceId> running) {

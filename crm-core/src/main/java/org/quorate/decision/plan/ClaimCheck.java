@@ -24,11 +24,14 @@ import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
 /**
- * Whether each new start or promotion that makes an owner may be ordered now (design: "Taking over"). Not
- * before every node has said whether it runs the resource, or what must be with it: what a probe finds
- * after another node was made the owner would have to be stopped. And where there must be one owner
- * alone: not beside another claim that is under way, for each would wait for the other to be lost, nor
- * beside possible owners that nothing ends.
+ * Checks whether each new claim, a start or promotion that makes an owner, may be scheduled now
+ * (docs/design/leases.md).
+ *
+ * <p>A claim waits until every node has probed the resource and those that must run with it. If a probe found
+ * one running after another node became the owner, it would have to be stopped.
+ *
+ * <p>Two more rules apply to an at-most-one resource. No other claim may be in flight, because each would
+ * wait for the loss of the other node. And every other possible owner must have a way to end.
  */
 final class ClaimCheck {
 
@@ -42,11 +45,11 @@ final class ClaimCheck {
 
     /** For how long a claim is denied. */
     enum Term {
-        /** Until something that is under way has ended. */
+        /** Until a running action has ended. */
         SOON, LASTING
     }
 
-    /** It must not be, for these reasons. */
+    /** A denied claim, with the reasons. */
     record Denial(Draft draft, Run claim, Term term, List<Reason> reasons) {
 
         Denial {
@@ -80,7 +83,7 @@ final class ClaimCheck {
         return List.copyOf(denials);
     }
 
-    /** What must be done besides, so that no possible owner is left. */
+    /** The extra stops and probes that clear the other possible owners. */
     List<Draft> besides() {
         return List.copyOf(besides);
     }
@@ -127,7 +130,10 @@ final class ClaimCheck {
                         run.resource().value(), "why", "its start there is under way"));
     }
 
-    /** It claims the same elsewhere, or both promote an instance, and only one may be. */
+    /**
+     * Whether the run claims the same resource elsewhere, or both promote in a clone that allows one
+     * promotion.
+     */
     private boolean isInTheWay(Run run, Run claim) {
         return run.resource().equals(claim.resource())
                 ? !run.node().equals(claim.node())
@@ -136,13 +142,16 @@ final class ClaimCheck {
                         && run.resource().resource().equals(claim.resource().resource());
     }
 
-    /** Whether the plan, or what is in flight, ends what that node may have. */
+    /** Whether a planned or running action ends that node's ownership. */
     private boolean isEnded(Held held, Run claim) {
         return drafts.getOrDefault(held.resource(), List.of()).stream().map(Draft::work)
                 .map(Run.class::cast).anyMatch(run -> run.node().equals(held.node()) && ends(run, claim));
     }
 
-    /** Where a migration comes from it is stopped only after it has arrived. */
+    /**
+     * Whether the run ends an ownership before the claim. The source of a migration stops later, so
+     * migrate_to counts.
+     */
     static boolean ends(Run run, Run claim) {
         return switch (claim.task()) {
             case PROMOTE -> run.task() == Task.STOP || run.task() == Task.DEMOTE;
@@ -153,7 +162,10 @@ final class ClaimCheck {
         };
     }
 
-    /** A possible owner that does not run it is stopped all the same; one that is not promoted is probed. */
+    /**
+     * Before a start, a possible owner gets a stop even if it is not active. Before a promotion it gets a
+     * probe.
+     */
     private void end(Draft draft, Run claim, Held held) {
         var why = Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", held.node().value(), "resource",
                 held.resource().value());
@@ -170,14 +182,14 @@ final class ClaimCheck {
         }
     }
 
-    /** One probe is enough, however long it takes. */
+    /** Whether a probe is already in flight. One is enough, however long it takes. */
     private boolean isLookedAt(Held held) {
         return situation.inFlight().stream().anyMatch(action -> action.work() instanceof Run run
                 && run.isProbe() && run.resource().equals(held.resource())
                 && run.node().equals(held.node()));
     }
 
-    /** The drafts without those that are denied, and without whatever waits for them. */
+    /** The drafts to drop: the denied ones, and all that wait for them. */
     static Set<Draft> without(List<Denial> denials, List<org.quorate.decision.ordering.Edge> edges) {
         var dropped = new HashSet<Draft>();
         denials.forEach(denial -> dropped.add(denial.draft()));
@@ -194,7 +206,9 @@ final class ClaimCheck {
         return dropped;
     }
 
-    /** Whether what is claimed is well where it is: it runs, or it, or another instance, is promoted. */
+    /**
+     * Whether the resource runs healthy somewhere. For a promotion, whether a healthy instance is promoted.
+     */
     static boolean isWell(Situation situation, Run claim) {
         var claimed = Claims.isSolePromotion(situation.state(), claim)
                 ? situation.configuration().primitivesOf(claim.resource().resource())

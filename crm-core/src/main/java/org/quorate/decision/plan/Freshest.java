@@ -22,9 +22,9 @@ import org.quorate.state.Reason;
 import org.quorate.state.Work;
 
 /**
- * Has the node promoted that lacks the least data (docs/replication.md). Only policy knows who can be
- * promoted at all: so a node that lacks something is ruled out and the plan is made again, once for each
- * node at the most.
+ * Steers a promotion to the node that lacks the least data (docs/replication.md). Only policy knows which
+ * nodes can be promoted at all. So a node that lacks data is ruled out and the plan is made again, at most
+ * once per node.
  */
 final class Freshest {
 
@@ -49,12 +49,12 @@ final class Freshest {
         return look;
     }
 
-    /** What is not promoted because data would be lost. */
+    /** The promotions that are denied because they would lose data. */
     List<Denied> denials() {
         return denials;
     }
 
-    /** What is promoted all the same, and what that gives up. */
+    /** The promotions that go ahead despite a loss of data, each with that loss. */
     Map<ResourceId, Reason> risks() {
         return risks;
     }
@@ -67,7 +67,7 @@ final class Freshest {
         return planned(Work.Task.PROMOTE);
     }
 
-    /** No data is given up while an instance serves and may go on. */
+    /** No data is given up while a promoted instance can stay promoted. */
     private boolean staysPromoted(ResourceId id) {
         return planned(Work.Task.DEMOTE).noneMatch(run -> run.resource().equals(id))
                 && look.situation().resource(id).stream()

@@ -26,15 +26,15 @@ import org.quorate.state.Request;
 import org.quorate.state.Work.Run;
 
 /**
- * Finds moves that would not last. Constraints that contradict each other can make the node where nothing
- * is the better one each time, for ever. So when something well is to move by itself, places are chosen
- * once more as if all had moved.
+ * Finds moves that would not last. With contradictory constraints the empty node can score higher every time,
+ * and a resource would move for ever. So before a healthy resource moves unasked, the placement is computed
+ * again as if all moves were done.
  */
 final class Moves {
 
     private Moves() {}
 
-    /** What would move on, with the node where it is. */
+    /** The resources that would move again, each with its current node. */
     static Map<ResourceId, NodeName> fickle(Situation situation, Cluster planned, List<Draft> drafts,
             Restraints restraints) {
         var moves = new LinkedHashMap<ResourceId, NodeName>();
@@ -55,7 +55,7 @@ final class Moves {
         return moves;
     }
 
-    /** Where it runs well and could stay, unless an operator moves it. */
+    /** The node where it runs healthy and could stay; empty if an operator moves it. */
     private static Optional<NodeName> home(Situation situation, ResourceView resource) {
         var active = resource.history().activeNodes();
         var isAsked = resource.requests().stream().anyMatch(request -> !(request instanceof Request.Restart));
@@ -78,7 +78,7 @@ final class Moves {
         return Optional.ofNullable(places.get(id.value())).map(Node::name);
     }
 
-    /** As if everything that is no clone were where it belongs. */
+    /** The situation with every resource except clones on its assigned node. */
     private static Situation moved(Situation situation, Map<String, Node> places) {
         var changed = new LinkedHashMap<ResourceId, ResourceView>();
         for (var resource : situation.resources().values()) {

@@ -9,11 +9,11 @@ import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 
 /**
- * A plan that was told of an action in flight as done tells nobody when it has ended. The instances are owed
- * that all the same: a replica that does not hear of a promotion never follows it.
+ * Keeps the post-notifications of actions in flight. A plan that counts such an action as done has no
+ * notification for it. The instances still need one: a replica that misses a promotion never follows it.
  *
  * @param drafts the notifications of the adopted transition that wait for such an action
- * @param edges each after that action, and before the next change of its instance
+ * @param edges these order each one after that action, and before the next change of its instance
  */
 record OwedNotifications(List<Draft> drafts, List<Edge> edges) {
 

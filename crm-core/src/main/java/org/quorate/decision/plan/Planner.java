@@ -32,13 +32,14 @@ import org.quorate.state.Work.Run;
 import org.quorate.transition.Readiness;
 
 /**
- * Asks {@code policy} for a plan until it is one that may be carried out.
+ * Asks {@code policy} for a plan, repeatedly, until the plan is safe to execute.
  *
- * <p>What is in flight is told as not begun, and is expected in the plan. What the plan lacks, or has after
- * something new, is told as done, and the plan is made again. What may not be claimed now is told as a
- * restraint, and the plan is made again. Each time there is one thing more that the plan has to reckon with,
- * so that it ends; should it not have ended after {@link #ROUNDS}, what is still denied is left out with all
- * that waits for it.
+ * <p>Actions in flight first count as not started, and are expected in the plan. If the plan lacks one, or
+ * orders it after a new action, it counts as done in the next round. A denied claim becomes a restraint in
+ * the next round.
+ *
+ * <p>Each round adds at least one such fact, so the loop ends. If it has not ended after {@link #ROUNDS}, the
+ * claims that are still denied are dropped, with all actions that wait for them.
  */
 public final class Planner {
 
@@ -60,7 +61,7 @@ public final class Planner {
         ties = Ties.of(state.configuration());
     }
 
-    /** What is about to start somewhere is not to start elsewhere because that has become a little better. */
+    /** The starts in flight. They keep their nodes even if another node now scores a little higher. */
     private Map<ResourceId, NodeName> starting() {
         var starting = new TreeMap<ResourceId, NodeName>();
         for (var action : inFlight) {
@@ -74,13 +75,13 @@ public final class Planner {
     }
 
     /**
-     * What came of it.
+     * The result of planning.
      *
-     * @param cluster where everything belongs, and why
-     * @param drafts what is to be done, the most urgent first
-     * @param frozen what is left alone for the sake of what may not be claimed now
-     * @param denials what may not be claimed now
-     * @param risks the data that promotions give up
+     * @param cluster policy's working set, with the assignments and their reasons
+     * @param drafts the actions, the most urgent first
+     * @param frozen the resources that are left alone because of denied claims
+     * @param denials the denied claims
+     * @param risks the data that promotions lose
      */
     public record Planned(Situation situation, Cluster cluster, List<Draft> drafts, List<Edge> edges,
             Set<ResourceId> frozen, List<Denied> denials, Map<ResourceId, Reason> risks) {
@@ -91,13 +92,13 @@ public final class Planner {
             denials = List.copyOf(denials);
         }
 
-        /** Whether something waits for what is under way and will be looked at again then. */
+        /** Whether a claim waits for a running action, and must be checked again soon. */
         public boolean isWaiting() {
             return denials.stream().anyMatch(Denied::isSoonOver);
         }
     }
 
-    /** A resource that should be started or promoted, and may not be. */
+    /** A resource whose start or promotion is denied. */
     public record Denied(ResourceId resource, List<Reason> reasons, boolean isSoonOver) {
 
         public Denied {
@@ -105,7 +106,7 @@ public final class Planner {
         }
     }
 
-    /** One look at the plan. */
+    /** The result of one round. */
     record Look(Situation situation, FencePlan fencing, Cluster cluster, Steps steps,
             ClaimCheck claims) {}
 
@@ -141,9 +142,9 @@ public final class Planner {
     }
 
     /**
-     * What is in flight and not in the plan, or there after something new, counts as done from now on, with
-     * what comes before it for the same resource on the same node. Else what a service needs would be stopped
-     * while it starts.
+     * Counts an action in flight as done if the plan lacks it or orders it after a new action. Earlier
+     * actions of the same resource on that node count as done too. Otherwise a dependency could be stopped
+     * while a service starts.
      */
     private boolean countMore(Look look) {
         var more = new TreeSet<ActionId>();
@@ -172,10 +173,11 @@ public final class Planner {
     }
 
     /**
-     * What may not be claimed is not: where it runs well it is left as it is, else it is banned
-     * everywhere, so that what failed is stopped all the same and nothing starts that needs it. What
-     * needs it and runs is left alone where the ban will soon be over. Not so where something of all that has
-     * failed: that is stopped now, and what needs it before.
+     * Turns denied claims into restraints. A resource that runs healthy is frozen. Any other is banned
+     * everywhere, so that a failed one still stops and its dependents do not start.
+     *
+     * <p>If the denial is short, its running dependents are frozen too. The exception is a failure among the
+     * tied resources: the failed one stops now, after its dependents.
      */
     private boolean restrain(Look look, List<Denied> denied) {
         var before = restraints;
@@ -201,7 +203,7 @@ public final class Planner {
         return !restraints.equals(before);
     }
 
-    /** What is restarted is promoted by a later plan. */
+    /** Defers the promotion of a restarting instance to a later plan. */
     private boolean awaitStops(Look look, List<Denied> denied) {
         var before = restraints;
         for (var promotion : Restarts.promotedTooEarly(look.situation(), look.steps().drafts())) {
@@ -214,7 +216,7 @@ public final class Planner {
         return !restraints.equals(before);
     }
 
-    /** What something still rests on is left as it is. */
+    /** Freezes the resources that another resource still depends on. */
     private boolean support(Look look) {
         var before = restraints;
         restraints = restraints.freezing(Supports.takenAway(look.situation(), look.steps().drafts()));
@@ -230,7 +232,7 @@ public final class Planner {
         return frozen;
     }
 
-    /** What would not stay where it is to move is not moved. */
+    /** Cancels the moves that would not last. */
     private boolean keep(Look look) {
         var fickle = Moves.fickle(look.situation(), look.cluster(), look.steps().drafts(), restraints);
         var before = restraints;
@@ -262,7 +264,7 @@ public final class Planner {
                 restraints.frozen(), denied, freshest.risks());
     }
 
-    /** Where not all can be adopted at once, what recovers comes before what is new. */
+    /** Puts recovery first, in case not all actions fit into one transition. */
     private static List<Draft> urgentFirst(List<Draft> drafts) {
         var sorted = new ArrayList<>(drafts);
         sorted.sort(java.util.Comparator.comparing(draft -> !draft.isCarried() && !isUrgent(draft)));

@@ -18,8 +18,8 @@ import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 
 /**
- * Why an action is ordered. What {@code policy} says is made more exact by what it was not told: how an
- * operation failed, and that an operator asked.
+ * Finds the reason for an action. It refines the reason from {@code policy} with facts that policy lacks: the
+ * details of a failure, and the operator's requests.
  */
 final class Reasons {
 
@@ -64,7 +64,7 @@ final class Reasons {
                 .equals(run.resource().value());
     }
 
-    /** What was done to another resource first, said by what binds the two. */
+    /** Replaces a reason about another resource with the group or constraint that links the two. */
     private static Reason consequence(Situation situation, Reason planned, Run run) {
         var action = ACTION.matcher(planned.facts().getOrDefault("action", ""));
         var first = action.matches() ? action.group(1) : planned.facts().getOrDefault("resource", "");
@@ -74,7 +74,7 @@ final class Reasons {
                 : planned;
     }
 
-    /** Why the node is as it is: who wanted it, or what failed there. */
+    /** The reason for the node's state: a request, or a failure on it. */
     private static Reason node(Situation situation, Reason planned) {
         var name = planned.facts().getOrDefault("node", "");
         return NodeName.isValid(name)

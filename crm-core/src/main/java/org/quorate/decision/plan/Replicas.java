@@ -17,25 +17,25 @@ import org.quorate.decision.situation.Situation;
 import org.quorate.state.Reason;
 import org.quorate.state.Work;
 
-/** What the nodes hold of one promotable resource's data, and what a promotion would give up. */
+/** The data positions of the nodes for one promotable resource, and what a promotion would lose. */
 final class Replicas {
 
-    /** Begins the node attribute by which an operator agrees to a loss. */
+    /** The prefix of the node attribute with which an operator accepts a loss. */
     private static final String CONSENT = "data-loss-agreed-";
-    /** After a demotion the last transactions, and the samples that tell of them, are still on their way. */
+    /** The time after a demotion in which the last transactions and position samples may still arrive. */
     private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
     private final Situation situation;
     private final ResourceView resource;
     private final String dataLoss;
     private final SortedMap<NodeName, DataPosition> positions = new TreeMap<>();
-    /** Stands for all positions: consent to one loss is none to another. */
+    /** A hash of all positions, so that consent to one loss does not cover another. */
     private final String fingerprint;
 
     /**
-     * What a node lacks.
+     * The data that a node lacks.
      *
-     * @param transactions how many; {@link Long#MAX_VALUE} where nobody knows
+     * @param transactions how many; {@link Long#MAX_VALUE} if unknown
      */
     record Gap(NodeName node, long transactions, Reason reason) {}
 
@@ -77,7 +77,7 @@ final class Replicas {
                                 .compareTo(CATCH_UP) < 0);
     }
 
-    /** Empty where the node has all that any other is known to have. */
+    /** Empty if the node has every transaction that any other node is known to have. */
     Optional<Gap> gap(NodeName node) {
         var unknown = Stream.concat(Stream.of(node), resource.history().activeNodes().stream())
                 .filter(one -> !positions.containsKey(one)).findFirst();

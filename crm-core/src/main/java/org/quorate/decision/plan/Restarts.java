@@ -11,15 +11,15 @@ import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 
 /**
- * An agent that is stopped withdraws its promotion score, and may want another instance promoted when it
- * starts again. A node runs its own actions without asking anew, so such a promotion is planned only when the
- * stop has ended.
+ * Defers the promotion of a restarting instance until its stop has ended. An agent withdraws its promotion
+ * score when it stops, and may prefer another instance after it starts. A node runs its adopted actions
+ * without a new decision, so the promotion must not be in the same transition.
  */
 final class Restarts {
 
     private Restarts() {}
 
-    /** The new promotions that rest on the score of an agent which is stopped before them. */
+    /** The new promotions that rely on the score of an instance that stops first. */
     static List<Run> promotedTooEarly(Situation situation, List<Draft> drafts) {
         return runs(drafts.stream().filter(draft -> !draft.isCarried()), Work.Task.PROMOTE)
                 .filter(promotion -> situation.node(promotion.node())
@@ -32,7 +32,7 @@ final class Restarts {
                 .toList();
     }
 
-    /** Where nothing is promoted meanwhile: everywhere but on other nodes where it is already. */
+    /** The nodes on which promotion must wait: all but the other nodes that are already promoted. */
     static List<NodeName> waiting(Situation situation, Run promotion) {
         return situation.nodes().keySet().stream().filter(node -> node.equals(promotion.node())
                 || !situation.state().resource(promotion.resource()).on(node).activity()
@@ -40,7 +40,7 @@ final class Restarts {
                 .toList();
     }
 
-    /** Those of one task. */
+    /** The runs of one task. */
     static Stream<Run> runs(Stream<Draft> drafts, Work.Task task) {
         return drafts.map(Draft::work).filter(Run.class::isInstance).map(Run.class::cast)
                 .filter(run -> run.task() == task);

@@ -31,16 +31,16 @@ import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
 /**
- * The steps of a plan as work for nodes. A step that is in flight already is that very action. Points in the
- * order, and steps that a running cluster takes care of by itself, fall out: an order through one of them
- * becomes one between those around it.
+ * Turns the steps of a plan into work for nodes. A step that matches an action in flight becomes that action.
+ * Pseudo actions are dropped, and so are steps that the live cluster handles itself. An ordering through a
+ * dropped step links its neighbours directly.
  */
 final class Steps {
 
     private static final String PROMOTED = "8";
     private static final String NOTIFY = "notify_";
     private static final String MIGRATE = "migrate_";
-    /** The plan names a notification after the point that it follows; agents know the operation. */
+    /** The plan names a notification after its pseudo action. Agents expect the name of the operation. */
     private static final Map<String, String> OPERATIONS = Map.of("running", "start", "stopped", "stop",
             "promoted", "promote", "demoted", "demote");
     private static final BitSet NOTHING = new BitSet();
@@ -53,7 +53,7 @@ final class Steps {
     /** New drafts that change something, or wait for one that does. */
     private final Set<Draft> changing = new HashSet<>();
     private final Set<ActionId> early = new HashSet<>();
-    /** What comes before each new draft, by number; what is in flight already waits for nothing new. */
+    /** All predecessors of each new draft, by number. An action in flight gets no new prerequisite. */
     private final Map<Draft, BitSet> before = new HashMap<>();
     private final Map<Draft, Integer> numbers = new HashMap<>();
 
@@ -62,7 +62,7 @@ final class Steps {
         inFlight.forEach(action -> this.inFlight.put(shape(action.work()), action));
     }
 
-    /** @param inFlight what the plan does not count as done */
+    /** @param inFlight the actions in flight that the plan does not count as done */
     static Steps of(Situation situation, Plan plan, List<Action> inFlight) {
         var steps = new Steps(situation, inFlight);
         var behind = new HashMap<Integer, SequencedSet<Draft>>();
@@ -94,10 +94,10 @@ final class Steps {
         return steps;
     }
 
-    /** What a clone is about to do. */
+    /** An upcoming operation of a clone. */
     private record Occasion(ResourceId top, String operation) {}
 
-    /** What has begun wherever the plan has it: the instances were told before. */
+    /** The operations whose planned steps are all in flight. Their pre-notifications have been sent. */
     private Set<Occasion> announced(Plan plan) {
         var hasBegun = new HashMap<Occasion, Boolean>();
         if (!inFlight.isEmpty()
@@ -121,7 +121,7 @@ final class Steps {
                         run.told().getOrDefault("notify_operation", "")));
     }
 
-    /** Each after what comes just before it; what comes before that follows. */
+    /** Adds edges from the direct predecessors only. The others follow transitively. */
     private void addBehind(SequencedSet<Draft> firsts, Draft draft) {
         var all = new BitSet();
         for (var first : firsts) {
@@ -154,12 +154,12 @@ final class Steps {
         return carried.contains(action.id());
     }
 
-    /** Whether the plan has it after something that is yet to be done: it cannot wait for that any more. */
+    /** Whether the plan orders this running action after a new one. It is too late for it to wait. */
     boolean isEarly(Action action) {
         return early.contains(action.id());
     }
 
-    /** Whether something else runs after it, or in another role. */
+    /** Whether the work changes what runs, or in which role. */
     static boolean changes(Work work) {
         return work instanceof Run run && switch (run.task()) {
             case START, STOP, PROMOTE, DEMOTE, MIGRATE_TO, MIGRATE_FROM -> true;
@@ -176,7 +176,7 @@ final class Steps {
         });
     }
 
-    /** What makes two actions one, whatever their timeouts are and whatever is told beside. */
+    /** The identity of an action. It ignores the timeout and the extra variables. */
     private static Work shape(Work work) {
         return switch (work) {
             case Run run -> new Run(run.node(), run.incarnation(), run.resource(), run.task(), run.interval(),
@@ -192,7 +192,7 @@ final class Steps {
                 told.getOrDefault("notify_operation", ""));
     }
 
-    /** Empty for what is no work of a node's agents. */
+    /** Empty for a step that no agent executes. */
     private Optional<Work> work(Plan.Step step) {
         var what = step.what();
         var node = what.isPseudo() || !NodeName.isValid(what.node())
@@ -220,7 +220,7 @@ final class Steps {
         };
     }
 
-    /** The record of a failure outlives the monitor that found it. */
+    /** Whether the monitor is still active. The record of its failure can outlive it. */
     private boolean recurs(ResourceId resource, NodeView node, String key) {
         return situation.resource(resource).flatMap(view -> view.history().on(node.name()))
                 .filter(observed -> observed.monitors().contains(key)).isPresent();

@@ -15,8 +15,9 @@ import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
 /**
- * What something on the same node rests on. It is not taken away under that: neither where that cannot be
- * stopped, nor while nobody knows whether it runs. Pacemaker's transition would wait there for ever.
+ * Keeps a resource from being stopped or demoted under a dependent on the same node. This applies if the
+ * dependent cannot be stopped or its state is unknown. Pacemaker's transition would wait for ever in that
+ * case.
  */
 final class Supports {
 
@@ -30,7 +31,7 @@ final class Supports {
         runs = drafts.stream().map(Draft::work).filter(Run.class::isInstance).map(Run.class::cast).toList();
     }
 
-    /** What the drafts would stop or demote too early. */
+    /** The resources that the drafts would stop or demote too early. */
     static Set<ResourceId> takenAway(Situation situation, List<Draft> drafts) {
         var supports = new Supports(situation, drafts);
         var early = new TreeSet<ResourceId>();

@@ -20,10 +20,10 @@ import org.quorate.model.Resource.Group;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 
-/** Which primitives constraints, groups and clones bind to each other, directly or through others. */
+/** The sets of primitives that are linked by constraints, groups or clones, directly or indirectly. */
 final class Ties {
 
-    /** The next on the way to the one that stands for all it is tied to; that one has none. */
+    /** The parent links of a union-find structure. The representative of a set has none. */
     private final Map<ResourceId, ResourceId> next = new HashMap<>();
     private final Map<ResourceId, SortedSet<ResourceId>> members = new HashMap<>();
     private final Configuration configuration;
@@ -32,13 +32,13 @@ final class Ties {
         this.configuration = configuration;
     }
 
-    /** By any constraint. */
+    /** The ties of all constraints except locations. */
     static Ties of(Configuration configuration) {
         return of(configuration,
                 constraint -> !(constraint instanceof Location || constraint instanceof LocationOfMany));
     }
 
-    /** By what must run on one node. */
+    /** The ties between resources that must run on the same node. */
     static Ties ofPlaces(Configuration configuration) {
         return of(configuration, constraint -> switch (constraint) {
             case Constraint.Colocation colocation -> colocation.score().isInfinite();
@@ -111,7 +111,7 @@ final class Ties {
         return last;
     }
 
-    /** All that it is tied to, itself included. */
+    /** All primitives tied to this one, including itself. */
     SortedSet<ResourceId> of(ResourceId primitive) {
         return members.getOrDefault(representative(primitive), new TreeSet<>(List.of(primitive)));
     }

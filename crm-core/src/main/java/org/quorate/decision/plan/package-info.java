@@ -1,6 +1,6 @@
 /**
- * From {@code policy}'s plan to the transition that a running cluster may carry out: what is in flight stays,
- * what may not be claimed now is not, and all else is as planned.
+ * Turns the plan of {@code policy} into a transition that the live cluster can safely execute. Actions in
+ * flight are kept, denied claims are held back, and the rest is as planned.
  *
  * <p>Kind: pure.
  */

@@ -4,11 +4,11 @@ package org.quorate.decision.situation;
 public enum Availability {
 
     AVAILABLE, STANDBY,
-    /** What runs there is left alone. */
+    /** Its resources are left alone. */
     MAINTENANCE,
-    /** It shuts down in good order. */
+    /** It is shutting down cleanly. */
     LEAVING,
-    /** It is a member, and must be fenced to be sure of what it runs. */
+    /** It is a member, but must be fenced because the state of its resources is uncertain. */
     TO_BE_FENCED, LEFT, LOST, FENCED, NEVER_JOINED;
 
     /** Whether agents can be run there. */
@@ -19,7 +19,7 @@ public enum Availability {
         };
     }
 
-    /** Whether actions other than probes may be ordered there. */
+    /** Whether actions other than probes may be scheduled on it. */
     public boolean isManaged() {
         return switch (this) {
             case AVAILABLE, STANDBY, LEAVING -> true;

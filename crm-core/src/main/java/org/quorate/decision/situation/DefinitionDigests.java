@@ -15,8 +15,8 @@ import org.quorate.rules.NodeFacts;
 import org.quorate.state.Work;
 
 /**
- * Tells whether an operation ran with the definition that holds now: the node records in each
- * {@link org.quorate.state.OpRecord} what {@link #of} gave when it ran, and the scheduler compares.
+ * Detects operations that ran with an outdated definition. A node records the result of {@link #of} in each
+ * {@link org.quorate.state.OpRecord}, and the scheduler compares it with the current one.
  */
 public final class DefinitionDigests {
 
@@ -25,8 +25,8 @@ public final class DefinitionDigests {
     private DefinitionDigests() {}
 
     /**
-     * For any run: of the parameters on that node, for a recurring monitor of its timeout and own parameters
-     * too.
+     * The digest of the parameters on that node. For a recurring monitor it includes its timeout and own
+     * parameters.
      */
     public static String of(EffectiveAttributes attributes, Primitive primitive, NodeFacts node,
             Work.Run run) {
@@ -35,7 +35,7 @@ public final class DefinitionDigests {
                 : ofParameters(attributes, primitive, node);
     }
 
-    /** Of the parameters on that node but for these: whether a restart is needed where others changed. */
+    /** The digest of the parameters that are not reloadable. If it changes, a restart is needed. */
     public static String ofOthers(EffectiveAttributes attributes, Primitive primitive, NodeFacts node,
             Set<String> reloadable) {
         var others = new TreeMap<>(attributes.parameters(primitive, node));

@@ -8,14 +8,16 @@ import org.quorate.state.Reloadable;
 import org.quorate.state.Request;
 import org.quorate.state.Work;
 
-/** Whether what ran on a node ran with another definition than the configured one. */
+/** Checks whether operations on a node ran with an outdated definition. */
 public final class Definitions {
 
     private static final String START = "start_0";
 
     private Definitions() {}
 
-    /** Whether its start did. Nothing is known of a resource that was found running, or is being started. */
+    /**
+     * Whether the start is outdated. False for a resource that a probe found running, or that is starting.
+     */
     public static boolean isStartStale(Situation situation, ResourceView resource, NodeView node) {
         var observed = resource.history().on(node.name());
         var start = observed.map(o -> o.known().operations().get(START));
@@ -24,7 +26,7 @@ public final class Definitions {
                 && !start.get().digest().equals(digest(situation, resource, node, START));
     }
 
-    /** Of a start, or of a recurring monitor, as it is defined now. */
+    /** The current digest of a start or a recurring monitor. */
     static String digest(Situation situation, ResourceView resource, NodeView node, String key) {
         return key.equals(START)
                 ? DefinitionDigests.ofParameters(situation.attributes(), resource.primitive(), node.facts())
@@ -32,7 +34,7 @@ public final class Definitions {
                         key);
     }
 
-    /** Whether a recurring monitor does. */
+    /** Whether a recurring monitor is outdated. */
     public static boolean isMonitorStale(Situation situation, ResourceView resource, NodeView node,
             String key) {
         var record = resource.history().on(node.name()).map(o -> o.known().operations().get(key));
@@ -41,8 +43,7 @@ public final class Definitions {
     }
 
     /**
-     * What was done there with another definition, by key. A restart that was asked for and has not been made
-     * since is one more reason to start it anew.
+     * The keys of the outdated operations on a node. A pending restart request also makes the start outdated.
      */
     public static Set<String> stale(Situation situation, ResourceView resource, NodeView node) {
         var observed = resource.history().on(node.name());
@@ -58,8 +59,8 @@ public final class Definitions {
     }
 
     /**
-     * Whether what changed since it was started there can be given to its agent while its service goes on.
-     * Nodes of an earlier version would not know what to do.
+     * Whether the agent can reload all changes since the start. False while any node has a version without
+     * reload.
      */
     public static boolean isReloadable(Situation situation, ResourceView resource, NodeView node) {
         var observed = resource.history().on(node.name());
@@ -75,14 +76,14 @@ public final class Definitions {
                                 node.facts(), reloadable.parameters()));
     }
 
-    /** Once: when its last start is of a transition no later than the one in force when it was asked. */
+    /** A restart request is pending until the resource has started in a later transition. */
     private static boolean isRestartAsked(ResourceView resource, Observed observed) {
         return observed.isActive() && resource.requests().stream()
                 .anyMatch(request -> request instanceof Request.Restart(var asked)
                         && lastStart(observed) <= asked);
     }
 
-    /** The transition of the last start that counts; -1 where it was found running. */
+    /** The transition of the latest start; -1 if a probe found the resource running. */
     private static long lastStart(Observed observed) {
         var inFlight = observed.inFlight().stream()
                 .filter(action -> action.work() instanceof Work.Run run && run.isStart())

@@ -12,8 +12,8 @@ public enum FailureResponse {
     IGNORE, BLOCK, STOP, RESTART, STANDBY, FENCE;
 
     /**
-     * As configured for the operation of that key; else restart, and for a stop fence where fencing is on, or
-     * block.
+     * The configured on-fail of the operation. The default is restart. For a stop it is fence, or block
+     * without fencing.
      */
     public static FailureResponse of(Primitive primitive, String key, EffectiveAttributes attributes,
             ClusterOptions options) {

@@ -26,7 +26,7 @@ public record History(ResourceId resource, ResourceStatus status, SortedMap<Node
         return on.entrySet().stream().filter(e -> e.getValue().isActive()).map(Map.Entry::getKey).toList();
     }
 
-    /** The nodes where a probe has still to tell, by name. */
+    /** The nodes that still need a probe, by name. */
     public List<NodeName> unknownNodes() {
         return on.entrySet().stream().filter(e -> e.getValue().isUnknown()).map(Map.Entry::getKey).toList();
     }

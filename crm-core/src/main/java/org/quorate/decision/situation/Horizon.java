@@ -13,8 +13,8 @@ import org.quorate.state.Locks;
 import org.quorate.state.Request;
 
 /**
- * What time alone does: failures expire, moves and shutdown locks end, dampened attributes come into force,
- * rules with dates begin and cease to hold.
+ * Finds the changes that time alone causes. Failures expire, moves and shutdown locks end, dampened
+ * attributes take effect, and date rules change their result.
  */
 public final class Horizon {
 
@@ -42,7 +42,7 @@ public final class Horizon {
         return next;
     }
 
-    /** The clock may be set meanwhile: a date is awaited for cluster-recheck-interval at a time. */
+    /** The clock may be reset, so the wait for a date is limited to cluster-recheck-interval. */
     private static Instant ofDates(Situation situation) {
         var next = DateRules.nextChange(situation.configuration(), situation.now());
         if (next.equals(Instant.MAX)) {
@@ -58,7 +58,7 @@ public final class Horizon {
         return other.isAfter(now) && other.isBefore(one) ? other : one;
     }
 
-    /** Where every failure has expired and nothing is wrong any more. */
+    /** The resources and nodes where all failures have expired and no recovery is pending. */
     public static List<ExpiredFailures> expired(Situation situation) {
         var result = new ArrayList<ExpiredFailures>();
         for (var resource : situation.resources().values()) {

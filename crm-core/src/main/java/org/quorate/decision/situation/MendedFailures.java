@@ -9,8 +9,8 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.Failures;
 
 /**
- * Failures of a start or a monitor that was defined otherwise than today count no more: what made it fail may
- * be mended.
+ * Ignores failures of a start or monitor whose definition has changed since. The change may have fixed the
+ * cause.
  */
 final class MendedFailures {
 
@@ -33,7 +33,7 @@ final class MendedFailures {
         return situation.with(all);
     }
 
-    /** Empty when nothing is to be forgotten. */
+    /** The resource without those failures; empty if it has none. */
     private Optional<ResourceView> without(ResourceView resource) {
         var changed = new TreeMap<NodeName, Observed>();
         resource.history().on().forEach((node, observed) -> {

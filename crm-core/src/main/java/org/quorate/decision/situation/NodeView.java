@@ -7,9 +7,9 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Reason;
 
 /**
- * A node that runs resources (an arbiter is not here).
+ * A node that can run resources, so not an arbiter.
  *
- * @param why what {@code availability} rests on
+ * @param why the reason for {@code availability}
  */
 public record NodeView(NodeName name, Incarnation incarnation, Availability availability, Reason why,
         Isolation isolation, NodeFacts facts) {

@@ -16,7 +16,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Work;
 
-/** Looks at the log's history of a resource as if what is in flight had ended well. */
+/** Reads the history of a resource as if the actions in flight had succeeded. */
 final class Observation {
 
     private final ClusterState state;

@@ -11,12 +11,12 @@ import org.quorate.state.Failures;
 import org.quorate.state.ResourceOnNode;
 
 /**
- * A resource on a member node, as it will be when what is in flight there has ended well.
+ * A resource on a member node, as it will be when its actions in flight have succeeded.
  *
- * @param known what the log says
- * @param inFlight what may be running there now, in order
- * @param failures those that have not expired
- * @param monitors keys of the recurring monitors, those in flight included
+ * @param known its state in the log
+ * @param inFlight the actions that may be running there now, in order
+ * @param failures the unexpired failures
+ * @param monitors the keys of the recurring monitors, including those in flight
  */
 public record Observed(ResourceOnNode known, Activity activity, List<Action> inFlight,
         SortedMap<String, Failures> failures, Set<String> monitors) {
@@ -34,7 +34,7 @@ public record Observed(ResourceOnNode known, Activity activity, List<Action> inF
         return activity instanceof Activity.Unknown;
     }
 
-    /** The role it may have there; empty when it does not run or nobody knows. */
+    /** Its possible role on the node; empty if it is stopped or its state is unknown. */
     public Optional<Role> role() {
         return switch (activity) {
             case Activity.Unknown() -> Optional.empty();

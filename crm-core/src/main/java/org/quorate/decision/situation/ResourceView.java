@@ -11,10 +11,10 @@ import org.quorate.state.Activity;
 import org.quorate.state.Request;
 
 /**
- * A configured primitive with what is known of it.
+ * A configured primitive with its status.
  *
- * @param requests of the operator, on it or on its group, that are in force
- * @param onFail what each failure leads to, by operation key
+ * @param requests the operator's current requests for it or its group
+ * @param onFail the response to each failure, by operation key
  */
 public record ResourceView(Primitive primitive, ResourceOptions options, History history,
         List<Request> requests, SortedMap<String, FailureResponse> onFail) {
@@ -32,7 +32,7 @@ public record ResourceView(Primitive primitive, ResourceOptions options, History
         return onFail.getOrDefault(key, FailureResponse.RESTART);
     }
 
-    /** Whether it must be stopped there before it can be well again. */
+    /** Whether it has failed on the node and must be stopped to recover. */
     public boolean isToRecover(Observed observed) {
         return switch (observed.activity()) {
             case Activity.Failing(_, var key) -> onFail(key) != FailureResponse.IGNORE;

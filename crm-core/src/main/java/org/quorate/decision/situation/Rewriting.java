@@ -15,7 +15,7 @@ import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.SameParameters;
 
-/** A configuration in which parameters are written another way, and say what they said before. */
+/** Handles a configuration change that alters how parameters are written, but not their meaning. */
 public final class Rewriting {
 
     private static final String START = "start_0";
@@ -32,7 +32,7 @@ public final class Rewriting {
         after = new EffectiveAttributes(rewritten, now);
     }
 
-    /** What the log has to know so that nothing is restarted because of it. */
+    /** The pairs of old and new digests that the log needs, so that nothing restarts. */
     public static List<SameParameters> of(ClusterState state, Configuration rewritten, Instant now) {
         var rewriting = new Rewriting(state, rewritten, now);
         var same = new LinkedHashSet<SameParameters>();

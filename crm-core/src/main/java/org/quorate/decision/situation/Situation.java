@@ -20,12 +20,12 @@ import org.quorate.transition.Readiness;
 import org.quorate.state.Reason;
 
 /**
- * All that a decision rests on, indexed once.
+ * The input of a decision, indexed once.
  *
- * @param nodes by name; no arbiters
+ * @param nodes by name, without arbiters
  * @param resources the configured primitives, in order of definition
  * @param removed resources that run somewhere and are no longer configured
- * @param inFlight what may be running now, by id
+ * @param inFlight the actions that may be running now, by id
  */
 public record Situation(ClusterState state, Instant now, ClusterOptions options,
         EffectiveAttributes attributes,
@@ -45,10 +45,10 @@ public record Situation(ClusterState state, Instant now, ClusterOptions options,
     }
 
     /**
-     * The situation when a part of what is in flight has ended well.
+     * The situation after some of the actions in flight have succeeded.
      *
-     * @param inFlight what may be running now
-     * @param counted what of it counts as done; the rest as not begun
+     * @param inFlight the actions that may be running now
+     * @param counted those that count as done; the rest count as not started
      */
     public static Situation of(ClusterState state, Instant now, List<Action> inFlight,
             List<Action> counted) {
@@ -71,12 +71,12 @@ public record Situation(ClusterState state, Instant now, ClusterOptions options,
         return nodes.values().stream().filter(NodeView::isMember).toList();
     }
 
-    /** The same with other resources, or with other histories of them. */
+    /** A copy with other resources or histories. */
     public Situation with(SequencedMap<ResourceId, ResourceView> changed) {
         return new Situation(state, now, options, attributes, nodes, changed, removed, inFlight);
     }
 
-    /** The same with some members about to be fenced, each for a reason. */
+    /** A copy in which these members are about to be fenced, each for the given reason. */
     public Situation condemning(Map<NodeName, Reason> condemned) {
         var changed = new TreeMap<>(nodes);
         condemned.forEach((name, why) -> changed.computeIfPresent(name,

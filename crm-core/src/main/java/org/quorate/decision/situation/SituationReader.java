@@ -86,8 +86,8 @@ final class SituationReader {
     }
 
     /**
-     * Requests on the resource itself come before those on its group, and one of a kind is enough. What is
-     * asked of a resource whose instances are told apart is asked of each.
+     * The current requests, one per kind. A request for the resource overrides one for its group. A request
+     * for a globally unique clone applies to each instance.
      */
     private List<Request> requests(Primitive primitive, History history) {
         var all = new ArrayList<>(history.status().requests());

@@ -1,6 +1,5 @@
 /**
- * What is, seen the way the scheduler asks: nodes, resources, failures, and what is in flight counted as
- * done.
+ * The scheduler's view of the state: nodes, resources and failures, with actions in flight counted as done.
  *
  * <p>Kind: pure.
  */

@@ -9,9 +9,8 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * The actions of every resource, from where it is to where it was assigned, and the points that its
- * containers put
- * in the order: a clone is started when its instances are.
+ * Creates the actions that take every resource to its assigned node and role. It also creates the pseudo
+ * actions of collectives: for example, a clone is running once its instances have started.
  */
 public final class Actions {
 

@@ -5,11 +5,11 @@ import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Task;
 
 /**
- * What the history of a resource on one node tells of the time since it was last started there.
+ * The history of a resource on one node since its last start.
  *
- * @param entries since the start; where no start is recorded, since what implies one
+ * @param entries the entries since the start; without a recorded start, since an entry that implies one
  * @param isOver whether it was stopped since
- * @param recurring the operations that have not ended
+ * @param recurring the recurring operations that are still active
  */
 record ActivePeriod(List<HistoryEntry> entries, boolean isOver, List<HistoryEntry> recurring) {
 
@@ -27,7 +27,7 @@ record ActivePeriod(List<HistoryEntry> entries, boolean isOver, List<HistoryEntr
                 case Task.PROMOTE, Task.DEMOTE -> role = i;
                 case Task.MONITOR -> monitor = monitor <= stop && sawItRun(entry) ? i : monitor;
                 default -> {
-                    // Says nothing of a start or stop.
+                    // The entry implies neither a start nor a stop.
                 }
             }
         }

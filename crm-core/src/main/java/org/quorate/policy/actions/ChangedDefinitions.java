@@ -22,11 +22,9 @@ import org.quorate.policy.operation.OperationSettings;
 import org.quorate.state.Reason;
 
 /**
- * Compares what runs with what is configured now. Changed parameters lead to a restart, to a reload where the
- * agent
- * can do it, or to a recurring operation being scheduled anew; operations and resources that are configured
- * no
- * longer are ended.
+ * Compares running resources with the current configuration. Changed parameters cause a restart, a reload if
+ * the agent supports it, or a rescheduled recurring operation. Removed operations are cancelled, and removed
+ * resources are cleaned up.
  */
 public final class ChangedDefinitions {
 
@@ -47,7 +45,7 @@ public final class ChangedDefinitions {
                 (recorded, resource) -> new ChangedDefinitions(cluster, resource, digests).check(recorded));
     }
 
-    /** The same for connections whose address is known only when their containers are assigned. */
+    /** Checks the connections whose address is known only after their containers are assigned. */
     public static void addToConnections(Cluster cluster) {
         var digests = new Digests(new OperationSettings(cluster));
         if (!cluster.anyPrimitive(digests::dependsOnAssignment)) {
@@ -60,7 +58,7 @@ public final class ChangedDefinitions {
         });
     }
 
-    /** The recurring operations that nodes carry out now. */
+    /** Creates optional actions for the recurring operations that are active now. */
     private static void findRunning(Cluster cluster, Primitive resource) {
         var recurring = new HashSet<Node>();
         for (var recorded : resource.history()) {
@@ -150,7 +148,7 @@ public final class ChangedDefinitions {
         };
     }
 
-    /** Whether the definition of the operation changed; if so, what follows from it is done. */
+    /** Returns whether the operation's definition changed, and schedules the response if so. */
     private boolean changes(Node node, HistoryEntry entry) {
         if (entry.intervalMs() > 0
                 && !OperationSettings.isConfigured(resource, entry.task(), entry.intervalMs())) {
@@ -178,8 +176,8 @@ public final class ChangedDefinitions {
     }
 
     /**
-     * The operation is done anew, wherever the resource will be; what must come before it follows from that.
-     * For what is not recurring that is the start, whichever operation told of the parameters.
+     * Requires the operation again, on whichever node the resource gets. Orderings add what must come before
+     * it. For a non-recurring entry the operation is always start.
      */
     private void restart(Node node, HistoryEntry entry) {
         var task = entry.intervalMs() == 0 ? Task.START : entry.task();
@@ -195,7 +193,7 @@ public final class ChangedDefinitions {
                 .set(GraphAction.Flag.RESCHEDULE);
     }
 
-    /** A stop or demotion that is needed anyway does away with the reload. */
+    /** Schedules a reload. A required stop or demote cancels it. */
     private void reload(Node node) {
         UnfencingActions.renew(cluster, resource, node);
         if (!resource.is(ScheduledResource.Flag.MANAGED) || resource.is(ScheduledResource.Flag.FAILED)) {

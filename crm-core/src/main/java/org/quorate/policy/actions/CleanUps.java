@@ -12,15 +12,12 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FailCounts;
 import org.quorate.state.Reason;
 
-/**
- * What tidies the status section: forgetting resources, ending recurring operations, resetting failure
- * counts.
- */
+/** Creates the actions that delete histories, cancel recurring operations and clear fail counts. */
 public final class CleanUps {
 
     private CleanUps() {}
 
-    /** Forgets a resource on a node, after it is stopped and before it is started anew. */
+    /** Deletes the history of a resource on a node, after its stop and before its next start. */
     static void forget(Cluster cluster, Primitive resource, Node node, Reason why) {
         if (resource.is(ScheduledResource.Flag.FAILED) || node.is(Node.Flag.UNCLEAN)
                 || !node.is(Node.Flag.ONLINE)) {
@@ -32,7 +29,7 @@ public final class CleanUps {
         cluster.orderings().add(Ordering.of(delete, End.of(resource, Task.START), Relation.ORDERED));
     }
 
-    /** Ends a recurring operation. */
+    /** Cancels a recurring operation. */
     static GraphAction cancel(Cluster cluster, ScheduledResource resource, Recurring operation, Node node,
             Reason why) {
         var key = GraphAction.key(resource.id(), operation.task(), operation.intervalMs()) + "_"
@@ -44,13 +41,13 @@ public final class CleanUps {
         return cancel;
     }
 
-    /** Makes a node forget the failures of a resource. */
+    /** Clears the fail count of a resource on a node. */
     public static GraphAction clearFailCount(Cluster cluster, ScheduledResource resource, Node node,
             Reason why) {
         return ResourceActions.require(cluster, resource, Task.CLEAR_FAILCOUNT, node, why);
     }
 
-    /** What is configured no longer has no failures either, once it is stopped. */
+    /** Clears the fail counts of removed resources. */
     static void clearFailuresOfRemoved(Cluster cluster) {
         var failures = new FailCounts(cluster);
         for (var resource : cluster.resources()) {

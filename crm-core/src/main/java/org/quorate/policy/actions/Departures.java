@@ -6,7 +6,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Prohibition;
 import org.quorate.state.Reason;
 
-/** Why a primitive cannot stay on a node; empty where it could, and only another node has a better score. */
+/** Finds why a primitive cannot stay on a node. The result is empty if another node merely scores higher. */
 final class Departures {
 
     private Departures() {}

@@ -9,7 +9,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
-/** When a clone, or the containers of a bundle, count as starting, started, stopping, stopped, and so on. */
+/** Creates the pseudo actions of a clone or bundle: start, running, stop, stopped and so on. */
 final class InstancePoints {
 
     private InstancePoints() {}
@@ -55,7 +55,7 @@ final class InstancePoints {
         return isRequired(primitive, Task.START, action -> action.is(GraphAction.Flag.RUNNABLE));
     }
 
-    /** A stop that nobody carries out is implied by the fencing of its node. */
+    /** A pseudo stop counts too, because the fencing of its node implies it. */
     private static boolean stops(ScheduledResource primitive) {
         return isRequired(primitive, Task.STOP,
                 action -> action.is(GraphAction.Flag.RUNNABLE) || action.is(GraphAction.Flag.PSEUDO));

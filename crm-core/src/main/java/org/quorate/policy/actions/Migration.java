@@ -11,11 +11,8 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * Live migration: instead of a stop here and a start there the agent hands the service over. The stop
- * remains, as
- * the clean-up at the source; the start becomes a point in the order. Whether it comes to that is decided
- * when the
- * orderings are applied.
+ * Schedules a live migration in place of a stop and a start. The stop remains, to clean up the source. The
+ * start becomes a pseudo action. Whether the migration takes place is decided when the orderings are applied.
  */
 final class Migration {
 
@@ -31,7 +28,7 @@ final class Migration {
                 && next != null && !next.is(Node.Flag.UNCLEAN);
     }
 
-    /** One that is under way goes on with its second half. */
+    /** A partial migration continues with migrate_from. */
     static void add(Cluster cluster, ScheduledResource resource, Node source, Node target) {
         var start = ResourceActions.offer(cluster, resource, Task.START, target);
         var stop = ResourceActions.offer(cluster, resource, Task.STOP, source);

@@ -20,15 +20,15 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
 /**
- * The recurring operations of a primitive: those of its next role on its next node, those of the role
- * {@code Stopped} on all others; what runs for another role is cancelled.
+ * Schedules the recurring operations of a primitive. Those for its next role run on its next node. Those for
+ * the role {@code Stopped} run on all other nodes. Active ones for another role are cancelled.
  */
 final class MonitorActions {
 
     static final String EXPECTED_EXIT = "op_target_rc";
     static final String NOT_RUNNING = "7";
     static final String RUNNING_PROMOTED = "8";
-    /** What leads from one role or node to another is done once, whatever interval it is given. */
+    /** These tasks never recur, even if they are configured with an interval. */
     private static final Set<String> CHANGES = Set.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE,
             Task.RELOAD, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
@@ -52,7 +52,7 @@ final class MonitorActions {
     private void add() {
         var wanted = resource.operations().stream().filter(this::isWanted).toList();
         if (next != null && isWatched(next)) {
-            // Also without any to watch: what is stopped on the way to its role starts again.
+            // Needed even without monitors: a resource that stops on the way to its role starts again.
             var start = ResourceActions.offer(cluster, resource, Task.START, next);
             wanted.stream().filter(operation -> !isForStopped(operation))
                     .forEach(operation -> watchActive(operation, start, next));
@@ -62,7 +62,7 @@ final class MonitorActions {
         }
     }
 
-    /** Enabled, recurring, not one that changes anything, and the only one of its name and interval. */
+    /** Whether the operation is enabled, can recur, and is the only one with its name and interval. */
     private boolean isWanted(OperationSpec operation) {
         return operation.intervalMs() > 0 && operation.isEnabled() && !CHANGES.contains(operation.name())
                 && resource.operations().stream().filter(other -> other.name().equals(operation.name())
@@ -137,7 +137,7 @@ final class MonitorActions {
         }
     }
 
-    /** It watches for another role than the resource will have. */
+    /** Cancels a monitor for a role that the resource will not have. */
     private void cancel(OperationSpec operation, Node node) {
         var cancel = CleanUps.cancel(cluster, resource,
                 new CleanUps.Recurring(operation.name(), operation.intervalMs()), node,
@@ -157,8 +157,8 @@ final class MonitorActions {
     }
 
     /**
-     * Looks everywhere but on its node that it does not run; not for anonymous clones, whose instances are
-     * one.
+     * Monitors the role Stopped on all nodes but the assigned one. Anonymous clones are exempt, because their
+     * instances cannot be told apart.
      */
     private void watchStopped(OperationSpec operation) {
         for (var node : cluster.nodes()) {

@@ -11,12 +11,11 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * The points between which the instances of a clone with {@code notify=true} are told of a change: told
- * before it,
- * all have confirmed, the change itself, told after it, all have confirmed.
+ * The pseudo actions around a change of a clone with {@code notify=true}. Their order is: pre-notify,
+ * confirmed, the change itself, post-notify, confirmed.
  *
- * @param task the change that is told: {@code start}, {@code stop}, {@code promote}, {@code demote}
- * @param pre null where there is no telling before, as for what fencing implies
+ * @param task the change: {@code start}, {@code stop}, {@code promote} or {@code demote}
+ * @param pre null if there is no pre-notification, as for a stop that fencing implies
  */
 record NotificationPoints(String task, @Nullable GraphAction pre, @Nullable GraphAction preDone,
         GraphAction post,
@@ -25,7 +24,7 @@ record NotificationPoints(String task, @Nullable GraphAction pre, @Nullable Grap
     static final String TYPE = "notify_type";
     static final String OPERATION = "notify_operation";
 
-    /** Those of all changes of a clone, one change told after the other. */
+    /** Creates the pseudo actions for all changes of a clone, and orders one change after the other. */
     static void add(Cluster cluster, Clone clone) {
         var start = around(cluster, clone, Task.START, Task.RUNNING);
         var stop = around(cluster, clone, Task.STOP, Task.STOPPED);
@@ -48,7 +47,7 @@ record NotificationPoints(String task, @Nullable GraphAction pre, @Nullable Grap
                 pre -> cluster.actions().order(before.postDone, pre, EnumSet.of(Relation.ORDERED))));
     }
 
-    /** The points of a change, where its resource wants notifications. */
+    /** Creates the pseudo actions for one change, if the resource has notifications enabled. */
     private static Optional<NotificationPoints> around(Cluster cluster, ScheduledResource resource,
             String task,
             String done) {
@@ -68,7 +67,7 @@ record NotificationPoints(String task, @Nullable GraphAction pre, @Nullable Grap
         return Optional.of(new NotificationPoints(task, pre, preDone, points.post, points.postDone));
     }
 
-    /** Only the points after what ends a change. */
+    /** Creates only the post-notify pseudo actions, after the given action. */
     static NotificationPoints after(Cluster cluster, ScheduledResource resource, String task,
             GraphAction end) {
         var post = point(cluster, resource, end, Task.NOTIFY, "post");
@@ -85,7 +84,7 @@ record NotificationPoints(String task, @Nullable GraphAction pre, @Nullable Grap
         return new NotificationPoints(task, null, null, post, postDone);
     }
 
-    /** The points that were made for a change. */
+    /** Finds the existing pseudo actions of a change. */
     static Optional<NotificationPoints> find(Cluster cluster, ScheduledResource resource, String task,
             String done) {
         var pre = cluster.actions().find(key(resource.id(), "pre", task), null);
@@ -99,7 +98,7 @@ record NotificationPoints(String task, @Nullable GraphAction pre, @Nullable Grap
                 new NotificationPoints(task, pre.get(), preDone.get(), post.get(), postDone.get()));
     }
 
-    /** Whether none of them stands in the transition so far. */
+    /** Whether none of them is part of the transition so far. */
     boolean isIdle() {
         return isIdle(pre) && isIdle(preDone) && isIdle(post) && isIdle(postDone);
     }

@@ -19,15 +19,15 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * Tells the instances of clones with {@code notify=true} what is about to change and what has changed. Comes
- * after the orderings are applied, since only what really changes is told.
+ * Creates the notify actions for the instances of clones with {@code notify=true}. It runs after the
+ * orderings are applied, because only changes that take place are notified.
  */
 public final class Notifications {
 
     private final Cluster cluster;
     private final NotificationPoints points;
     private final NotifyVariables variables;
-    /** What every instance is told before the change, and after it. */
+    /** The variables of the pre-notification and of the post-notification. */
     private final TextMap before;
     private final TextMap after;
 
@@ -81,7 +81,7 @@ public final class Notifications {
         }
     }
 
-    /** What instances are told of, in this order. */
+    /** The changes that are notified, in this order. */
     private enum Change {
 
         START(Task.START, Task.RUNNING), STOP(Task.STOP, Task.STOPPED), PROMOTE(Task.PROMOTE,
@@ -119,10 +119,7 @@ public final class Notifications {
         points.postDone().clear(GraphAction.Flag.OPTIONAL);
     }
 
-    /**
-     * A stop that the fencing of its node implies is told, once the node is fenced, to the instances
-     * elsewhere.
-     */
+    /** Notifies the other instances of a stop that fencing implies, after the fencing. */
     public static void afterFencing(Cluster cluster, GraphAction stop, Primitive resource,
             GraphAction fence) {
         if (!resource.is(ScheduledResource.Flag.NOTIFY)) {
@@ -155,7 +152,7 @@ public final class Notifications {
         }
     }
 
-    /** The changes themselves get to know all that changes. */
+    /** Passes the notify variables to the start, stop, promote and demote actions too. */
     private static void explain(Primitive instance, NotifyVariables variables) {
         for (var action : instance.actions()) {
             if (isChange(action) && !action.is(GraphAction.Flag.OPTIONAL) && action.node().isPresent()) {
@@ -164,7 +161,7 @@ public final class Notifications {
         }
     }
 
-    /** Of a stop or demotion; after a stop there is nobody to be told. */
+    /** Notifies an instance of a stop or demote. An instance that stops gets no post-stop notification. */
     private void tellOfFall(Primitive instance) {
         if (instance.role() == Role.STOPPED) {
             return;
@@ -207,7 +204,7 @@ public final class Notifications {
                         .isPresent();
     }
 
-    /** The node is fenced; nobody is there to be told. */
+    /** Whether fencing implies the stop. An instance on a fenced node is not notified. */
     private static boolean isImplied(GraphAction stop, Node node) {
         return stop.is(GraphAction.Flag.PSEUDO)
                 && (node.is(Node.Flag.UNCLEAN) || node.is(Node.Flag.REMOTE_NEEDS_RESET));
@@ -226,10 +223,7 @@ public final class Notifications {
         }
     }
 
-    /**
-     * An instance is told of a stop once, whether it ends in the stop itself or in the fencing that implies
-     * it.
-     */
+    /** Creates one notify action. A real stop and a stop implied by fencing share it. */
     private void tell(Primitive instance, Node node, @Nullable GraphAction point,
             @Nullable GraphAction done) {
         if (point == null || done == null || !node.is(Node.Flag.ONLINE)

@@ -14,8 +14,8 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * What notified agents get to know of the instances: who runs in which role, who starts, stops, is promoted
- * or demoted, and where ({@code OCF_RESKEY_CRM_meta_notify_*}; Pacemaker Explained, "Clone Notifications").
+ * The variables {@code OCF_RESKEY_CRM_meta_notify_*} (Pacemaker Explained, "Clone Notifications"). They list
+ * the instances and their nodes by role, and those that start, stop, are promoted or are demoted.
  */
 record NotifyVariables(TextMap values) {
 
@@ -29,7 +29,7 @@ record NotifyVariables(TextMap values) {
         }
     }
 
-    /** Instances and what is done with them, by the word that the agents know. */
+    /** Lists of instances, by the role or task in the variable's name. */
     private static final class Lists {
 
         private final SortedMap<String, List<Entry>> byWord = new TreeMap<>();
@@ -77,7 +77,7 @@ record NotifyVariables(TextMap values) {
         return new NotifyVariables(TextMap.sorted(values));
     }
 
-    /** One stop alone, which the fencing of a node implies. */
+    /** The variables for a single stop that fencing implies. */
     static NotifyVariables ofStop(Cluster cluster, Primitive stopped, String node) {
         var lists = new Lists();
         addRole(lists, stopped);
@@ -89,7 +89,7 @@ record NotifyVariables(TextMap values) {
         return new NotifyVariables(TextMap.sorted(values));
     }
 
-    /** Whether any instance does that. */
+    /** Whether any instance runs that task. */
     boolean tells(String task) {
         return !values.getOrDefault("notify_" + task + "_resource", NOBODY).equals(NOBODY);
     }
@@ -107,7 +107,7 @@ record NotifyVariables(TextMap values) {
         }
     }
 
-    /** A stop on a node that is lost counts even if nobody carries it out. */
+    /** A stop on an unclean node counts even though it is not executed. */
     private static void addChanges(Lists lists, Primitive instance) {
         for (var action : instance.actions()) {
             var node = action.node();

@@ -25,10 +25,7 @@ import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
 
-/**
- * Looks on each node for each resource whose state there is not known, before the resource is started
- * anywhere.
- */
+/** Probes each resource on each node where its state is unknown, before the resource starts anywhere. */
 public final class Probes {
 
     private static final TextMap EXPECT_STOPPED = TextMap.of(MonitorActions.EXPECTED_EXIT,
@@ -51,7 +48,7 @@ public final class Probes {
         }
         var probes = new Probes(cluster);
         var nodes = cluster.nodes().stream().filter(probes::isProbed).toList();
-        // All of one resource together: later they are looked at together, again and again.
+        // Create the probes of one resource together, because later phases read them together many times.
         for (var resource : cluster.resources()) {
             nodes.forEach(node -> probes.probe(resource, node));
         }
@@ -66,7 +63,7 @@ public final class Probes {
         return !node.is(Node.Flag.UNCLEAN) && !node.is(Node.Flag.NO_DISCOVERY) && !waitsForReprobe(node);
     }
 
-    /** A remote node whose connection failed cannot tell what runs there. */
+    /** A remote node whose connection failed cannot be probed. */
     private void fenceIfConnectionFailed(Node node) {
         node.connection()
                 .filter(connection -> node.kind() == Node.Kind.REMOTE
@@ -97,7 +94,10 @@ public final class Probes {
         };
     }
 
-    /** Fence devices, connections and machines are not looked for inside machines. */
+    /**
+     * Fence devices and connections are not probed on remote or guest nodes. Guests are not probed on guest
+     * nodes.
+     */
     private static boolean isNeverOn(ScheduledResource resource, Node node) {
         return node.isRemoteOrGuest() && (resource.is(ScheduledResource.Flag.FENCE_DEVICE)
                 || (node.kind() == Node.Kind.GUEST && isGuest(resource))
@@ -129,7 +129,7 @@ public final class Probes {
         return !instances.isEmpty() && probe(representative(instances, node), node);
     }
 
-    /** Where all instances are as good: the one that is known there, else the one that goes there. */
+    /** The anonymous instance to probe: the one that is known on the node, else the one assigned to it. */
     private static ScheduledResource representative(List<ScheduledResource> instances, Node node) {
         ScheduledResource assigned = null;
         for (var instance : instances) {
@@ -156,7 +156,7 @@ public final class Probes {
                         .anyMatch(primitive -> primitive.assignedTo().orElse(null) == node);
     }
 
-    /** By number, whatever order assignment has put them in. */
+    /** The instances by number. Assignment may have reordered them. */
     private List<ScheduledResource> inOrder(Clone clone) {
         return inOrder.computeIfAbsent(clone, _ -> {
             var sorted = new ArrayList<>(clone.children());
@@ -195,7 +195,9 @@ public final class Probes {
                         .filter(discovery -> discovery == Weight.Discovery.NEVER).isEmpty();
     }
 
-    /** Nothing runs in a machine that does not; what starts in it waits for the machine. */
+    /**
+     * A stopped or stopping guest is not probed. The resource's start waits for the guest's probe or stop.
+     */
     private boolean isGuestGone(Primitive resource, Node node) {
         var guest = node.kind() == Node.Kind.GUEST
                 ? node.connection().flatMap(ScheduledResource::container).orElse(null)
@@ -232,7 +234,7 @@ public final class Probes {
         }
     }
 
-    /** Where it cannot be probed it is not started, but what runs already is not stopped for that. */
+    /** An unrunnable probe blocks the start of an inactive resource. It does not stop an active one. */
     private void orderBeforeStart(Primitive resource, GraphAction probe) {
         probed.add(resource);
         var started = started(resource);
@@ -246,7 +248,7 @@ public final class Probes {
         return resource.top() instanceof Clone clone ? clone : resource;
     }
 
-    /** One for all probes of a resource: there are as many as nodes. */
+    /** Adds one ordering for all probes of a resource, instead of one per node. */
     private void orderTheRest() {
         probed.forEach(resource -> {
             var started = started(resource);
@@ -279,9 +281,7 @@ public final class Probes {
         }
     }
 
-    /**
-     * Without addresses to tell them apart no other container starts on a node before it is known to be free.
-     */
+    /** With one replica per host, no other container starts on a node before this one is probed there. */
     private void orderBeforeOthers(Bundle bundle, Bundle.Replica probed) {
         for (var other : bundle.replicas()) {
             if (other.index() != probed.index()) {

@@ -9,12 +9,12 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Recorded;
 
-/** The history of each resource on each node, with those that it may stand for. */
+/** Pairs each history with the resources that it may belong to. */
 final class RecordedHistories {
 
     private RecordedHistories() {}
 
-    /** A record without a number, of an anonymous clone, stands for every instance. */
+    /** A history of an anonymous clone without an instance number applies to every instance. */
     static void forEach(Cluster cluster, BiConsumer<Recorded, Primitive> action) {
         var primitives = cluster.primitives();
         var named = named(primitives);
@@ -29,7 +29,7 @@ final class RecordedHistories {
         }
     }
 
-    /** By the names under which the status section knows them. */
+    /** The primitives by id and by history name. */
     private static Map<String, List<Primitive>> named(List<Primitive> primitives) {
         var named = new HashMap<String, List<Primitive>>();
         for (var primitive : primitives) {

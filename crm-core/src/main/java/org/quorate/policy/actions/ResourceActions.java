@@ -12,9 +12,8 @@ import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
 
 /**
- * Makes actions of resources. Each asking judges anew whether the action can be carried out: its node must
- * take
- * work, and a start or promotion may need quorum. What is not managed is left alone.
+ * Creates the actions of resources. Each request checks again whether the action is runnable: its node must
+ * be available, and a start or promote may need quorum. The actions of unmanaged resources stay optional.
  */
 public final class ResourceActions {
 
@@ -34,7 +33,7 @@ public final class ResourceActions {
         return action;
     }
 
-    /** The action, which other rules may come to require. */
+    /** An action that stays optional unless another rule requires it. */
     public static GraphAction offer(Cluster cluster, ScheduledResource resource, String task,
             @Nullable Node node) {
         var action = cluster.actions().get(resource, task, 0, node);
@@ -45,7 +44,7 @@ public final class ResourceActions {
         return action;
     }
 
-    /** A recurring operation; it is offered and, unless it is being done already, to be required. */
+    /** A recurring operation. The caller requires it unless it is already active. */
     public static GraphAction recurring(Cluster cluster, ScheduledResource resource, String task,
             long intervalMs,
             Node node) {
@@ -54,7 +53,7 @@ public final class ResourceActions {
         return action;
     }
 
-    /** A point in the order that belongs to a container. */
+    /** A pseudo action of a collective. */
     public static GraphAction point(Cluster cluster, ScheduledResource resource, String task) {
         var action = cluster.actions().get(resource, task, 0, null);
         action.set(GraphAction.Flag.PSEUDO);
@@ -84,7 +83,7 @@ public final class ResourceActions {
                 case MAY_RUN -> action.set(GraphAction.Flag.RUNNABLE);
                 case MUST_NOT -> action.clear(GraphAction.Flag.RUNNABLE);
                 case AS_IT_WAS -> {
-                    // What could not run when it was asked for without a node cannot run now either.
+                    // An action that was unrunnable when it had no node stays unrunnable.
                 }
             }
         } else if (FenceMarks.isReachableGuestOrOther(cluster, node)) {
@@ -94,7 +93,7 @@ public final class ResourceActions {
         }
     }
 
-    /** A guest takes work while its machine is about to start. */
+    /** A guest node counts as available while its container is about to start. */
     private static boolean takesWork(Node node) {
         return node.is(Node.Flag.ONLINE)
                 || (node.kind() == Node.Kind.GUEST && !node.is(Node.Flag.REMOTE_NEEDS_RESET));
@@ -115,12 +114,15 @@ public final class ResourceActions {
                 || resource.is(ScheduledResource.Flag.NEEDS_FENCING));
     }
 
-    /** What quorum, or the lack of it, says of a start or promotion. */
+    /** The effect of quorum on a start or promote. */
     private enum QuorumVerdict {
         MAY_RUN, MUST_NOT, AS_IT_WAS
     }
 
-    /** While frozen, what runs in its role is not judged anew (as Pacemaker's scheduler does it). */
+    /**
+     * With no-quorum-policy=freeze, the action of a resource that runs in its role is unchanged, as in
+     * Pacemaker.
+     */
     private static QuorumVerdict verdict(Cluster cluster, ScheduledResource resource) {
         if (cluster.hasQuorum()) {
             return QuorumVerdict.MAY_RUN;

@@ -16,14 +16,14 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
 /**
- * The actions that take one primitive from its role where it is to its next role where it belongs.
+ * Creates the actions that take one primitive from its current node and role to the next.
  *
- * <p>First come the actions that would bring it down where it is and up again to the same role, required only
- * where it moves or recovers; then those that lead from that role to the next one.
+ * <p>First come the actions of a restart into the same role. They are required only if the primitive moves or
+ * recovers. Then come the actions that lead from that role to the next role.
  */
 final class RoleChanges {
 
-    /** Whether the steps of a restart are wanted, or only offered to rules that may come to want them. */
+    /** Whether the steps of a restart are required, or optional until another rule requires them. */
     private enum Need {
         REQUIRED, OFFERED
     }
@@ -36,7 +36,7 @@ final class RoleChanges {
     private final Set<Cause> causes = EnumSet.noneOf(Cause.class);
     private boolean isRestarting;
 
-    /** What brings it down. */
+    /** The reasons for a restart. */
     private enum Cause {
         MOVE, FAILURE, FAILED_PROMOTED, TOO_MANY, LOST_MIGRATION, BLOCKED, CHANGED
     }
@@ -84,9 +84,8 @@ final class RoleChanges {
     }
 
     /**
-     * Whether the resource is found in the middle of a live migration that does not go on, or is active more
-     * often
-     * than it may be.
+     * Returns whether a partial live migration is aborted. Without a migration, it checks for
+     * multiple-active.
      */
     private boolean losesMigration(boolean mayMigrate) {
         var source = resource.migrationSource();
@@ -106,7 +105,7 @@ final class RoleChanges {
         return false;
     }
 
-    /** What may start elsewhere before its node is fenced does not count as active there. */
+    /** A resource that does not require fencing counts as active on clean nodes only. */
     private void findTooMany() {
         var count = resource.is(ScheduledResource.Flag.NEEDS_FENCING) ? active.all() : active.clean();
         if (count <= 1) {
@@ -120,7 +119,7 @@ final class RoleChanges {
                 resource.set(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE);
             }
             case STOP_ONLY, BLOCK -> {
-                // Its assignment and its being blocked say all.
+                // The status phase has already banned or blocked it.
             }
         }
     }
@@ -148,7 +147,7 @@ final class RoleChanges {
         return role == Role.UNPROMOTED || role == Role.PROMOTED;
     }
 
-    /** Down to stopped where it is, and up to the same role where it belongs. */
+    /** Stops it on its current node, and brings it to the same role on its next node. */
     private void restart() {
         isRestarting = true;
         var stops = causes.stream().anyMatch(cause -> cause != Cause.FAILED_PROMOTED);
@@ -180,7 +179,7 @@ final class RoleChanges {
             case Task.START -> start(need, node);
             case Task.PROMOTE -> promote(need, node);
             default -> {
-                // Nothing to do between roles that are one to the agent.
+                // The two roles are the same to the agent.
             }
         }
         return RoleSteps.after(from, to);
@@ -232,7 +231,7 @@ final class RoleChanges {
         }
     }
 
-    /** Only what is or can be started is promoted. */
+    /** It is promoted only if it runs or can start. */
     private void promote(Need need, @Nullable Node node) {
         var canStart = required(Task.START, node).map(start -> start.is(GraphAction.Flag.RUNNABLE))
                 .orElse(true);
@@ -257,7 +256,7 @@ final class RoleChanges {
                 : ResourceActions.offer(cluster, resource, task, node);
     }
 
-    /** The node where one that is active too often is left running while it is stopped elsewhere. */
+    /** Whether this is the node where multiple-active=stop_unexpected leaves the resource running. */
     private boolean isExpected(Node node) {
         return isRestarting && resource.is(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE)
                 && resource.nextRole() != Role.STOPPED && next == node;

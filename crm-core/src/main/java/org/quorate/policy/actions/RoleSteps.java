@@ -3,7 +3,7 @@ package org.quorate.policy.actions;
 import org.quorate.model.Role;
 import org.quorate.policy.cluster.Task;
 
-/** The way from one role to another, a step at a time: what is promoted is demoted before it is stopped. */
+/** The steps from one role to another. For example, a promoted resource is demoted before it is stopped. */
 final class RoleSteps {
 
     /** Started and unpromoted are one state to an agent. */

@@ -11,7 +11,7 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
 
-/** Giving nodes back the access that fencing took from them, before anything there needs it. */
+/** Schedules unfencing, which restores a node's access before a resource there needs it. */
 public final class UnfencingActions {
 
     private UnfencingActions() {}
@@ -25,11 +25,9 @@ public final class UnfencingActions {
     }
 
     /**
-     * Puts an action behind the unfencing of its node where its resource, or what the cluster uses to fence,
-     * needs
-     * that. Only a node that was never unfenced is unfenced for it: requiring it always would stop all that
-     * runs
-     * there whenever a resource is added.
+     * Orders an action after the unfencing of its node, if the resource requires unfencing or is a fence
+     * device. The unfencing is required only if the node was never unfenced. Otherwise adding a resource
+     * would stop everything on the node.
      */
     static void order(Cluster cluster, ScheduledResource resource, GraphAction action, Relation relation) {
         var isDevice = resource.is(ScheduledResource.Flag.FENCE_DEVICE) && cluster.isUnfencingUsed();
@@ -43,7 +41,7 @@ public final class UnfencingActions {
         }
     }
 
-    /** Unfences a node anew because the definition of a fence device changed. */
+    /** Unfences a node again because the definition of a fence device changed. */
     static void renew(Cluster cluster, ScheduledResource device, Node node) {
         if (device.is(ScheduledResource.Flag.FENCE_DEVICE)) {
             require(cluster, node, device);

@@ -3,13 +3,13 @@ package org.quorate.policy.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Actions by their key and the node for which they were asked. A table without an object for each entry:
- * there are as many as resources times nodes, and those of one key stand side by side.
+ * A hash table of actions by key and requested node. It has resources times nodes entries, so it allocates no
+ * object per entry. Entries with the same key are adjacent.
  */
 final class ActionNames {
 
     private static final int FIRST_SIZE = 256;
-    /** Spreads what differs little over all bits: 2^32 divided by the golden ratio. */
+    /** Spreads similar hash codes over all bits: 2^32 divided by the golden ratio. */
     private static final int SPREAD = 0x9E3779B9;
 
     private @Nullable GraphAction[] actions = new GraphAction[FIRST_SIZE];
@@ -22,7 +22,7 @@ final class ActionNames {
         return actions[place(key, node)];
     }
 
-    /** Instead of the one before, if any. */
+    /** Adds the action, or replaces the one with the same key and node. */
     void put(@Nullable Node node, GraphAction action) {
         int place = place(action.key(), node);
         if (actions[place] == null) {
@@ -35,7 +35,7 @@ final class ActionNames {
         }
     }
 
-    /** Where it stands, or would stand. */
+    /** The slot of the entry, or the free slot that it would take. */
     private int place(String key, @Nullable Node node) {
         int mask = actions.length - 1;
         int begin = (key.hashCode() * SPREAD) >>> 7;

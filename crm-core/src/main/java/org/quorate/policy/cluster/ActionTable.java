@@ -9,9 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All actions of a decision. An action that is asked for twice with the same resource, task, interval and
- * node
- * is one action.
+ * All actions of a decision. Two requests with the same resource, task, interval and node return the same
+ * action.
  */
 public final class ActionTable {
 
@@ -20,7 +19,7 @@ public final class ActionTable {
     private final ActionNames byName = new ActionNames();
     private final Set<String> singletons = new HashSet<>();
 
-    /** The action of that name, made where it does not exist yet. */
+    /** Returns the action, and creates it if necessary. */
     public GraphAction get(@Nullable ScheduledResource resource, String task, long intervalMs,
             @Nullable Node node) {
         var key = resource != null && intervalMs == 0
@@ -30,8 +29,8 @@ public final class ActionTable {
     }
 
     /**
-     * The same under a key of its own, for actions of the cluster ({@code all_stopped},
-     * {@code stonith-n1-reboot}).
+     * Like {@link #get}, with an explicit key. Used for cluster actions such as {@code all_stopped} and
+     * {@code stonith-n1-reboot}.
      */
     public GraphAction named(@Nullable ScheduledResource resource, String task, long intervalMs,
             @Nullable Node node,
@@ -48,7 +47,7 @@ public final class ActionTable {
         return found;
     }
 
-    /** Whoever does not say where means the one that there is, wherever it is; of several the newest. */
+    /** A request without a node matches the newest action with that key on any node. */
     private static @Nullable GraphAction anywhere(@Nullable ScheduledResource resource, String key) {
         if (resource != null) {
             for (var action : resource.actions().reversed()) {
@@ -60,9 +59,7 @@ public final class ActionTable {
         return null;
     }
 
-    /**
-     * An action that was asked for before it was known where: it takes place on the first node that is named.
-     */
+    /** An action that was created without a node takes the first node that a later request names. */
     private @Nullable GraphAction placeless(String key, Node node) {
         var found = byName.get(key, null);
         if (found == null || found.is(GraphAction.Flag.PSEUDO) || found.node().isPresent()) {
@@ -92,10 +89,9 @@ public final class ActionTable {
     }
 
     /**
-     * Puts first before then. Of several orderings of the same two actions that share a relation the first is
-     * kept.
+     * Orders first before then. It adds nothing if a link between the two already has one of these relations.
      *
-     * @return whether that is news
+     * @return whether a link was added
      */
     public boolean order(GraphAction first, GraphAction then, Set<Relation> relations) {
         if (first == then || relations.isEmpty()) {
@@ -109,7 +105,7 @@ public final class ActionTable {
         return true;
     }
 
-    /** Few actions have many links, and next to none of them are linked to each other. */
+    /** Searches the shorter list. Few actions have many links, and those are rarely linked to each other. */
     private static boolean isOrdered(GraphAction first, GraphAction then, int relations) {
         var thens = first.thens();
         var firsts = then.firsts();
@@ -123,12 +119,12 @@ public final class ActionTable {
         return false;
     }
 
-    /** Those of no resource, such as fencings, in order of their making. */
+    /** The actions without a resource, such as fencing, in order of creation. */
     public List<GraphAction> ofNodes() {
         return Collections.unmodifiableList(ofNodes);
     }
 
-    /** In order of their making. */
+    /** All actions, in order of creation. */
     public List<GraphAction> all() {
         return Collections.unmodifiableList(all);
     }

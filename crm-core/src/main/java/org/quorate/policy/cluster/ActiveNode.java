@@ -3,13 +3,13 @@ package org.quorate.policy.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a resource counts as running now, of all the nodes on which it is active.
+ * The current node of a resource, chosen among the nodes on which it is active. A node is clean if it is
+ * online and not unclean.
  *
- * @param node the source of a live migration; else, for what may start elsewhere before fencing, the first
- *        node in
- *        order; else the first; null where it is active nowhere
+ * @param node the source of a live migration; else the first clean node, if the resource does not require
+ *     fencing; else the first node; null if it is active nowhere
  * @param all how many nodes it is active on
- * @param clean how many of them are in order
+ * @param clean how many of them are clean
  */
 public record ActiveNode(@Nullable Node node, int all, int clean) {
 

@@ -3,19 +3,19 @@ package org.quorate.policy.cluster;
 import org.quorate.cib.Element;
 
 /**
- * Which agent a definition or a record names.
+ * The agent that a definition or a history names.
  *
- * @param provider empty where the standard knows none
+ * @param provider empty if the standard has no providers
  */
 public record Agent(String standard, String provider, String type) {
 
-    /** As {@code class}, {@code provider} and {@code type} name it. */
+    /** Reads the attributes {@code class}, {@code provider} and {@code type}. */
     public static Agent of(Element xml) {
         return new Agent(xml.attribute("class", ""), xml.attribute("provider", ""),
                 xml.attribute("type", ""));
     }
 
-    /** The agent that is named there: this one, not another that is alike, where it is the same. */
+    /** The agent that the element names. Returns this object if the two are equal. */
     public Agent named(Element xml) {
         var named = of(xml);
         return isSame(named) ? this : named;

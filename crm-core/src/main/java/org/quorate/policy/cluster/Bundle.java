@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
 
 /**
- * Containers with an address each and, inside, a resource. Its children are, per replica: the address, the
- * container, the connection; and once, the clone made of what runs inside.
+ * A set of containers, each with an address and a resource inside. Its children are the address, container
+ * and connection of each replica, and one clone of the inner resource.
  */
 public final class Bundle extends ScheduledResource {
 
@@ -30,7 +30,7 @@ public final class Bundle extends ScheduledResource {
         return replicas;
     }
 
-    /** The clone of what runs inside; empty for a bundle without a primitive. */
+    /** The clone of the inner resource; empty for a bundle without a primitive. */
     public Optional<Clone> inside() {
         return Optional.ofNullable(inside);
     }

@@ -15,9 +15,8 @@ import java.util.function.Predicate;
 import org.quorate.cib.Cib;
 
 /**
- * All that one decision looks at and works on. Made for one call of {@code Policy.decide} and forgotten with
- * it;
- * only one thread sees it.
+ * The working set: everything that one decision reads and changes. It lives for one call of
+ * {@code Policy.decide}, and only one thread uses it.
  */
 public final class Cluster {
 
@@ -86,7 +85,7 @@ public final class Cluster {
         nodes.add(-1 - Collections.binarySearch(nodes, node), node);
     }
 
-    /** Gives the nodes the numbers of their places, as long as no resource knows one by its number. */
+    /** Numbers the nodes in order of name. Call it before any resource stores a node number. */
     public void numberNodes() {
         numbered = 0;
         for (var node : nodes) {
@@ -105,7 +104,7 @@ public final class Cluster {
         index(resource);
     }
 
-    /** Makes what was put into a container after the container was added known by id. */
+    /** Makes a resource and its descendants findable by id. Needed for children that are added later. */
     public void index(ScheduledResource resource) {
         byId.putIfAbsent(resource.id(), resource);
         resource.children().forEach(this::index);
@@ -125,7 +124,7 @@ public final class Cluster {
         return all;
     }
 
-    /** Whether any primitive is so; what is found first decides, no list is made. */
+    /** Whether any primitive matches. It stops at the first match and builds no list. */
     public boolean anyPrimitive(Predicate<Primitive> test) {
         return resources.stream().anyMatch(resource -> any(resource, test));
     }

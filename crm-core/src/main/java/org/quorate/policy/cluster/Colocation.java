@@ -6,21 +6,18 @@ import org.quorate.model.Role;
 import org.quorate.model.Score;
 
 /**
- * The dependent runs with the primary (score above 0) or away from it (below).
+ * The dependent runs with the primary (score above 0) or away from it (below 0).
  *
- * @param dependentRole the role in which it holds for the dependent, null for any
+ * @param dependentRole the role of the dependent to which it applies, null for any
  * @param primaryRole the role that the primary must have, null for any
- * @param nodeAttribute whose equal values make nodes "the same"; {@code #uname} by default
- * @param hasInfluence whether the dependent's wishes move the primary
+ * @param nodeAttribute nodes with equal values of it count as the same place; {@code #uname} by default
+ * @param hasInfluence whether the dependent's preferences can move the primary
  */
 public record Colocation(String id, ScheduledResource dependent, ScheduledResource primary, Score score,
         @Nullable Role dependentRole,
         @Nullable Role primaryRole, String nodeAttribute, boolean hasInfluence) {
 
-    /**
-     * Whether it stands in the configuration; those that the cluster makes itself have an id that begins with
-     * #.
-     */
+    /** Whether it comes from the configuration. The id of an implicit colocation begins with #. */
     public boolean isConfigured() {
         return !id.startsWith("#");
     }

@@ -9,36 +9,34 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.model.TextMap;
 import org.quorate.state.Reason;
 
-/**
- * Something that may be done: by an agent, to a node, or only as a point in the order ({@link Flag#PSEUDO}).
- */
+/** A possible action: an operation of an agent, an action on a node, or a pseudo action. */
 public final class GraphAction {
 
-    /** Facts about an action that hold or do not. */
+    /** The boolean properties of an action. */
     public enum Flag {
 
-        /** Nobody carries it out; order passes through it. */
+        /** It is not executed. It only orders other actions. */
         PSEUDO,
         /** It can be carried out. New actions are runnable. */
         RUNNABLE,
         /** It need not be carried out. New actions are optional until something requires them. */
         OPTIONAL,
-        /** It stands in the graph even if optional. */
+        /** It is part of the graph even if it is optional. */
         ALWAYS_IN_GRAPH,
         /** It can be replaced by a migration. */
         MIGRATABLE,
-        /** Enough of its firsts must run, {@link GraphAction#requiredFirsts}. */
+        /** It is runnable only if {@link Action#requiredFirsts} of its predecessors are. */
         MIN_RUNNABLE,
-        /** A reschedule is wanted after it (a recurring monitor that is no longer valid). */
+        /** A recurring monitor that is out of date and must be scheduled again. */
         RESCHEDULE,
         /** A notification that exists for a change that takes place. */
         NOTIFY_NEEDED,
-        /** On a node that is gone: it is implied by its fencing and not carried out there. */
+        /** Its node is gone. Fencing implies the action, so it is not executed. */
         IMPLIED_BY_FENCING,
         /** A stop that ends a migration that was left half done. */
         ENDS_MIGRATION, DETECTED_LOOP, DUMPED, HANDLED, RELOAD;
 
-        /** Flags are asked for all the time, so those that hold are bits of a number and not a set. */
+        /** Flags are read very often, so they are stored as bits and not in a set. */
         @SuppressWarnings("EnumOrdinal")
         private final long bit = 1L << ordinal();
     }
@@ -48,12 +46,12 @@ public final class GraphAction {
 
         private final GraphAction first;
         private final GraphAction then;
-        /** A bit for each: there are more of these than of anything else. */
+        /** One bit per relation, because links are the most numerous objects of a decision. */
         private int relations;
-        /** Told here: to ask all the firsts again and again takes time where there are as many as nodes. */
+        /** Cached, because an action can have one predecessor per node and they are read repeatedly. */
         private final boolean isFirstOfPrimitive;
 
-        /** @param relations a bit for each */
+        /** @param relations one bit per relation */
         Link(GraphAction first, GraphAction then, int relations) {
             this.first = first;
             this.then = then;
@@ -82,7 +80,7 @@ public final class GraphAction {
             return relations == relation.bit();
         }
 
-        /** Whether first is an action of a primitive, and the order is all that there is to it. */
+        /** Whether first is an action of a primitive and the only relation is {@link Relation#ORDERED}. */
         public boolean isMereOrderBehindPrimitive() {
             return isFirstOfPrimitive && isOnly(Relation.ORDERED);
         }
@@ -96,7 +94,7 @@ public final class GraphAction {
             relations |= relation.bit();
         }
 
-        /** A relation that turned out not to hold. */
+        /** Removes a relation that does not apply after all. */
         public void drop(Relation relation) {
             relations &= ~relation.bit();
         }
@@ -105,7 +103,7 @@ public final class GraphAction {
             relations = 0;
         }
 
-        /** As they are now. */
+        /** A copy of the current relations. */
         public Set<Relation> relations() {
             var all = EnumSet.allOf(Relation.class);
             all.removeIf(relation -> !has(relation));
@@ -183,7 +181,7 @@ public final class GraphAction {
         flags &= ~flag.bit;
     }
 
-    /** It must be carried out, for a reason; the first reason stays. */
+    /** Makes the action required. An earlier reason is kept. */
     public void require(Reason why) {
         flags &= ~Flag.OPTIONAL.bit;
         explain(why);
@@ -199,34 +197,34 @@ public final class GraphAction {
         return Optional.ofNullable(reason);
     }
 
-    /** What goes with it: {@code CRM_meta_*} values, the kind of fencing, notify variables, ... */
+    /** Its meta attributes: {@code CRM_meta_*} values, the kind of fencing, notify variables and so on. */
     public Map<String, String> meta() {
         return meta;
     }
 
-    /** Something goes with it, unless that name was told before. */
+    /** Sets a meta attribute unless it is set already. */
     public void tellFirst(String name, String value) {
         if (!meta.containsKey(name)) {
             tell(name, value);
         }
     }
 
-    /** Something more goes with it. */
+    /** Sets a meta attribute. */
     public void tell(String name, String value) {
         meta = meta.with(name, value);
     }
 
-    /** The same for several; there are many probes, and those to which the same is told share it. */
+    /** Sets several meta attributes. Probes are numerous, so those with equal values share one map. */
     public void tell(Map<String, String> values) {
         meta = meta.isEmpty() ? TextMap.copyOf(values) : meta.withAll(values);
     }
 
-    /** With the actions before this one, in the order in which they were linked. */
+    /** The links to its predecessors, in order of creation. */
     public List<Link> firsts() {
         return firsts;
     }
 
-    /** With the actions after this one. */
+    /** The links to its successors. */
     public List<Link> thens() {
         return thens;
     }
@@ -236,7 +234,7 @@ public final class GraphAction {
         link.first.thens = link.first.thens.with(link);
     }
 
-    /** How many of its firsts must be able to run, where {@link Flag#MIN_RUNNABLE} holds. */
+    /** How many predecessors must be runnable, if {@link Flag#MIN_RUNNABLE} is set. */
     public int requiredFirsts() {
         return requiredFirsts;
     }

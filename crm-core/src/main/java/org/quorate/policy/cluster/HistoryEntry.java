@@ -13,10 +13,10 @@ import org.quorate.model.Numbers;
 public record HistoryEntry(Node node, String task, long intervalMs, int exit, int status,
         HistoryDetail detail) {
 
-    /** What only some rules look at. */
+    /** The fields that only some rules read. */
     public record HistoryDetail(Element xml) {
 
-        /** When it ended or last changed; the epoch where it is not told. */
+        /** When it ended or last changed; the epoch if that is not recorded. */
         public Instant at() {
             var text = xml.attribute("last-rc-change", "");
             return Numbers.isWhole(text, 12) ? Instant.ofEpochSecond(Long.parseLong(text)) : Instant.EPOCH;
@@ -24,9 +24,9 @@ public record HistoryEntry(Node node, String task, long intervalMs, int exit, in
     }
 
     /**
-     * What the transition that ran it expected, -1 where that is not told. Its key carries it as the third
-     * number, and no other record has that key; so it is read when it is asked for, which for the probe of
-     * what does not run, as most records are, is never.
+     * The exit code that the transition expected; -1 if it is not recorded. It is the third number of the
+     * transition key. Each entry has a different key, so the key is parsed on demand. Most entries are probes
+     * that found nothing, and these never need it.
      */
     public int expectedExit() {
         var key = detail.xml().attribute("transition-key", "");

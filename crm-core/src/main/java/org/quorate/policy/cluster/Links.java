@@ -8,12 +8,13 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.policy.cluster.GraphAction.Link;
 
 /**
- * The links of an action on one side of it, in the order in which they were made. Most actions have none or
- * one, and there are as many actions as resources times nodes: the first lies here, only more in an array.
+ * The links to the predecessors or successors of an action, in order of creation. There are resources times
+ * nodes actions, and most have at most one link. So the first link is a field, and only further links need an
+ * array.
  */
 final class Links extends AbstractList<Link> implements RandomAccess {
 
-    /** Nobody adds to it. */
+    /** The shared empty list. It is never changed. */
     static final Links NONE = new Links();
 
     private static final Link[] NO_MORE = {};
@@ -24,7 +25,7 @@ final class Links extends AbstractList<Link> implements RandomAccess {
 
     private Links() {}
 
-    /** These and another one: the same list, but a new one where this is empty. */
+    /** Appends a link. Returns this list, or a new list if this one is empty. */
     Links with(Link another) {
         var links = size == 0 ? new Links() : this;
         links.append(another);

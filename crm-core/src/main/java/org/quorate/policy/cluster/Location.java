@@ -8,9 +8,9 @@ import org.quorate.model.Role;
 import org.quorate.model.Score;
 
 /**
- * How much a resource wants to be on some nodes; rules already evaluated.
+ * A location constraint, with its rules evaluated to scores.
  *
- * @param role in which it holds, null for any
+ * @param role the role to which it applies, null for any
  */
 public record Location(String id, ScheduledResource resource, @Nullable Role role, Weight.Discovery discovery,
         SequencedMap<Node, Score> scores) {

@@ -13,12 +13,12 @@ import org.quorate.model.Score;
 /** A machine that resources may run on, as one decision sees it. Nodes are equal by identity. */
 public final class Node implements Comparable<Node> {
 
-    /** How a node takes part: by itself, by a connection from a cluster node, or inside a resource. */
+    /** A cluster node, a remote node behind a connection, or a guest node inside a resource. */
     public enum Kind {
         CLUSTER, REMOTE, GUEST
     }
 
-    /** Facts about a node that hold or do not. */
+    /** The boolean properties of a node. */
     public enum Flag {
 
         /** It is a member and can be given work. */
@@ -38,7 +38,7 @@ public final class Node implements Comparable<Node> {
         /** It was unfenced, and may be used by resources that need unfencing. */
         UNFENCED;
 
-        /** Flags are asked for all the time, so those that hold are bits of a number and not a set. */
+        /** Flags are read very often, so they are stored as bits and not in a set. */
         @SuppressWarnings("EnumOrdinal")
         private final long bit = 1L << ordinal();
     }
@@ -79,7 +79,7 @@ public final class Node implements Comparable<Node> {
         return kind;
     }
 
-    /** From 0 on, another for each node of a working set; mostly its place in the order of names. */
+    /** Its unique number in the working set, from 0. It is usually its position in order of name. */
     int number() {
         return number;
     }
@@ -113,12 +113,12 @@ public final class Node implements Comparable<Node> {
         return Optional.ofNullable(attributes.get(key));
     }
 
-    /** What of each utilization attribute is left; changed as resources are assigned. */
+    /** The remaining capacity for each utilization attribute. Assignment changes it. */
     public SortedMap<String, Integer> capacity() {
         return capacity;
     }
 
-    /** The primitives that are active there, by the status section. */
+    /** The primitives that the status section shows as active on it. */
     public List<ScheduledResource> running() {
         return running;
     }
@@ -137,7 +137,7 @@ public final class Node implements Comparable<Node> {
         connection = resource;
     }
 
-    /** What every resource's weight begins with on this node (the node's own {@code score}). */
+    /** The initial score of every resource on this node: the node's own {@code score}. */
     public Score score() {
         return score;
     }

@@ -13,9 +13,9 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The weights of a resource by node, in the order in which the nodes were put in. There are as many as
- * resources times nodes, so they lie in one array and not in a hash table. Mostly all nodes are there in
- * order of name, and then a node's number is its place; else it is looked for.
+ * The weights of a resource by node, in insertion order. There are resources times nodes weights, so they are
+ * kept in an array and not in a hash table. Usually all nodes are present in order of name, and a node's
+ * number is its index. Otherwise the array is searched.
  */
 public final class NodeWeights extends AbstractMap<Node, Weight> {
 
@@ -24,14 +24,14 @@ public final class NodeWeights extends AbstractMap<Node, Weight> {
     private Weight[] weights = NONE;
     private int size;
 
-    /** Makes place for that many, so that the array need not grow. */
+    /** Reserves room for that many nodes, so that the array need not grow. */
     public void reserve(int nodes) {
         if (nodes > weights.length) {
             weights = Arrays.copyOf(weights, nodes);
         }
     }
 
-    /** The same nodes with weights of their own: either can be changed without the other. */
+    /** A deep copy. */
     public NodeWeights copy() {
         var copy = new NodeWeights();
         copy.weights = new Weight[size];
@@ -69,7 +69,7 @@ public final class NodeWeights extends AbstractMap<Node, Weight> {
         return indexOf(node) >= 0;
     }
 
-    /** @param weight of that very node */
+    /** @param weight must belong to that node */
     @Override
     public @Nullable Weight put(Node node, Weight weight) {
         if (weight.node() != node) {
@@ -132,7 +132,7 @@ public final class NodeWeights extends AbstractMap<Node, Weight> {
         return new View<>(i -> Map.entry(weights[i].node(), weights[i]));
     }
 
-    /** What is seen of each weight, all different. */
+    /** A set view with one distinct element per weight. */
     private final class View<T> extends AbstractSet<T> {
 
         private final IntFunction<T> seen;
@@ -152,7 +152,7 @@ public final class NodeWeights extends AbstractMap<Node, Weight> {
         }
     }
 
-    /** One after the other. */
+    /** Iterates in insertion order. */
     private final class InOrder<T> implements Iterator<T> {
 
         private final IntFunction<T> seen;

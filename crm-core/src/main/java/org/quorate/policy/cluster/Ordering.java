@@ -4,11 +4,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A wanted order between two actions; each end is an action that exists, or a resource with the name of a
- * task
- * whose actions are looked up when orderings are applied.
+ * An ordering of two actions. Each end is either an existing action, or a resource and a task. The actions
+ * for the latter are looked up when orderings are applied.
  *
- * @param constraint the id of the constraint it comes from, empty for one that the cluster makes itself
+ * @param constraint the id of the constraint that it comes from; empty for an implicit ordering
  */
 public record Ordering(End first, End then, Set<Relation> relations, String constraint) {
 
@@ -16,7 +15,7 @@ public record Ordering(End first, End then, Set<Relation> relations, String cons
         relations = Relations.of(relations);
     }
 
-    /** One that the cluster makes itself. */
+    /** An implicit ordering. */
     public static Ordering of(End first, End then, Relation... relations) {
         return new Ordering(first, then, Set.of(relations), "");
     }

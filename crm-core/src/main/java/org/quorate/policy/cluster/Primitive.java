@@ -40,10 +40,7 @@ public final class Primitive extends ScheduledResource {
         return operations;
     }
 
-    /**
-     * What the status section records of it, on all nodes, but for probes that did not find it; filled by
-     * {@code status}.
-     */
+    /** Its history on all nodes, except probes that did not find it. The {@code status} phase fills it. */
     public List<Recorded> history() {
         return history;
     }

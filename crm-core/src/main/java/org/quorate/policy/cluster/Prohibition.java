@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.state.Reason;
 
-/** What forbids a primitive a node: of several what concerns itself, before where something else runs. */
+/** Finds why a primitive is banned from a node. It prefers other reasons to colocations. */
 public final class Prohibition {
 
     private static final String GROUP_MEMBERS = "#group-members";
 
     private Prohibition() {}
 
-    /** Empty where it is not forbidden. */
+    /** Empty if the primitive is not banned. */
     public static Optional<Reason> of(Primitive primitive, Weight weight) {
         return weight.score().isMinusInfinite()
                 ? direct(weight).or(() -> parts(weight).findFirst()
@@ -29,8 +29,8 @@ public final class Prohibition {
     }
 
     /**
-     * Members of a group are held together by no constraint that anyone has written: it goes where the member
-     * goes that cannot stay by itself.
+     * The colocation of group members is implicit, so there is no constraint to name. The reason names the
+     * member that is banned directly.
      */
     private static Reason plain(Primitive primitive, Node node, Reason reason) {
         var with = reason.facts().get("with");

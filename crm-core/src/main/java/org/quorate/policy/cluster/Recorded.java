@@ -3,16 +3,16 @@ package org.quorate.policy.cluster;
 import java.util.List;
 
 /**
- * What a node records of one resource ({@code lrm_resource}). There are as many as resources times nodes;
- * what is asked of each is read once, when its turn comes in the status section, so that nobody goes back.
+ * The history of one resource on one node ({@code lrm_resource}). There are resources times nodes of them, so
+ * the fields that are always needed are parsed once, in one pass over the status section.
  *
- * @param name by which the node knows the resource
- * @param agent which did all of it
+ * @param name the name of the resource in this history
+ * @param agent the agent that ran the operations
  * @param entries the oldest first
  */
 public record Recorded(Node node, String name, Agent agent, List<HistoryEntry> entries) {
 
-    /** Whether any of it is a recurring operation. */
+    /** Whether any entry is a recurring operation. */
     public boolean isRecurring() {
         for (var entry : entries) {
             if (entry.intervalMs() > 0) {

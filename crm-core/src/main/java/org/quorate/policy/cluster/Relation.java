@@ -1,6 +1,8 @@
 package org.quorate.policy.cluster;
 
-/** What an ordering means beyond "first, then". Several hold at once; none at all is no ordering. */
+/**
+ * What an ordering means beyond "first, then". An ordering can have several relations. With none it is void.
+ */
 public enum Relation {
 
     /** If both run, first runs before then. */
@@ -25,7 +27,7 @@ public enum Relation {
     IF_REQUIRED_ON_SAME_NODE,
     /** Holds only on the same node, or where then's resource is to migrate to. */
     IF_ON_SAME_NODE_OR_TARGET,
-    /** If one is in the graph, the other is too, be it optional. */
+    /** If one is in the graph, the other is too, even if it is optional. */
     THEN_IMPLIES_FIRST_GRAPHED, FIRST_IMPLIES_THEN_GRAPHED,
     /** The reverse does not hold. */
     ASYMMETRIC,
@@ -35,16 +37,16 @@ public enum Relation {
     INTERMEDIATE_STOP,
     /** Of two actions one must run: then when first does not. */
     FIRST_ELSE_THEN,
-    /** A probe behind a connection's start. */
+    /** Orders the probe of a connection after the start of its container. */
     NESTED_REMOTE_PROBE,
     /** Enough of the firsts must be able to run (clone-min, require-all=false). */
     MIN_RUNNABLE,
     /** From a probe to what waits for it. */
     PROBE,
-    /** If then must run, first is dropped: then does away with what it would do (a reload before a stop). */
+    /** If then must run, first is cancelled. For example, a stop cancels a reload. */
     THEN_CANCELS_FIRST;
 
-    /** Relations are asked for all the time, so a link has them as bits of a number. */
+    /** Relations are read very often, so a link stores them as bits. */
     @SuppressWarnings("EnumOrdinal")
     private final int bit = 1 << ordinal();
 

@@ -7,12 +7,12 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Relations of an ordering; a bit for each, as links have them. Nobody can change it. */
+/** An immutable set of relations, stored as the same bits as in a link. */
 public final class Relations extends AbstractSet<Relation> {
 
     private static final Relation[] ALL = Relation.values();
 
-    /** Most orderings have one. */
+    /** Shared sets of one relation, which is the most common case. */
     private static final Relations[] SINGLE = Arrays.stream(ALL)
             .map(relation -> new Relations(relation.bit())).toArray(Relations[]::new);
 
@@ -22,7 +22,7 @@ public final class Relations extends AbstractSet<Relation> {
         this.bits = bits;
     }
 
-    /** The same, to be used for many links. */
+    /** Converts a set once, for use in many links. */
     public static Relations of(Set<Relation> relations) {
         int bits = bits(relations);
         return Integer.bitCount(bits) == 1

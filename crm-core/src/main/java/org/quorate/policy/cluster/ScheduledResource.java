@@ -13,7 +13,13 @@ import org.quorate.model.Numbers;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
 
-/** A resource in the working set: a primitive, or a container of others. Resources are equal by identity. */
+/**
+ * A resource in the working set: a primitive, or a collective (group, clone or bundle). Resources are equal
+ * by identity.
+ *
+ * <p>This class holds the definition and the resource tree. Each phase of a decision keeps its results in a
+ * part of its own: {@link #status}, {@link #constraints}, {@link #placement} and {@link #schedule}.
+ */
 public abstract sealed class ScheduledResource permits Primitive, Group, Clone, Bundle {
 
     /** Facts about a resource that hold or do not. */
@@ -64,7 +70,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         STOP_START, STOP_ONLY, BLOCK, STOP_UNEXPECTED
     }
 
-    /** There are few tasks, so they are looked through faster than a table. */
+    /** The actions of one task. There are few tasks, so a list of these is faster than a hash table. */
     private record TaskActions(String task, String key, List<GraphAction> made, List<GraphAction> view) {
 
         TaskActions(String task, String key) {
@@ -81,9 +87,9 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
     private final SortedMap<String, Integer> utilization = new TreeMap<>();
     private final List<ScheduledResource> children = new ArrayList<>();
     private final NodeWeights allowed = new NodeWeights();
-    /** Never changed, but replaced: it is asked for far more often. */
+    /** Immutable and replaced on change, because it is read far more often than written. */
     private List<Node> active = List.of();
-    /** Nodes by their numbers: there are as many as resources times nodes. */
+    /** One bit per node number, because there are resources times nodes entries. */
     private final BitSet known = new BitSet();
     private final List<Colocation> colocations = new ArrayList<>();
     private final List<Colocation> colocatedWithIt = new ArrayList<>();
@@ -112,9 +118,9 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
     private MultipleActive multipleActive = MultipleActive.STOP_START;
 
     /**
-     * @param id unique in the working set; an instance of a clone has {@code :N} behind its name
-     * @param historyName by which the status section knows it, as long as it has not told another
-     * @param xml its definition, its template already merged in
+     * @param id unique in the working set; a clone instance has the suffix {@code :N}
+     * @param historyName its name in the status section, until a history gives another
+     * @param xml its definition, with its template merged in
      */
     protected ScheduledResource(String id, String historyName, Element xml) {
         this.id = id;
@@ -126,7 +132,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return id;
     }
 
-    /** Of its actions of that task that do not recur; the same text each time, as each node has such one. */
+    /** The key of its non-recurring actions of that task. The actions on all nodes share one string. */
     public String key(String task) {
         return of(task).key;
     }
@@ -136,8 +142,8 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
     }
 
     /**
-     * Histories know an instance of an anonymous clone by its name without a number, or, where they are
-     * older, by a number of their own.
+     * A history names an instance of an anonymous clone without a number. Older histories use a number of
+     * their own.
      */
     public void historyName(String changed) {
         historyName = changed;
@@ -159,7 +165,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         flags &= ~flag.bit;
     }
 
-    /** Sets it here and on everything inside. */
+    /** Sets the flag on this resource and its descendants. */
     public void setAll(Flag flag) {
         set(flag);
         for (var child : children) {
@@ -189,7 +195,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return children;
     }
 
-    /** The container it stands in: a group, a clone or a bundle. */
+    /** The group, clone or bundle that it belongs to. */
     public Optional<ScheduledResource> parent() {
         return Optional.ofNullable(parent);
     }
@@ -199,10 +205,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         children.add(child);
     }
 
-    /**
-     * The outermost group or clone that it stands in, itself where there is none; a bundle's parts are their
-     * own.
-     */
+    /** Its outermost group or clone, or itself if there is none. The search stops below a bundle. */
     public ScheduledResource top() {
         ScheduledResource top = this;
         while (top.parent != null && !(top.parent instanceof Bundle)) {
@@ -211,7 +214,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return top;
     }
 
-    /** An id without the {@code :N} of an instance of a clone; any other as it is. */
+    /** Removes the suffix {@code :N} of a clone instance. Other ids are unchanged. */
     public static String withoutNumber(String id) {
         var colon = id.lastIndexOf(':');
         return colon > 0 && Numbers.isWhole(id.substring(colon + 1), id.length())
@@ -247,7 +250,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         }
     }
 
-    /** The nodes that come into question, in order of name, each with its weight. */
+    /** The candidate nodes with their weights, in order of name. */
     public NodeWeights allowed() {
         return allowed;
     }
@@ -256,7 +259,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return Optional.ofNullable(allowed.get(node));
     }
 
-    /** The nodes on which it is active, in the order in which the status section told it. */
+    /** The nodes on which it is active, in the order of the status section. */
     public List<Node> active() {
         return active;
     }
@@ -287,7 +290,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return !known.isEmpty();
     }
 
-    /** Its state there is known. */
+    /** Records that its state on the node is known. */
     public void known(Node node) {
         known.set(node.number());
     }
@@ -310,7 +313,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return tickets;
     }
 
-    /** In order of their making. */
+    /** All its actions, in order of creation. */
     public List<GraphAction> actions() {
         return Collections.unmodifiableList(actions);
     }
@@ -326,7 +329,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return another;
     }
 
-    /** Those that do that, the latest made first. */
+    /** Its actions of that task, the newest first. */
     public List<GraphAction> actions(String task) {
         for (var each : actionsByTask) {
             if (each.task.equals(task)) {
@@ -360,14 +363,12 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return Optional.ofNullable(assignedTo);
     }
 
-    /** Only {@code placement} assigns, through its own class that keeps counts and capacity right. */
+    /** Sets only the node. The {@code placement} phase also updates the node's count and capacity. */
     public void assignTo(@Nullable Node node) {
         assignedTo = node;
     }
 
-    /**
-     * How much it was to be promoted, all wishes added; empty for what is no instance of a promotable clone.
-     */
+    /** Its final promotion score; empty unless it is an instance of a promotable clone. */
     public Optional<Score> promotionScore() {
         return Optional.ofNullable(promotionScore);
     }
@@ -404,7 +405,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return danglingMigrations;
     }
 
-    /** The operation that is recorded as under way ({@code start}, ...); empty for none. */
+    /** The pending operation, such as {@code start}; empty for none. */
     public String pendingTask() {
         return pendingTask;
     }
@@ -413,7 +414,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         pendingTask = task;
     }
 
-    /** The node on which the operation is under way. */
+    /** The node of the pending operation. */
     public Optional<Node> pendingNode() {
         return Optional.ofNullable(pendingNode);
     }
@@ -422,7 +423,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         pendingNode = node;
     }
 
-    /** Its highest role anywhere, by the status section. */
+    /** Its highest role on any node, according to the status section. */
     public Role role() {
         return role;
     }
@@ -432,12 +433,12 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         isRoleKnown = true;
     }
 
-    /** Whether any history told its role. */
+    /** Whether any history gave its role. */
     public boolean isRoleKnown() {
         return isRoleKnown;
     }
 
-    /** The role it shall have. */
+    /** The role that it will have after the transition. */
     public Role nextRole() {
         return nextRole;
     }
@@ -447,13 +448,13 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         isNextRoleKnown = true;
     }
 
-    /** As if nothing had said which role it shall have. */
+    /** Makes the next role undecided again. */
     public void forgetNextRole() {
         nextRole = Role.STOPPED;
         isNextRoleKnown = false;
     }
 
-    /** Whether anything said which role it shall have; until then {@link #nextRole} is only a default. */
+    /** Whether the next role is decided. Until then {@link #nextRole} is only a default. */
     public boolean isNextRoleKnown() {
         return isNextRoleKnown;
     }

@@ -1,6 +1,6 @@
 package org.quorate.policy.cluster;
 
-/** The names of what actions do, and of the points that containers put in the order. */
+/** The task names of actions, including the pseudo actions of collectives. */
 public final class Task {
 
     public static final String START = "start";
@@ -17,11 +17,11 @@ public final class Task {
     public static final String RELOAD = "reload-agent";
     public static final String CANCEL = "cancel";
     public static final String NOTIFY = "notify";
-    /** All agents have been told. */
+    /** All instances have been notified. */
     public static final String NOTIFIED = "notified";
-    /** Forgets what the status section records of a resource that is there no longer. */
+    /** Deletes the history of a removed resource. */
     public static final String DELETE = "delete";
-    /** The same for one that stays, so that it is looked for anew. */
+    /** Deletes the history of a configured resource, so that it is probed again. */
     public static final String LRM_DELETE = "lrm_delete";
     public static final String CLEAR_FAILCOUNT = "clear_failcount";
     /** Fences or unfences a node, by the action's detail. */

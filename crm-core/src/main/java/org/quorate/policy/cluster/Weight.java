@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.model.Score;
 import org.quorate.state.Reason;
 
-/** How much a resource may and wants to run on one node, with where that comes from. */
+/** The score of a resource on one node, with the reasons for it. */
 public final class Weight {
 
-    /** Whether a resource is looked for on a node where it is not known to run (resource-discovery). */
+    /** Whether the resource is probed on the node (resource-discovery). */
     public enum Discovery {
         ALWAYS, NEVER, EXCLUSIVE
     }
 
-    /** A part with those before it: weights with the same beginning share it. */
+    /** A linked list of parts, the newest first. Copies of a weight share the older parts. */
     private record Note(@Nullable Note before, Part part) {}
 
     /** A part of the score: what gave it, and how much. */
@@ -31,7 +31,7 @@ public final class Weight {
         this.score = score;
     }
 
-    /** A weight of its own with the same content. */
+    /** An independent copy. */
     public Weight copy() {
         var copy = new Weight(node, score);
         copy.discovery = discovery;
@@ -58,7 +58,7 @@ public final class Weight {
         note(reason, changed);
     }
 
-    /** Sets the score; what is noted is by how much it changed, or that it became infinite. */
+    /** Sets the score. It records the difference, or the new score if either is infinite. */
     public void become(Score changed, Reason reason) {
         if (changed.equals(score)) {
             return;
@@ -69,7 +69,7 @@ public final class Weight {
         score = changed;
     }
 
-    /** Only where nobody will ask why, such as sums that are made for comparison alone. */
+    /** Sets the score without a reason. Use it only for scores that are never explained. */
     public void setSilently(Score changed) {
         score = changed;
     }
@@ -78,7 +78,7 @@ public final class Weight {
         notes = new Note(notes, new Part(reason, part));
     }
 
-    /** The first first. */
+    /** The parts of the score, the oldest first. */
     public List<Part> parts() {
         var parts = new ArrayList<Part>();
         for (var note = notes; note != null; note = note.before) {

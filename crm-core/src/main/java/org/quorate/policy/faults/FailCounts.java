@@ -42,7 +42,7 @@ public final class FailCounts {
         this.cluster = cluster;
     }
 
-    /** Failures on a node that still count, those of resources inside it included. */
+    /** The unexpired failures on a node, including those of contained resources. */
     public Score effective(Primitive resource, Node node) {
         var tally = current(resource, node, Optional.empty());
         if (!isPartOfBundle(resource)) {
@@ -55,19 +55,17 @@ public final class FailCounts {
         return tally.count;
     }
 
-    /** Failures on a node that still count, of that resource alone. */
+    /** The unexpired failures of this resource alone. */
     public Score ofItself(Primitive resource, Node node) {
         return current(resource, node, Optional.empty()).count;
     }
 
-    /**
-     * Failures on a node that still count, of that resource alone, as an operation's history makes one ask.
-     */
+    /** Like {@link #ofItself}, but on-fail=block prevents expiry only if it applies to the given entry. */
     public Score own(Primitive resource, Node node, HistoryEntry cause) {
         return current(resource, node, Optional.of(cause)).count;
     }
 
-    /** All failures recorded on a node, be they expired. */
+    /** All failures recorded on a node, including expired ones. */
     public Score recorded(Primitive resource, Node node) {
         return tally(resource, node).count;
     }
@@ -137,12 +135,12 @@ public final class FailCounts {
         return seconds.matches("\\d{1,12}") ? Instant.ofEpochSecond(Long.parseLong(seconds)) : Instant.EPOCH;
     }
 
-    /** How long failures count; zero for ever. */
+    /** The failure-timeout. Zero means that failures never expire. */
     public static Duration timeout(Primitive resource) {
         return resource.meta("failure-timeout").flatMap(Durations::parse).orElse(Duration.ZERO);
     }
 
-    /** A resource that a failure blocks stays so: its failures do not expire. */
+    /** The failures of a resource with on-fail=block do not expire. */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     private static boolean isBlockedByFailure(Primitive resource, Optional<HistoryEntry> cause) {
         return resource.operations().stream()

@@ -5,24 +5,24 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Task;
 
-/** The actions that cut nodes off and give them back; each node has at most one of each kind. */
+/** Creates fencing and unfencing actions. Each node has at most one of each kind. */
 public final class FenceActions {
 
-    /** Where an action says what kind of fencing it is: {@code reboot}, {@code off} or {@code on}. */
+    /** The meta attribute for the kind of fencing: {@code reboot}, {@code off} or {@code on}. */
     public static final String KIND = "stonith_action";
 
     public static final String REBOOT = "reboot";
     public static final String OFF = "off";
     public static final String ON = "on";
 
-    /** Marks the fencing of a node that left without a word. */
+    /** Marks the fencing of a node that left the cluster unexpectedly. */
     public static final String LOST = "lost";
 
     private FenceActions() {}
 
     /**
-     * The fencing of a node as the cluster does it by default ({@code poweroff} is an old word for off);
-     * optional until something requires it.
+     * The default fencing action for a node. It is optional until something requires it. {@code poweroff} is
+     * an old name for off.
      */
     public static GraphAction of(Cluster cluster, Node node) {
         return of(cluster, node, switch (cluster.options().value("fencing-action")) {

@@ -8,14 +8,13 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.state.Reason;
 
-/** Says of nodes that they must be fenced, and whether they can be. */
+/** Marks nodes for fencing, and checks whether they can be fenced. */
 public final class FenceMarks {
 
     private FenceMarks() {}
 
     /**
-     * Marks a node. A guest is fenced by the recovery of the resource that it lives in, so that is marked
-     * instead.
+     * Marks a node. A guest node is fenced by recovering its container, so the container is marked instead.
      */
     public static void fence(Cluster cluster, Node node, Reason why) {
         switch (node.kind()) {
@@ -54,7 +53,7 @@ public final class FenceMarks {
         FenceActions.of(cluster, node).explain(why);
     }
 
-    /** A connection into a resource that is configured no longer: its node is gone with that resource. */
+    /** Whether this was the connection to a removed container. Its guest node is gone with the container. */
     private static boolean wasGuest(ScheduledResource connection) {
         return connection.is(Flag.REMOVED) && connection.is(Flag.REMOVED_GUEST)
                 && connection.container().isEmpty();
@@ -73,7 +72,7 @@ public final class FenceMarks {
                 || node.is(Node.Flag.ONLINE);
     }
 
-    /** A guest is stopped where its machine's nodes are there, or can be fenced. */
+    /** A guest can be stopped if each of its hosts is online or can be fenced. */
     private static boolean canStopGuest(Cluster cluster, Node node) {
         return node.connection().flatMap(ScheduledResource::container).map(ScheduledResource::active).stream()
                 .flatMap(
@@ -91,9 +90,7 @@ public final class FenceMarks {
         return primitive.is(Flag.FENCE_DEVICE);
     }
 
-    /**
-     * What needs nothing else can be done on a guest unless its lost host can neither be reached nor fenced.
-     */
+    /** False only for a guest node whose host is offline and cannot be fenced. */
     public static boolean isReachableGuestOrOther(Cluster cluster, Node node) {
         return node.kind() != Node.Kind.GUEST || canFence(cluster, node);
     }

@@ -1,6 +1,5 @@
 /**
- * What went wrong and what must follow from it: nodes that must be fenced, failures that count against
- * resources.
+ * Fail counts, and the nodes that must be fenced.
  *
  * <p>Kind: pure.
  */

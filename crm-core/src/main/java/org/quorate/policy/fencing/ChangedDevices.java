@@ -12,7 +12,7 @@ import org.quorate.policy.operation.Digests;
 import org.quorate.policy.operation.OperationSettings;
 import org.quorate.state.Reason;
 
-/** Unfences nodes anew when the devices that did it have other parameters now. */
+/** Unfences nodes again when the parameters of their unfencing devices have changed. */
 final class ChangedDevices {
 
     private ChangedDevices() {}

@@ -16,9 +16,8 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
 /**
- * What waits for the fencing of a node, and what is done by it: stops and demotions there are not carried
- * out, they
- * happen when the node goes down.
+ * Orders actions after the fencing of a node. Stops and demotes on that node are not executed, because the
+ * fencing implies them.
  */
 final class FencingOrderings {
 
@@ -57,14 +56,14 @@ final class FencingOrderings {
         }
     }
 
-    /** A migration needs what a start needs; one that is half done has only its second half left. */
+    /** A migration has the same requirements as a start. A partial migration begins with migrate_from. */
     private static boolean beginsMigration(Primitive resource, GraphAction action) {
         return action.task().equals(Task.MIGRATE_TO)
                 || (action.task().equals(Task.MIGRATE_FROM) && resource.migrationTarget().isPresent());
     }
 
     /**
-     * Nobody looked for it on the node, and cannot any more; after the fencing it is certain that it is not
+     * The resource was not probed on the node, and now cannot be. Only fencing proves that it does not run
      * there.
      */
     private boolean mayRunUnseen(Primitive resource) {
@@ -112,8 +111,8 @@ final class FencingOrderings {
     }
 
     /**
-     * What is done by the fencing counts as done only after it; on guests always, as their fencing is a mere
-     * stop.
+     * Whether implied actions wait for the fencing. On guest nodes they always do, because that fencing is
+     * only a stop.
      */
     private boolean isOrdered(Primitive resource) {
         return resource.is(Flag.NEEDS_FENCING) || target.kind() == Node.Kind.GUEST;
@@ -128,7 +127,7 @@ final class FencingOrderings {
                 .filter(action -> action.node().isEmpty() || action.isOn(target)).toList();
     }
 
-    /** Of a primitive the one that was thought of last, be it on another node: that one waits too. */
+    /** The newest stop of the resource. It waits for the fencing even if it is on another node. */
     private static Optional<GraphAction> latestStop(ScheduledResource resource) {
         return resource.actions().stream().filter(action -> action.task().equals(Task.STOP))
                 .reduce((_, later) -> later);

@@ -12,9 +12,8 @@ import org.quorate.policy.faults.FenceActions;
 import org.quorate.state.Reason;
 
 /**
- * A guest is fenced by the stop of the resource that it lives in. Its fencing is only a point in the order,
- * to which
- * everything else can be put in relation as to a real one.
+ * Fences a guest node by stopping its container. The fencing is a pseudo action, and other actions are
+ * ordered against it as against real fencing.
  */
 final class GuestFencing {
 
@@ -38,7 +37,9 @@ final class GuestFencing {
         FencingOrderings.add(cluster, node, fence);
     }
 
-    /** Where the machine's own stop is done by fencing, that fencing is what counts. */
+    /**
+     * If the fencing of the host implies the container's stop, the guest's fencing follows that of the host.
+     */
     private static void followStop(Cluster cluster, GraphAction stop, GraphAction fence) {
         var cause = stop.is(GraphAction.Flag.PSEUDO)
                 ? stop.node().map(host -> FenceActions.of(cluster, host)).orElse(stop)

@@ -21,10 +21,7 @@ final class PriorityFencingDelay {
 
     private PriorityFencingDelay() {}
 
-    /**
-     * Only for nodes that were lost; for them also a delay of nothing counts more than what a device would
-     * wait.
-     */
+    /** Applies only to lost nodes. For them even a zero delay overrides the device's own delay. */
     static void set(Cluster cluster, Node node, GraphAction fence) {
         var delay = Durations.parse(cluster.options().value(OPTION)).orElse(Duration.ZERO);
         if (delay.isPositive() && fence.meta().containsKey(FenceActions.LOST)) {
@@ -46,7 +43,9 @@ final class PriorityFencingDelay {
         return top != lowest && priority(node) == top;
     }
 
-    /** The priorities of all that runs well there, in guests too; what is promoted counts one more. */
+    /**
+     * The sum of the priorities of the healthy resources on the node and its guests. A promoted one adds 1.
+     */
     private static int priority(Node node) {
         return priority(node.running());
     }

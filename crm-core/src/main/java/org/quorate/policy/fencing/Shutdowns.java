@@ -9,7 +9,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
-/** The orderly end of a node: everything there stops first. */
+/** Schedules the clean shutdown of a node. Its resources stop first. */
 final class Shutdowns {
 
     private Shutdowns() {}
@@ -33,7 +33,7 @@ final class Shutdowns {
         return shutdown;
     }
 
-    /** What nobody will stop must not hold the node up; what is blocked must. */
+    /** A shutdown does not wait for unmanaged resources, unless they are blocked. */
     private static boolean isWaitedFor(ScheduledResource resource) {
         return !resource.is(ScheduledResource.Flag.MAINTENANCE)
                 && (resource.is(ScheduledResource.Flag.MANAGED)

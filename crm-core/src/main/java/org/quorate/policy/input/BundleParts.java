@@ -12,7 +12,7 @@ record BundleParts(BundleSpec spec) {
 
     private static final String EXECUTOR = "/usr/sbin/pacemaker-remoted";
 
-    /** The clone of what runs inside. */
+    /** The clone of the inner resource. */
     Element clone(Element inner) {
         var meta = new LinkedHashMap<String, String>();
         meta.put("ordered", "true");
@@ -96,7 +96,7 @@ record BundleParts(BundleSpec spec) {
         return options.append(hosts()).toString();
     }
 
-    /** How a launcher is told of a mount. */
+    /** The mount options of a container launcher. */
     private sealed interface MountSyntax {
 
         String text(int number, String source, Mount mount);
@@ -146,8 +146,8 @@ record BundleParts(BundleSpec spec) {
     }
 
     /**
-     * Each container knows the addresses of all. The blank is there without any too: it is part of what is
-     * digested.
+     * The options that give each container the addresses of all replicas. The leading blank is always there,
+     * because it is part of the digest.
      */
     private String hosts() {
         var text = new StringBuilder(" ");

@@ -14,8 +14,7 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.input.ResourceUnpacker.Place;
 
 /**
- * Makes what a bundle consists of: for each replica address, container, connection and node; the clone
- * inside.
+ * Creates the parts of a bundle: the inner clone, and each replica's address, container, connection and node.
  */
 record BundleReader(Cluster cluster, ResourceUnpacker reader, BundleSpec spec, Bundle bundle) {
 
@@ -49,7 +48,7 @@ record BundleReader(Cluster cluster, ResourceUnpacker reader, BundleSpec spec, B
                 .orElse(null);
     }
 
-    /** What is told of the primitive inside holds for the clone around it, and the bundle. */
+    /** Copies settings of the inner primitive to its clone and to the bundle. */
     private void passOn(Clone inside, List<ScheduledResource> instances) {
         for (var instance : instances) {
             instance.set(Flag.EXCLUSIVE_DISCOVERY);
@@ -97,7 +96,7 @@ record BundleReader(Cluster cluster, ResourceUnpacker reader, BundleSpec spec, B
         return node;
     }
 
-    /** What is inside has the container to itself; so what it needs is what its container needs. */
+    /** The inner resource has the container to itself, so its utilization becomes that of the container. */
     private static void moveUtilization(ScheduledResource inner, Primitive container) {
         container.utilization().clear();
         for (var primitive : new ArrayList<>(inner.primitives())) {

@@ -20,7 +20,7 @@ record BundleSpec(Element xml, Element launcher, Element network, @Nullable Elem
 
     static final String REMOTE_PORT = "3121";
 
-    /** How many containers, in all and on a host, and how many of what is inside are promoted. */
+    /** The number of replicas in total, per host, and promoted. */
     record Counts(int replicas, int perHost, int promoted) {}
 
     /** A directory or file of the host inside the container. */
@@ -29,7 +29,7 @@ record BundleSpec(Element xml, Element launcher, Element network, @Nullable Elem
     /** A port of the host inside the container. */
     record Port(String source, String target) {}
 
-    /** Empty where nothing is told that launches containers. */
+    /** Empty if the bundle names no container launcher. */
     static Optional<BundleSpec> read(Element xml) {
         var launcher = xml.children().stream().filter(child -> LAUNCHERS.contains(child.name())).findFirst();
         return launcher.map(found -> new BundleSpec(xml, found,

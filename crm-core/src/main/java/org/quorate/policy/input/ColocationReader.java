@@ -53,7 +53,7 @@ record ColocationReader(Cluster cluster, ResourceNames names, ConstraintSets set
         }
     }
 
-    /** Running is every role. */
+    /** The role Started means any role, and gives null. */
     private static @Nullable Role role(Element element, String attribute) {
         return element.attribute(attribute).flatMap(Role::parse).filter(role -> role != Role.STARTED)
                 .orElse(null);
@@ -64,7 +64,10 @@ record ColocationReader(Cluster cluster, ResourceNames names, ConstraintSets set
         return names.of(set, constraint.id()).stream().map(resource -> new Partner(resource, role)).toList();
     }
 
-    /** Together, each with the one before it; apart, each from all before it. */
+    /**
+     * With a positive score, each resource is colocated with its neighbour. With a negative score, each
+     * avoids all resources before it.
+     */
     private void addInside(Element constraint, Element set, Score score) {
         if (!ConstraintSets.isSequential(set)) {
             return;
@@ -84,7 +87,10 @@ record ColocationReader(Cluster cluster, ResourceNames names, ConstraintSets set
         }
     }
 
-    /** The first of a sequence depends on the last of the next; of a set without sequence, each does. */
+    /**
+     * The first resource of one set depends on the last of the next set. If a set is not sequential, all its
+     * resources take part.
+     */
     private void addBetween(Element constraint, Element dependents, Element primaries) {
         var left = partners(constraint, dependents);
         var right = partners(constraint, primaries);

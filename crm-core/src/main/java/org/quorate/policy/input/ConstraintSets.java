@@ -5,21 +5,20 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.cib.Element;
 
-/** Resource sets of constraints; also those that follow where a constraint names a template or tag. */
+/** Finds the resource sets of a constraint. A template or tag is expanded to a set. */
 record ConstraintSets(References references, ResourceNames names) {
 
     /**
      * One of the two ends of a constraint.
      *
-     * @param attribute that names the resource
-     * @param detail the attribute that tells more of that end, such as {@code rsc-role}
-     * @param setDetail the attribute of a set that tells the same
+     * @param attribute the attribute that names the resource
+     * @param detail the attribute that qualifies this end, such as {@code rsc-role}
+     * @param setDetail the equivalent attribute of a set
      */
     record End(String attribute, String detail, String setDetail) {}
 
     /**
-     * The sets that it has, or that its ends make if one of them is a template or tag; none for two
-     * resources.
+     * The configured sets, or one set per end if an end is a template or tag. Empty for two plain resources.
      */
     List<Element> of(Element constraint, End first, End then) {
         var written = references.children(constraint, "resource_set");

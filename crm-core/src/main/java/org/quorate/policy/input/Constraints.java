@@ -2,7 +2,7 @@ package org.quorate.policy.input;
 
 import org.quorate.policy.cluster.Cluster;
 
-/** Reads the constraints; rules are evaluated with what the status has told of the nodes. */
+/** Reads the constraints. Rules also see the node attributes from the status section. */
 public final class Constraints {
 
     private Constraints() {}

@@ -10,9 +10,8 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.ScheduledResource;
 
 /**
- * Meta-attributes as they hold for a resource: its own, else those of what it stands in, else the defaults
- * for all
- * resources; under their current names.
+ * Computes the meta-attributes of a resource, under their current names. Its own values come first, then its
+ * parent's, then the resource defaults.
  */
 final class EffectiveMeta {
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import org.quorate.cib.Element;
 
-/** Elements for resources that follow from others. */
+/** Builds the XML of implicit resources. */
 final class Generated {
 
     private Generated() {}

@@ -10,9 +10,9 @@ import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 
 /**
- * Remote nodes that resources make: a connection of the agent {@code ocf:pacemaker:remote}, a resource with
- * the
- * meta-attribute {@code remote-node} (a guest), a bundle whose containers have an address or a port.
+ * Finds the remote and guest nodes that resources define. These resources are connections
+ * ({@code ocf:pacemaker:remote}), guests (meta-attribute {@code remote-node}), and bundles whose containers
+ * have an address or a port.
  */
 final class GuestNodes {
 
@@ -33,7 +33,7 @@ final class GuestNodes {
                         .forEach(member -> addGuest(templates.merged(member)));
                 case "bundle" -> replicas.addAll(BundleSpec.nodeNames(resource));
                 default -> {
-                    // clones make no nodes
+                    // Clones define no nodes.
                 }
             }
         }
@@ -85,10 +85,10 @@ final class GuestNodes {
                 new Details(meta, parameters, given.getOrDefault("remote-connect-timeout", "")));
     }
 
-    /** What a connection is told beyond its name. */
+    /** The settings of a connection. */
     record Details(Map<String, String> meta, Map<String, String> parameters, String connectTimeout) {}
 
-    /** The definition of the connection to a node that lives in a resource. */
+    /** The definition of the connection to a guest node. */
     static Element connection(String name, String container, Details details) {
         var meta = new LinkedHashMap<String, String>();
         meta.put("container", container);
@@ -108,7 +108,7 @@ final class GuestNodes {
         return Generated.primitive(name, "pacemaker", "remote").withChildren(children);
     }
 
-    /** Definitions of the connections to guests, which no configuration holds. */
+    /** The definitions of the implicit connections to guest nodes. */
     List<Element> connections() {
         return connections;
     }
@@ -122,7 +122,7 @@ final class GuestNodes {
         return guests;
     }
 
-    /** Whether a node of that name lives in a resource. */
+    /** Whether the name is that of a guest node or bundle node. */
     boolean isGuest(String name) {
         return guests.contains(name) || replicas.contains(name);
     }

@@ -16,9 +16,8 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 
 /**
- * Reads options, nodes, tags and resources. Every resource gets its first weights: in a symmetric cluster one
- * for each
- * node, with the node's own score; in another none.
+ * Reads options, nodes, tags and resources. In a symmetric cluster every resource gets an initial weight for
+ * each node, with the node's own score. In an asymmetric cluster it gets none.
  */
 public final class Input {
 
@@ -59,7 +58,9 @@ public final class Input {
         cluster.primitives().forEach(primitive -> connect(cluster, primitive));
     }
 
-    /** Whether a device provides unfencing or any resource requires it: then all that starts needs it. */
+    /**
+     * Whether a device provides unfencing or a resource requires it. If so, resources require it by default.
+     */
     private static boolean namesUnfencing(Element xml) {
         for (var child : xml.children()) {
             if ((child.is("meta_attributes") && saysUnfencing(child)) || namesUnfencing(child)) {
@@ -80,7 +81,7 @@ public final class Input {
         return false;
     }
 
-    /** To what it lives in, and to the node that it makes. */
+    /** Links a primitive to its container, and a connection to its node. */
     private static void connect(Cluster cluster, Primitive primitive) {
         if (primitive.container().isEmpty()) {
             primitive.meta("container").flatMap(cluster::resource).filter(outer -> outer != primitive)
@@ -104,7 +105,7 @@ public final class Input {
         }
     }
 
-    /** A connection into a container cannot lead through another. */
+    /** The initial weight. The connection to a container cannot run on a remote or guest node. */
     private static Weight first(ScheduledResource resource, Node node) {
         var isBound = resource.is(Flag.REMOTE_CONNECTION) && resource.parent().isPresent();
         var weight = new Weight(node,
@@ -115,7 +116,7 @@ public final class Input {
         return weight;
     }
 
-    /** What is in a container runs there and nowhere else. */
+    /** The inner resource of a replica may run only on the replica's node. */
     private static void confine(Bundle.Replica replica) {
         var inner = replica.inner();
         var node = replica.node();

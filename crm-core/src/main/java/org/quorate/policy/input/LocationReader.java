@@ -21,8 +21,8 @@ import org.quorate.policy.cluster.Weight.Discovery;
 import org.quorate.rules.Rules;
 
 /**
- * Reads location constraints: for a node, or by rules; of a resource, several, or all whose names match a
- * pattern.
+ * Reads location constraints. A constraint has a node or rules. It applies to one resource, to several, or to
+ * all whose names match a pattern.
  */
 final class LocationReader {
 
@@ -38,7 +38,7 @@ final class LocationReader {
         sets = new NvSets(cluster.cib(), cluster.now());
     }
 
-    /** A resource that a constraint is for, with how its name matched where a pattern named it. */
+    /** A resource to which a constraint applies, with the match if a pattern selected it. */
     private record Target(ScheduledResource resource, String role, String score, @Nullable Matcher match) {}
 
     void read(Element constraint) {
@@ -48,7 +48,7 @@ final class LocationReader {
         targets(constraint).forEach(target -> add(constraint, target));
     }
 
-    /** Old constraints bound their lifetime by rules. */
+    /** Old constraints can have a lifetime, given by rules. */
     private boolean isInForce(Element constraint) {
         var lifetimes = constraint.children("lifetime");
         var rules = new RuleUnpacker(references);
@@ -126,10 +126,7 @@ final class LocationReader {
         }
     }
 
-    /**
-     * To be promoted a resource must run first: what is said of the role in which it just runs is said of
-     * every role.
-     */
+    /** A resource must run before it is promoted, so Started and Unpromoted mean any role. */
     private static @Nullable Role role(String word) {
         return Role.parse(word).filter(role -> role != Role.STARTED && role != Role.UNPROMOTED).orElse(null);
     }
@@ -168,7 +165,7 @@ final class LocationReader {
                 .anyMatch(child -> child.attribute("value-source").isPresent() || looksUpValues(child));
     }
 
-    /** Puts the parts of the name that a pattern matched in for {@code %0} to {@code %9}. */
+    /** Replaces {@code %0} to {@code %9} with the groups that the pattern matched. */
     private static String expanded(String name, @Nullable Matcher match) {
         if (match == null || !name.contains("%")) {
             return name;

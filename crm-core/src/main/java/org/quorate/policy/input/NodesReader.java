@@ -6,7 +6,7 @@ import org.quorate.model.Score;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Options;
 
-/** Reads the configured nodes, with those that resources make. */
+/** Reads the configured nodes and the nodes that resources define. */
 record NodesReader(Cluster cluster, NvSets sets, GuestNodes guests) {
 
     void read() {

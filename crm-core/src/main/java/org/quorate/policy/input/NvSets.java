@@ -13,13 +13,12 @@ import org.quorate.rules.Facts;
 import org.quorate.rules.Rules;
 
 /**
- * Evaluates sets of names and values. Of several sets of one owner the one with the higher score wins a name,
- * among
- * equals the one that stands last; in a set, the first value of a name.
+ * Evaluates sets of name-value pairs. If several sets of one owner have a name, the set with the highest
+ * score wins; among equal scores, the last set. Within a set, the first value wins.
  */
 public final class NvSets {
 
-    /** A value that means: as if it were not set. */
+    /** This value counts as not set. */
     private static final String AS_DEFAULT = "#default";
 
     private final References references;
@@ -39,7 +38,7 @@ public final class NvSets {
         return result;
     }
 
-    /** Adds what is not there yet. */
+    /** Adds the values whose names are not yet in the map. */
     public void fill(SortedMap<String, String> values, Element owner, String kind, Facts facts) {
         for (var set : strongestFirst(owner, kind)) {
             if (holds(set, facts)) {

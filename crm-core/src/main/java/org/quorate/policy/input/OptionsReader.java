@@ -14,8 +14,8 @@ final class OptionsReader {
     private OptionsReader() {}
 
     /**
-     * The options in force now by their current names, defaults filled in; what is not known stays and is
-     * warned of.
+     * The options in force, under their current names and with defaults. An unknown option is kept, with a
+     * warning.
      */
     static Options read(Cib cib, NvSets sets, List<String> warnings) {
         var values = new TreeMap<String, String>();
@@ -48,7 +48,7 @@ final class OptionsReader {
         };
     }
 
-    /** Nodes are fenced for lack of quorum only where there was quorum once, or it is asked for. */
+    /** Nodes are fenced for lack of quorum only if the CIB has have-quorum or no-quorum-panic set. */
     private static NoQuorum fenceWithoutQuorum(Cib cib, Options options) {
         var hadQuorum = hasQuorum(cib) || Words.isTrue(cib.root().attribute("no-quorum-panic", ""));
         return options.isFencingEnabled() && hadQuorum ? NoQuorum.FENCE : NoQuorum.STOP;

@@ -94,7 +94,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         return set.attribute("action", "start");
     }
 
-    /** What undoes an action; empty where nothing does. */
+    /** The inverse of an action; empty if it has none. */
     private static Optional<String> inverse(String action) {
         return switch (action) {
             case "start" -> Optional.of("stop");
@@ -148,7 +148,9 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
                 relations);
     }
 
-    /** How many instances of a clone are enough for what comes after it; 0 for the clone as a whole. */
+    /**
+     * How many instances of a clone must be runnable for the next action; 0 to wait for the clone as a whole.
+     */
     private static int enough(ScheduledResource first, Element constraint) {
         if (!(first instanceof Clone clone)) {
             return 0;
@@ -215,7 +217,10 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
                 Ordering.End.of(first, undo), undone.relations()));
     }
 
-    /** The last of a sequence comes before the first of the next; of a set without sequence, each does. */
+    /**
+     * The last resource of one set comes before the first of the next set. If a set is not sequential, all
+     * its resources take part.
+     */
     private void addBetween(Element constraint, Element firsts, Element thens, Set<Relation> relations) {
         var left = names.of(firsts, constraint.id());
         var right = names.of(thens, constraint.id());
@@ -243,7 +248,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         return set.attribute("require-all").filter(word -> !Words.isTrue(word)).isPresent();
     }
 
-    /** @param later the set that was later, and whose members are undone first */
+    /** @param later the later set, whose inverse actions come first */
     private void addInverseBetween(Element constraint, Element later, Element earlier,
             Set<Relation> relations) {
         var left = names.of(later, constraint.id());

@@ -7,7 +7,9 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 
-/** The parameters of a resource's agent, rules evaluated: its own, else those of what it stands in. */
+/**
+ * Computes the agent parameters of a resource, with rules evaluated. Its own values override its parent's.
+ */
 public final class Parameters {
 
     private final NvSets sets;

@@ -14,7 +14,7 @@ final class References {
         this.cib = cib;
     }
 
-    /** The element itself, or what it refers to; itself also where the reference leads nowhere. */
+    /** The referenced element. Returns the element itself if it has no valid reference. */
     Element follow(Element element) {
         return element.attribute("id-ref").flatMap(cib::byId).filter(target -> target.is(element.name()))
                 .orElse(element);

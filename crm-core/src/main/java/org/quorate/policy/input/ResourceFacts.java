@@ -7,13 +7,13 @@ import org.quorate.cib.Element;
 import org.quorate.policy.cluster.Node;
 import org.quorate.rules.Facts;
 
-/** What a rule may ask for a resource, perhaps for one operation of it, perhaps on one node. */
+/** The facts that a rule can test: an agent, an operation and a node. Each is optional. */
 public record ResourceFacts(@Nullable Node node, Optional<Agent> agent,
         Optional<Operation> operation) implements Facts {
 
     private static final ResourceFacts NOTHING = new ResourceFacts(null, Optional.empty(), Optional.empty());
 
-    /** For what belongs to no resource and no node. */
+    /** The facts for rules without a resource or node. */
     public static ResourceFacts none() {
         return NOTHING;
     }
@@ -38,7 +38,7 @@ public record ResourceFacts(@Nullable Node node, Optional<Agent> agent,
                 : Optional.empty();
     }
 
-    /** The same for one operation. */
+    /** These facts with an operation added. */
     public ResourceFacts of(String task, long intervalMs) {
         return new ResourceFacts(node, agent,
                 Optional.of(new Operation(task, Duration.ofMillis(intervalMs))));

@@ -14,13 +14,13 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 
-/** What constraints may name: resources, and templates and tags, which stand for several. */
+/** Resolves the names in constraints: resources, templates and tags. */
 final class ResourceNames {
 
     private final Cluster cluster;
     /**
-     * By the names that nodes know members of clones by: such a name stands for the clone. As long as none
-     * has recorded it, nothing is called so; nor ever a group in a clone, or where instances are told apart.
+     * Maps the history name of a cloned primitive to its clone. The name without a number is present only
+     * after a history has used it. It is never present for a cloned group or a globally unique clone.
      */
     private final Map<String, ScheduledResource> inClones = new HashMap<>();
     private final SequencedMap<String, List<String>> templates = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class ResourceNames {
             case Clone clone -> clone.children().forEach(instance -> indexInstance(instance, clone));
             case Bundle bundle -> bundle.inside().ifPresent(this::index);
             default -> {
-                // its own name is known already
+                // It is already found by its own id.
             }
         }
     }
@@ -60,7 +60,7 @@ final class ResourceNames {
         return cluster.resource(name).or(() -> Optional.ofNullable(inClones.get(name)));
     }
 
-    /** What a template or a tag stands for; empty for a resource and for what is not known. */
+    /** The members of a template or tag; empty for a resource or an unknown name. */
     Optional<List<String>> members(String name) {
         if (resource(name).isPresent()) {
             return Optional.empty();
@@ -69,7 +69,7 @@ final class ResourceNames {
                 .or(() -> Optional.ofNullable(cluster.tags().get(name)));
     }
 
-    /** The resources that a set names, in order; one that is not there is warned of and left out. */
+    /** The resources of a set, in order. An unknown name is skipped, with a warning. */
     List<ScheduledResource> of(Element set, String constraint) {
         var result = new ArrayList<ScheduledResource>();
         for (var reference : set.children("resource_ref")) {

@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.ScheduledResource.MultipleActive;
 import org.quorate.rules.Words;
 
-/** From a resource's meta-attributes to its flags and numbers. */
+/** Derives the flags and numbers of a resource from its meta-attributes. */
 record ResourceSettings(Cluster cluster) {
 
     void apply(ScheduledResource resource) {
@@ -62,7 +62,7 @@ record ResourceSettings(Cluster cluster) {
         set(resource, Flag.MAINTENANCE, inMaintenance);
     }
 
-    /** Everything is one of its kind, but for the instances of anonymous clones. */
+    /** Every resource is unique, except anonymous clones and their instances. */
     private static boolean isUnique(ScheduledResource resource) {
         if (!isInClone(resource)) {
             return true;
@@ -106,7 +106,7 @@ record ResourceSettings(Cluster cluster) {
             }
             case "quorum" -> resource.set(Flag.NEEDS_QUORUM);
             default -> {
-                // it may run on any node at any time
+                // It requires nothing.
             }
         }
     }

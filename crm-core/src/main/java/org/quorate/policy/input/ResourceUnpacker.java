@@ -17,10 +17,10 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.rules.Words;
 
-/** Reads one resource with all that stands in it, also what follows from it: instances, replicas. */
+/** Reads one resource with its children, including clone instances and bundle replicas. */
 public final class ResourceUnpacker {
 
-    /** More instances than this no clone has, whatever its clone-max. */
+    /** The limit on the instances of a clone, whatever its clone-max. */
     private static final int MAX_INSTANCES = 10_000;
 
     private final Cluster cluster;
@@ -39,7 +39,7 @@ public final class ResourceUnpacker {
         settings = new ResourceSettings(cluster);
     }
 
-    /** Where a resource stands: in a container, as which instance of a clone. */
+    /** The parent of a resource, and its clone instance suffix. */
     record Place(@Nullable ScheduledResource container, String suffix) {
 
         static final Place OUTERMOST = new Place(null, "");
@@ -53,7 +53,7 @@ public final class ResourceUnpacker {
         }
     }
 
-    /** An outermost resource; empty for what is no resource. */
+    /** Reads a top-level resource; empty if the element is not a resource. */
     public Optional<ScheduledResource> read(Element xml) {
         return read(xml, Place.OUTERMOST);
     }
@@ -106,7 +106,7 @@ public final class ResourceUnpacker {
                 xml.attribute("enabled").map(Words::isTrue).orElse(true), xml);
     }
 
-    /** Puts it into its container, with its meta-attributes and what follows from them. */
+    /** Adds the resource to its parent and applies its meta-attributes. */
     private void settle(ScheduledResource resource, Place place, SortedMap<String, String> meta) {
         place.parent().ifPresent(parent -> parent.adopt(resource));
         resource.meta().putAll(meta);
@@ -122,7 +122,7 @@ public final class ResourceUnpacker {
         return group;
     }
 
-    /** Empty where what is in it cannot be an instance of it. */
+    /** Empty if the clone has no valid child. */
     private Optional<ScheduledResource> clone(Element xml, Place place) {
         var meta = metaAttributes.of(xml, place.parent());
         meta.putIfAbsent("resource-stickiness", "1");
@@ -140,7 +140,7 @@ public final class ResourceUnpacker {
             }
         }
         if (clone.children().isEmpty()) {
-            // One that is not to be, so that what is recorded finds its clone.
+            // Add one surplus instance, so that histories can be matched to the clone.
             return newInstance(clone).map(instance -> {
                 makeSurplus(instance);
                 return clone;
@@ -163,7 +163,7 @@ public final class ResourceUnpacker {
         return false;
     }
 
-    /** Agents of the other classes know one service on a node. */
+    /** Agents of the other classes support only one instance per node. */
     private boolean canBeUnique(Element xml) {
         if (xml.is("primitive")) {
             var agentClass = templates.merged(xml).attribute("class", "");
@@ -185,7 +185,7 @@ public final class ResourceUnpacker {
         return Words.isTrue(meta.getOrDefault(name, ""));
     }
 
-    /** As many as the number that stands there, or begins what stands there; none for anything else. */
+    /** The number at the start of the value; 0 if the value does not start with a number. */
     private static int count(SortedMap<String, String> meta, String name, int otherwise) {
         var text = meta.get(name);
         return text == null
@@ -193,7 +193,7 @@ public final class ResourceUnpacker {
                 : Math.max(0, Score.parseLeading(text).map(Score::value).orElse(0));
     }
 
-    /** One instance more than there are to be. */
+    /** Marks an instance as beyond clone-max. */
     public static void makeSurplus(ScheduledResource instance) {
         instance.setAll(Flag.SURPLUS);
         instance.setAll(Flag.REMOVED);

@@ -21,9 +21,8 @@ import org.quorate.model.Score;
 /**
  * Reads {@code <rule>} elements.
  *
- * @param names what is done to names of attributes first: parts of a resource's name are put in for
- *        {@code %1}
- * @param values where values are taken from that are told by name
+ * @param names expands attribute names: it replaces {@code %1} with a part of the resource's name
+ * @param values looks up the values that are given by value-source
  */
 record RuleUnpacker(References references, UnaryOperator<String> names, ValueSource values) {
 
@@ -36,7 +35,7 @@ record RuleUnpacker(References references, UnaryOperator<String> names, ValueSou
         Optional<String> value(String source, String text);
     }
 
-    /** A test that never holds stands for what cannot be understood. */
+    /** An expression that is always false. It replaces an invalid one. */
     private static final Expression NEVER = new Expression.Combined(Junction.OR, List.of());
 
     RuleUnpacker(References references) {
@@ -63,7 +62,7 @@ record RuleUnpacker(References references, UnaryOperator<String> names, ValueSou
                 case "op_expression" -> parts.add(new Expression.OfOperation(followed.attribute("name", ""),
                         followed.attribute("interval", "")));
                 default -> {
-                    // nothing that tests
+                    // The element is not an expression.
                 }
             }
         }

@@ -35,9 +35,7 @@ record Templates(Cib cib) {
         return new Element("primitive", attributes, children, "");
     }
 
-    /**
-     * Those of the primitive; then those of the template that have no counterpart of the same name and role.
-     */
+    /** The primitive's operations, then the template's that it does not override by name and role. */
     private static List<Element> operations(Element template, Element primitive) {
         var result = new ArrayList<Element>();
         primitive.children("operations").forEach(own -> result.addAll(own.children()));
@@ -50,7 +48,7 @@ record Templates(Cib cib) {
         return result;
     }
 
-    /** All roles in which a resource just runs are one. */
+    /** Started and Unpromoted count as the same role. */
     private static String key(Element operation) {
         var role = operation.attribute("role").flatMap(Role::parse).orElse(Role.STARTED);
         var word = switch (role) {

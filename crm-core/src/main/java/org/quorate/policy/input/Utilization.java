@@ -2,7 +2,7 @@ package org.quorate.policy.input;
 
 import org.quorate.model.LeadingNumber;
 
-/** Amounts of what nodes offer and resources need. */
+/** Parses utilization values. */
 public final class Utilization {
 
     private Utilization() {}

@@ -20,27 +20,27 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 
 /**
- * Tells by digests whether the parameters with which an operation was carried out are still those of the
- * configuration. A digest is the MD5 sum of the parameters as an element of XML, in order of name.
+ * Uses digests to check whether an operation ran with the parameters that are configured now. A digest is the
+ * MD5 sum of an XML element with the parameters in order of name.
  */
 public final class Digests {
 
-    /** What the digests of a recorded operation say of the configuration. */
+    /** The result of comparing a recorded operation with the configuration. */
     public enum Verdict {
         SAME,
-        /** Parameters of an operation that recurs changed: it begins anew. */
+        /** The parameters of a recurring operation changed. It is rescheduled. */
         DIFFERENT,
-        /** Parameters changed that the agent can be given while its service goes on. */
+        /** Only parameters that the agent can reload changed. */
         RELOADABLE,
         /** Parameters changed that the agent takes only when it starts. */
         NEEDS_RESTART
     }
 
-    /** Of a record that says whether the definition it was made with still holds. */
+    /** The attribute of a history entry that says whether its definition is still current. */
     public static final String DEFINITION = "definition";
     public static final String SAME = "same";
     public static final String CHANGED = "changed";
-    /** It does not, and the agent can be told. */
+    /** The definition changed, and the agent can reload it. */
     public static final String RELOADABLE = "reloadable";
 
     private static final String ADDRESS = "addr";
@@ -78,9 +78,9 @@ public final class Digests {
     }
 
     /**
-     * Compares what is configured now with what an operation was recorded to be done with.
+     * Compares the configured parameters with those of a recorded operation.
      *
-     * @param node where the operation was done
+     * @param node where the operation ran
      */
     public Verdict compare(Primitive resource, HistoryEntry entry, Node node) {
         var told = told(entry);
@@ -100,13 +100,13 @@ public final class Digests {
                         : Verdict.NEEDS_RESTART;
     }
 
-    /** Whether any parameter differs, be it a secret one: then a failure recorded with it counts no more. */
+    /** Whether any parameter differs, including secret ones. If so, a recorded failure no longer counts. */
     public boolean differs(Primitive resource, HistoryEntry entry, Node node) {
         var told = told(entry);
         return (told == null ? compareAll(resource, entry, node) : told) != Verdict.SAME;
     }
 
-    /** What a record says itself, where whoever wrote it has compared already. */
+    /** The verdict in the entry itself, if its writer has compared already. */
     private static @Nullable Verdict told(HistoryEntry entry) {
         return switch (entry.detail().xml().attribute(DEFINITION, "")) {
             case SAME -> Verdict.SAME;
@@ -167,7 +167,7 @@ public final class Digests {
         return isSame ? Verdict.SAME : Verdict.DIFFERENT;
     }
 
-    /** Where the agent lists parameters that need a restart, those alone. */
+    /** The parameters that need a restart: those that the entry lists, or all if it has no list. */
     private static SortedMap<String, String> restarting(SortedMap<String, String> all, Element recorded) {
         var listed = recorded.attribute("op-force-restart");
         if (listed.isEmpty()) {
@@ -178,7 +178,7 @@ public final class Digests {
         return kept;
     }
 
-    /** In a saved CIB passwords are blotted out; what is not secret must be the same then. */
+    /** Passwords are masked in a saved CIB, so this compares only the other parameters. */
     private boolean isOnlySecretDifferent(Primitive resource, Element recorded, Node node) {
         var secure = recorded.attribute("op-secure-digest");
         if (secure.isEmpty()) {

@@ -20,8 +20,8 @@ import org.quorate.policy.input.NvSets;
 import org.quorate.policy.input.ResourceFacts;
 
 /**
- * What holds for an operation where it is carried out: what stands at the operation itself, else in its
- * meta-attributes, else in the defaults for operations; rules are judged for the operation.
+ * Computes the settings of an operation. Its XML attributes come first, then its meta-attributes, then the
+ * operation defaults. Rules are evaluated for the operation.
  */
 public final class OperationSettings {
 
@@ -40,8 +40,8 @@ public final class OperationSettings {
     }
 
     /**
-     * The configured operation of that name and interval, enabled or not; the old {@code migrate} stands for
-     * both.
+     * The configured operation of that name and interval, enabled or not. The old name {@code migrate}
+     * matches migrate_to and migrate_from.
      */
     public static Optional<OperationSpec> find(Primitive resource, String task, long intervalMs) {
         var exact = named(resource, task, intervalMs);
@@ -60,7 +60,7 @@ public final class OperationSettings {
         return Optional.empty();
     }
 
-    /** Whether a recurring operation is still to be done. */
+    /** Whether the recurring operation is still configured and enabled. */
     public static boolean isConfigured(Primitive resource, String task, long intervalMs) {
         for (var spec : resource.operations()) {
             if (spec.isEnabled() && spec.intervalMs() == intervalMs && spec.name().equals(task)) {
@@ -70,10 +70,7 @@ public final class OperationSettings {
         return false;
     }
 
-    /**
-     * Under the names that stand at an operation; how often it is done, and how long it may take, in
-     * milliseconds.
-     */
+    /** The settings by attribute name. Interval and timeout are in milliseconds. */
     public SortedMap<String, String> meta(Primitive resource, String task, long intervalMs,
             @Nullable Node node) {
         var facts = ResourceFacts.of(resource.xml(), null).of(task, intervalMs);
@@ -117,7 +114,7 @@ public final class OperationSettings {
         return Optional.ofNullable(parameters(resource, node).get("pcmk_monitor_timeout"));
     }
 
-    /** The parameters with which the agent runs on a node; its own before those of what it stands in. */
+    /** The agent parameters on a node. The resource's own values override its parent's. */
     public SortedMap<String, String> parameters(Primitive resource, @Nullable Node node) {
         var known = everywhere.get(resource);
         if (known != null) {

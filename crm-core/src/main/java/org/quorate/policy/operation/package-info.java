@@ -1,6 +1,5 @@
 /**
- * What holds for the operations of a resource: settings, parameters, and whether they changed since an
- * operation was recorded.
+ * The settings and parameters of operations, and whether they have changed since an operation was recorded.
  *
  * <p>Kind: pure.
  */

@@ -50,7 +50,7 @@ enum ActionState {
         return of(isOptional, true, isMigratable);
     }
 
-    /** The action of a resource that does that, on a node where one is given. */
+    /** The resource's newest action of that task, on the given node if there is one. */
     static Optional<GraphAction> first(ScheduledResource resource, String task, @Nullable Node node) {
         var actions = resource.actions(task);
         for (int i = 0, size = actions.size(); i < size; i++) {

@@ -13,20 +13,22 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * Judges actions of containers by what the members do: a group starts if all members can, a clone if any
- * instance can.
- * What that says of the container's action itself is kept with it.
+ * Derives the state of a collective's action from its children. A group can start if all members can, a clone
+ * if any instance can. The result also updates the flags of the collective's action.
  */
 final class ActionStates {
 
     private final Consumer<GraphAction> onChange;
 
-    /** @param onChange told of every action that turns out to be other than it was */
+    /** @param onChange called for every action whose flags change */
     ActionStates(Consumer<GraphAction> onChange) {
         this.onChange = onChange;
     }
 
-    /** For an ordering with an action on that node: whether a clone can run is asked for all nodes. */
+    /**
+     * The state for an ordering with an action on that node. A clone is runnable if it is runnable on any
+     * node.
+     */
     ActionState forOrdering(GraphAction action, @Nullable Node node) {
         var resource = action.resource().orElse(null);
         if (resource == null) {
@@ -49,7 +51,7 @@ final class ActionStates {
         };
     }
 
-    /** What runs inside is promoted and told of changes; the containers are started and stopped. */
+    /** Promote, demote and notify apply to the inner resource. Start and stop apply to the containers. */
     private static List<? extends ScheduledResource> partners(GraphAction action, Bundle bundle) {
         var isInside = switch (action.task()) {
             case Task.NOTIFY, Task.NOTIFIED, Task.PROMOTE, Task.PROMOTED, Task.DEMOTE, Task.DEMOTED -> true;

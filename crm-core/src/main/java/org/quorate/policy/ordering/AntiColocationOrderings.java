@@ -11,7 +11,7 @@ import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
-/** Of two resources that must never be together one leaves a node before the other comes there. */
+/** Orders two resources with a mandatory anti-colocation: one leaves a node before the other arrives. */
 final class AntiColocationOrderings {
 
     private AntiColocationOrderings() {}
@@ -42,7 +42,7 @@ final class AntiColocationOrderings {
         }
     }
 
-    /** What takes a role away. */
+    /** The tasks that leave a role. */
     private static List<String> leaving(Optional<Role> role) {
         return switch (role.orElse(Role.STARTED)) {
             case PROMOTED -> List.of(Task.DEMOTE);
@@ -51,7 +51,7 @@ final class AntiColocationOrderings {
         };
     }
 
-    /** What gives it. */
+    /** The tasks that enter a role. */
     private static List<String> coming(Optional<Role> role) {
         return switch (role.orElse(Role.STARTED)) {
             case PROMOTED -> List.of(Task.PROMOTE);

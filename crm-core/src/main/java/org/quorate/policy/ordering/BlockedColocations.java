@@ -8,10 +8,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
-/**
- * What must run with a resource does not start where that cannot start, and is not promoted where that cannot
- * be.
- */
+/** Blocks the dependents of mandatory colocations when the primary cannot start or be promoted. */
 final class BlockedColocations {
 
     private final Propagation propagation;
@@ -20,7 +17,10 @@ final class BlockedColocations {
         this.propagation = propagation;
     }
 
-    /** Draws what follows for others from an action that cannot run, once none of its whole can. */
+    /**
+     * Blocks the dependents of an unrunnable action, if the task is unrunnable for all children of its top
+     * resource.
+     */
     void block(GraphAction action) {
         var isStart = action.task().equals(Task.START);
         var resource = action.resource().orElse(null);

@@ -17,16 +17,16 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * What an ordering means for a group, clone or bundle that comes second: the same for its members; between
- * interleaved clones, for each instance and the instance on the same node.
+ * Applies an ordering whose second action belongs to a group, clone or bundle. It applies to the children
+ * too. Between interleaved clones it applies to each pair of instances on the same node.
  */
 final class ContainerConsequences {
 
     /**
-     * What comes first, and how.
+     * The first side of an ordering.
      *
-     * @param state of the first action, as the ordering sees it
-     * @param node to which it is limited, null for all
+     * @param state the state of the first action, as the ordering sees it
+     * @param node the node to which it is limited, null for all
      */
     record Before(GraphAction first, ActionState state, @Nullable Node node) {}
 
@@ -58,7 +58,9 @@ final class ContainerConsequences {
         };
     }
 
-    /** Nothing follows from it but an order between the instances of two containers that are interleaved. */
+    /**
+     * A plain order changes no flags. It matters here only to link the instances of interleaved collectives.
+     */
     private static boolean isMereOrder(GraphAction first, Relation relation) {
         return relation == Relation.ORDERED
                 && first.resource().filter(Remapping::isCollective).isEmpty();
@@ -137,7 +139,7 @@ final class ContainerConsequences {
     }
 
     /**
-     * An instance without a partner goes down all the same, but must not come up where the partner is needed.
+     * An instance without a partner may still stop. It must not start if the ordering requires the partner.
      */
     private Changed drawForLonely(ScheduledResource instance, Relation relation,
             InterleavedInstances.When when) {
@@ -175,9 +177,8 @@ final class ContainerConsequences {
     }
 
     /**
-     * The action of an instance. Of a bundle it is that of what runs inside: in front always but for stops,
-     * behind
-     * for promotions and demotions.
+     * The action of an instance. For a bundle it may be that of the inner resource: on the first side for all
+     * tasks but stop, on the second side for promote and demote.
      */
     private static Optional<GraphAction> find(Side side, Before before, ScheduledResource instance,
             String task) {

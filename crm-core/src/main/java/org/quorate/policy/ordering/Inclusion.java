@@ -13,7 +13,7 @@ public final class Inclusion {
 
     private Inclusion() {}
 
-    /** Whether an action is carried out, or stands in the graph as a point in the order. */
+    /** Whether an action is executed, or is part of the graph as a pseudo action. */
     public static boolean isCarriedOut(GraphAction action) {
         if (!action.is(Flag.RUNNABLE) || (action.is(Flag.OPTIONAL) && !action.is(Flag.ALWAYS_IN_GRAPH))) {
             return false;
@@ -37,7 +37,7 @@ public final class Inclusion {
                 || (node.is(Node.Flag.ONLINE) && !node.is(Node.Flag.UNCLEAN));
     }
 
-    /** Whether an ordering of an action behind another one holds in the end. */
+    /** Whether the link is part of the final graph. */
     public static boolean holds(GraphAction then, GraphAction.Link link) {
         var first = link.first();
         if (link.isVoid() || !isCarriedOut(first) || isDropped(first, link)
@@ -55,14 +55,14 @@ public final class Inclusion {
         return true;
     }
 
-    /** What is migrated is not stopped, so that what waits for the stop alone does not wait. */
+    /** A migrating resource does not go down, so an ordering that only waits for its stop is dropped. */
     private static boolean isDropped(GraphAction first, GraphAction.Link link) {
         return (link.has(Relation.IF_FIRST_UNMIGRATABLE) && first.is(Flag.MIGRATABLE))
                 || (link.isOnly(Relation.ORDERED) && first.is(Flag.MIGRATABLE)
                         && first.task().equals(Task.STOP));
     }
 
-    /** Room is needed where a resource goes, be it by migration. */
+    /** Capacity is needed on the node that the resource starts on or migrates to. */
     private static boolean holdsForLoad(GraphAction then, GraphAction first) {
         var resource = then.resource();
         var place = resource.isPresent() && then.task().equals(Task.MIGRATE_TO)
@@ -74,7 +74,7 @@ public final class Inclusion {
         return then.task().equals(Task.MIGRATE_TO) || !first.is(Flag.OPTIONAL);
     }
 
-    /** What is failed and not managed does not keep a clone from stopping. */
+    /** A failed, unmanaged resource does not keep a clone from stopping. */
     private static boolean isFailedAndLeftAlone(GraphAction first, GraphAction then) {
         var failed = first.resource().orElse(null);
         return first.task().equals(Task.STOP) && failed != null && failed.is(ScheduledResource.Flag.FAILED)

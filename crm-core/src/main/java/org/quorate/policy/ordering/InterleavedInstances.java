@@ -12,13 +12,10 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 
-/**
- * Which instance of an interleaved clone, or container of a bundle, goes with a resource: the one on its
- * node.
- */
+/** Finds the instance of an interleaved clone, or the container of a bundle, on a resource's node. */
 final class InterleavedInstances {
 
-    /** Where resources are looked for: where they are, or where they will be. */
+    /** Whether to use the current or the assigned nodes. */
     enum When {
         NOW, NEXT
     }
@@ -56,10 +53,7 @@ final class InterleavedInstances {
                 || resource.children().stream().anyMatch(InterleavedInstances::isBlocked);
     }
 
-    /**
-     * The one node on which a resource is, with all that is inside; null where there is none or more than
-     * one.
-     */
+    /** The single node of a resource and its descendants; null if there is none or more than one. */
     static @Nullable Node location(ScheduledResource resource, When when) {
         var nodes = new LinkedHashSet<Node>();
         collect(resource, when, nodes);

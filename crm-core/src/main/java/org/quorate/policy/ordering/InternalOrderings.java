@@ -15,7 +15,7 @@ import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
-/** The orderings that hold inside every resource and between it and what it stands in. */
+/** Adds the implicit orderings within each resource, and between a resource and its parent or container. */
 public final class InternalOrderings {
 
     private final Cluster cluster;
@@ -56,7 +56,7 @@ public final class InternalOrderings {
         resource.container().ifPresent(container -> addContainer(resource, container));
     }
 
-    /** What is stopped and started again goes around the unfencing of its node. */
+    /** On each node, the stop comes before unfencing and the start after it. */
     private void addUnfencing(Primitive resource) {
         if (!cluster.isUnfencingUsed() || resource.is(ScheduledResource.Flag.FENCE_DEVICE)
                 || !resource.is(ScheduledResource.Flag.NEEDS_UNFENCING)) {
@@ -70,7 +70,7 @@ public final class InternalOrderings {
         }
     }
 
-    /** Room is made on a node before anything that needs it is started there or moved to it. */
+    /** Stops free capacity on a node before a resource with utilization starts there or migrates there. */
     private void addUtilization(Primitive resource) {
         if (resource.utilization().isEmpty()
                 || cluster.options().value("placement-strategy").equals("default")) {
@@ -95,7 +95,7 @@ public final class InternalOrderings {
         return End.of(made);
     }
 
-    /** What runs in a machine comes after it; so does the connection to it. */
+    /** A contained resource starts after its container. So does the connection to a guest. */
     private void addContainer(Primitive resource, ScheduledResource container) {
         var isConnection = resource.remoteNode().isPresent();
         if (isConnection) {
@@ -108,7 +108,9 @@ public final class InternalOrderings {
         }
     }
 
-    /** Whether it carries a node of the cluster, which orders what runs there by itself. */
+    /**
+     * Whether the container is a remote or guest node. {@link RemoteOrderings} orders the actions on those.
+     */
     private static boolean isMachine(ScheduledResource container) {
         return connects(container) || container.contained().stream().anyMatch(InternalOrderings::connects);
     }

@@ -7,8 +7,8 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * A bundle starts, its addresses, containers and connections do, what runs inside does, the bundle is
- * started.
+ * The implicit orderings of a bundle: its start, then addresses, containers, connections and the inner
+ * resource, then running.
  */
 final class InternalOrderingsOfBundle {
 

@@ -6,7 +6,10 @@ import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
-/** A clone starts, its instances do, it is started; the same for stopping, promoting and demoting. */
+/**
+ * The implicit orderings of a clone: its start, then the instances, then running. Stop, promote and demote
+ * are alike.
+ */
 final class InternalOrderingsOfClone {
 
     private final InternalOrderings orderings;

@@ -39,7 +39,7 @@ final class InternalOrderingsOfGroup {
         }
     }
 
-    /** The group begins, the member rises, the group is done. */
+    /** Orders a member's start or promote between the two pseudo actions of the group. */
     private void addRises(Group group, ScheduledResource member, String begin, String done) {
         orderings.between(member, begin, group, done, Relation.UNRUNNABLE_FIRST_BLOCKS,
                 Relation.FIRST_IMPLIES_THEN, Relation.FIRST_IMPLIES_THEN_GRAPHED);
@@ -64,7 +64,7 @@ final class InternalOrderingsOfGroup {
         orderings.between(member, Task.STOP, before, Task.STOP, Relation.ORDERED,
                 Relation.INTERMEDIATE_STOP);
         if (isActive(member) && !isActive(before)) {
-            // A member put in the middle: the usual orderings of a restart do not reach those behind it.
+            // A member was inserted. The usual restart orderings do not reach the members after it.
             orderings.between(member, Task.STOP, before, Task.START, Relation.THEN_IMPLIES_FIRST,
                     Relation.UNRUNNABLE_FIRST_BLOCKS);
         }
@@ -75,7 +75,7 @@ final class InternalOrderingsOfGroup {
         }
     }
 
-    /** What is active of a group that has gaps stops in order too. */
+    /** The active members of a partly active group stop in order too. */
     private void addPartlyActive(Group group, ScheduledResource member) {
         if (!isActive(member)) {
             return;

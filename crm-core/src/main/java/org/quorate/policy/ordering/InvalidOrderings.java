@@ -10,9 +10,8 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * Takes out orderings that cannot hold: between a machine and what runs in it beyond those of the cluster
- * itself, and
- * one of the waits for room where two resources change places.
+ * Removes impossible orderings. One kind is an ordering between a guest and a resource on it, other than the
+ * implicit ones. The other is a wait for capacity that forms a cycle when two resources swap nodes.
  */
 final class InvalidOrderings {
 
@@ -62,7 +61,7 @@ final class InvalidOrderings {
                 .filter(container -> container == machine).isPresent();
     }
 
-    /** Whether what comes before an action comes after it too. */
+    /** Whether the link leads back to {@code start}, which makes a cycle. */
     private static boolean leadsTo(GraphAction start, GraphAction then, GraphAction.Link link,
             Set<GraphAction> seen) {
         var first = link.first();

@@ -11,15 +11,14 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * An ordering of starts or stops means the same for live migrations: what must be up before a resource starts
- * must be
- * up before it is handed over.
+ * Extends orderings of starts and stops to live migrations. What must run before a resource starts must also
+ * run before it migrates.
  */
 final class MigrationOrderings {
 
     private MigrationOrderings() {}
 
-    /** What an ordering means besides what it says. */
+    /** The migration orderings that an ordering implies. */
     static List<Ordering> equivalents(Ordering ordering) {
         var first = ordering.first().resource();
         var then = ordering.then().resource();
@@ -68,7 +67,7 @@ final class MigrationOrderings {
                 : List.of(start);
     }
 
-    /** A migration that is half done has only its second half left to wait. */
+    /** In a partial migration only migrate_from is left, so it must wait too. */
     private static List<Ordering> afterEnd(Ordering ordering, ScheduledResource first, ScheduledResource then,
             String task,
             Set<Relation> relations) {

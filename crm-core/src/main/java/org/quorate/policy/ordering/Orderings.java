@@ -15,7 +15,7 @@ import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
-/** Turns orderings into links between actions, and draws their consequences until nothing changes. */
+/** Turns orderings into links between actions, and propagates their effects until nothing changes. */
 public final class Orderings {
 
     private final Cluster cluster;
@@ -51,9 +51,8 @@ public final class Orderings {
     }
 
     /**
-     * The actions that come first. Where there is none although the resource is not in the state that it
-     * leads to,
-     * it is one that cannot run; but nobody waits for a migration that is not to be.
+     * The actions on the first side. If there is none and the resource is not already in the resulting state,
+     * an unrunnable action is created. That is not done for migration tasks.
      */
     private List<GraphAction> firsts(Ordering ordering) {
         var first = ordering.first();
@@ -116,7 +115,7 @@ public final class Orderings {
         return resources.stream().map(Orderings::role).max(Role::compareTo).orElse(Role.STOPPED);
     }
 
-    /** The stop that ends a migration left half done does not make what follows it necessary. */
+    /** The stop of a dangling migration does not make the resource's next action required. */
     private static Set<Relation> relations(Ordering ordering, GraphAction first) {
         if (first.is(GraphAction.Flag.ENDS_MIGRATION)
                 && first.resource().orElse(null) == ordering.then().resource()) {

@@ -19,9 +19,8 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * What waits for a resource also waits for the probes of it: as long as nobody knows where it runs, what is
- * started
- * after it is not restarted, and what comes after its stop does not happen.
+ * Makes actions that wait for a resource wait for its probes too. Until the probes finish, resources ordered
+ * after its start are not restarted, and actions ordered after its stop do not run.
  */
 final class ProbeOrderings {
 
@@ -33,9 +32,9 @@ final class ProbeOrderings {
     }
 
     /**
-     * Once the orderings are links between actions, and before their consequences are drawn.
+     * Call this after orderings have become links, and before propagation.
      *
-     * @param all orderings, what they mean for migrations included
+     * @param all all orderings, including those implied for migrations
      */
     static void add(Cluster cluster, List<Ordering> all) {
         var orderings = new ProbeOrderings(cluster);
@@ -50,7 +49,7 @@ final class ProbeOrderings {
         return probes.computeIfAbsent(resource, one -> actions(one, Task.MONITOR));
     }
 
-    /** Those that do not recur, the first made first. */
+    /** The non-recurring actions of that task, the oldest first. */
     private static List<GraphAction> actions(ScheduledResource resource, String task) {
         var done = resource.actions(task);
         if (done.isEmpty()) {
@@ -66,9 +65,9 @@ final class ProbeOrderings {
         return found;
     }
 
-    /** @param restarts what is known already of what waits for probes of the same resource */
+    /** @param restarts a cache of the stops that wait, shared by the probes of one resource */
     private void addAfter(GraphAction probe, Map<GraphAction, List<GraphAction>> restarts) {
-        // What is ordered on the way stands behind those that are there now.
+        // Links that this loop adds are appended, and it does not visit them.
         var thens = probe.thens();
         for (int i = 0, size = thens.size(); i < size; i++) {
             var link = thens.get(i);
@@ -110,7 +109,10 @@ final class ProbeOrderings {
         return action.resource().filter(resource -> resource.top() == top).isPresent();
     }
 
-    /** What a start forces to restart stops only when it is known whether there will be a start. */
+    /**
+     * Finds the stops of the restarts that a start would force. They wait until the probe shows whether it
+     * starts.
+     */
     private static void findRestarts(GraphAction probe, GraphAction after, Set<GraphAction> seen,
             List<GraphAction> stops) {
         if (!seen.add(after)) {
@@ -130,7 +132,7 @@ final class ProbeOrderings {
         }
     }
 
-    /** Of an interleaved clone only the instance beside what is probed is of interest. */
+    /** In an interleaved clone only the instance on the probed resource's node matters. */
     private static @Nullable ScheduledResource partner(GraphAction probe, @Nullable ScheduledResource after) {
         if (!(after instanceof Clone clone) || !clone.isInterleaved()) {
             return null;
@@ -153,7 +155,7 @@ final class ProbeOrderings {
         return !(container instanceof Clone clone) || !clone.isInterleaved() || partner == member;
     }
 
-    /** What comes after the stop of a resource waits for the probes that may find it running. */
+    /** An action ordered after a resource's stop waits for the probes that may find the resource running. */
     private void addAfterStop(Ordering ordering) {
         var first = ordering.first().resource();
         var then = ordering.then().resource();
@@ -179,7 +181,9 @@ final class ProbeOrderings {
         }
     }
 
-    /** What a container holds is probed when the container is up again; its stop cannot wait for that. */
+    /**
+     * A contained resource is probed after its container restarts. The container's stop cannot wait for that.
+     */
     private static boolean isContainerStop(Ordering ordering) {
         var first = ordering.first().resource();
         return first != null && first.container().isPresent()

@@ -15,16 +15,15 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * Draws the consequences of every ordering until nothing changes: which actions become necessary, impossible
- * or no
- * longer migrations because of others.
+ * Propagates the effects of orderings until nothing changes. An action can make others required, unrunnable
+ * or unable to migrate.
  */
 final class Propagation {
 
-    /** How often each action may be looked at on average; more means that rules contradict each other. */
+    /** The limit on the average visits per action. More visits mean that rules contradict each other. */
     private static final int LIMIT_PER_ACTION = 1_000;
 
-    /** Those that are drawn last, in this order. */
+    /** The relations that are applied last, in this order. */
     private static final List<Relation> LAST = List.of(Relation.UNMIGRATABLE_THEN_BLOCKS,
             Relation.FIRST_ELSE_THEN, Relation.ORDERED, Relation.ASYMMETRIC);
 
@@ -33,7 +32,7 @@ final class Propagation {
     private final BlockedColocations colocations;
     private final ActionStates states;
     private final ArrayDeque<GraphAction> waiting = new ArrayDeque<>();
-    /** By their ids. */
+    /** The ids of the actions in the queue. */
     private final BitSet queued = new BitSet();
 
     Propagation(Cluster cluster) {
@@ -60,7 +59,7 @@ final class Propagation {
         }
     }
 
-    /** Has an action looked at again, now or later. */
+    /** Queues an action for another visit. */
     void revisit(GraphAction action) {
         if (!queued.get(action.id())) {
             queued.set(action.id());
@@ -91,7 +90,7 @@ final class Propagation {
         }
         var changed = Changed.NOTHING;
         var isOfPrimitive = then.resource().orElse(null) instanceof Primitive;
-        // What is linked on the way stands behind those that are there now.
+        // Links that this loop adds are appended, and it does not visit them.
         var firsts = then.firsts();
         for (var i = firsts.size() - 1; i >= 0; i--) {
             var link = firsts.get(i);
@@ -115,7 +114,7 @@ final class Propagation {
         }
     }
 
-    /** It can run if enough of what comes before it can. */
+    /** The action is runnable if enough of its predecessors are. */
     private void countRunnable(GraphAction then) {
         var runnable = then.firsts().stream().filter(link -> link.has(Relation.MIN_RUNNABLE))
                 .filter(link -> states.forOrdering(link.first(), then.node().orElse(null)).isRunnable())
@@ -173,7 +172,7 @@ final class Propagation {
         }
     }
 
-    /** Two resources of which neither stands in the other: the first is a whole to the second. */
+    /** Whether then belongs to a resource outside first's. It then waits for that resource as a whole. */
     private static boolean isBetweenResources(GraphAction first, GraphAction then) {
         var one = first.resource().orElse(null);
         var other = then.resource().orElse(null);
@@ -210,7 +209,7 @@ final class Propagation {
         return changed;
     }
 
-    /** What makes actions necessary. */
+    /** Applies the relations that make actions required. */
     private Changed drawStrong(GraphAction first, GraphAction then, GraphAction.Link link,
             ActionState state) {
         var changed = Changed.NOTHING;
@@ -248,7 +247,7 @@ final class Propagation {
         return changed;
     }
 
-    /** What makes actions impossible, or no migrations. */
+    /** Applies the relations that make actions unrunnable or unable to migrate. */
     private Changed drawWeak(GraphAction first, GraphAction then, GraphAction.Link link, ActionState state) {
         var changed = Changed.NOTHING;
         var before = new ContainerConsequences.Before(first, state, then.node().orElse(null));
@@ -276,7 +275,7 @@ final class Propagation {
         return changed;
     }
 
-    /** What is blocked, and not managed either, never stops; nothing waits for it forever. */
+    /** A blocked, unmanaged resource never stops, so an action that needs its stop is unrunnable. */
     private static boolean isBlockedStop(GraphAction first, GraphAction.Link link) {
         return first.task().equals(Task.STOP) && !first.is(Flag.RUNNABLE)
                 && (link.has(Relation.FIRST_IMPLIES_THEN)

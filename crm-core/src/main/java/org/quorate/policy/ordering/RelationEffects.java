@@ -9,7 +9,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
-/** What one relation of an ordering means for the two actions, whatever they belong to. */
+/** Applies one relation of an ordering to its two actions, whatever kind of resource they belong to. */
 final class RelationEffects {
 
     private RelationEffects() {}
@@ -31,7 +31,7 @@ final class RelationEffects {
                     IF_REQUIRED_ON_SAME_NODE, IF_ON_SAME_NODE_OR_TARGET, THEN_IMPLIES_FIRST_GRAPHED,
                     FIRST_IMPLIES_THEN_GRAPHED, GUEST_ALLOWED, NESTED_REMOTE_PROBE, MIN_RUNNABLE, PROBE,
                     THEN_CANCELS_FIRST -> {
-                // These say when an ordering holds, or what stands in the graph.
+                // These decide only when an ordering applies, or what is part of the graph.
             }
         }
         return Changed.of(before != ActionState.of(first), after != ActionState.of(then));
@@ -60,7 +60,8 @@ final class RelationEffects {
     }
 
     /**
-     * That what comes first stops too follows from its start being impossible or anew; here only how it goes.
+     * Decides only whether first can migrate. Its stop becomes required elsewhere, when its start is
+     * unrunnable or required.
      */
     private static void thenImpliesFirst(GraphAction first, GraphAction then, ActionState state) {
         if (then.is(Flag.OPTIONAL)) {
@@ -111,7 +112,7 @@ final class RelationEffects {
         }
     }
 
-    /** A resource that must start anew, or should run elsewhere but cannot, stops first. */
+    /** A resource that must restart, or whose start is unrunnable, stops first. */
     private static void intermediateStop(GraphAction stop, GraphAction start) {
         var resource = start.resource().orElse(null);
         var isRequired = !start.is(Flag.OPTIONAL);
@@ -131,7 +132,7 @@ final class RelationEffects {
         }
     }
 
-    /** A resource of which the start is impossible for no noted reason, such as lost quorum, has no node. */
+    /** The fallback reason. If the resource's own start is unrunnable, as without quorum, it is "no node". */
     private static Reason unexplained(GraphAction action, GraphAction because) {
         var isOwn = because.resource().isPresent()
                 && because.resource().get() == action.resource().orElse(null);

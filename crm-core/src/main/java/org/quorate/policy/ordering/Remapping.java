@@ -9,14 +9,17 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * Which point of a container an action stands for: what comes after the start of a clone comes after all is
- * started.
+ * Maps the actions of collectives. For example, an action ordered after a clone's start waits until the clone
+ * is running.
  */
 final class Remapping {
 
     private Remapping() {}
 
-    /** The action itself; for a container, the point at which it is done, and told where it notifies. */
+    /**
+     * The action to wait for. For a collective it is the pseudo action that marks completion, including
+     * notifications.
+     */
     static GraphAction done(GraphAction action) {
         var resource = action.resource().orElse(null);
         if (resource == null || resource instanceof Primitive || action.intervalMs() > 0
@@ -50,7 +53,7 @@ final class Remapping {
         return action;
     }
 
-    /** What a primitive does when a container has done something. */
+    /** The primitive's task for a completion task of its parent: start for running, and so on. */
     static String atomic(ScheduledResource resource, String task) {
         if (!(resource instanceof Primitive)) {
             return task;
@@ -64,7 +67,9 @@ final class Remapping {
         };
     }
 
-    /** What the instances do when their container is at that point; of a notification, what is told. */
+    /**
+     * The instances' task for a pseudo action of their parent. For a notification it is the notified task.
+     */
     static String ofInstances(GraphAction action, ScheduledResource instance) {
         var task = action.task();
         if (task.equals(Task.NOTIFY) || task.equals(Task.NOTIFIED)) {

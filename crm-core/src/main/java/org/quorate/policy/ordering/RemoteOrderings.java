@@ -19,15 +19,14 @@ import org.quorate.policy.operation.OperationSettings;
 import org.quorate.state.Reason;
 
 /**
- * What is done on a remote or guest node goes through the connection to it: after it is up, and before it
- * goes down.
- * Where that cannot be, the node is marked for fencing.
+ * Orders actions on a remote or guest node after the start of its connection and before its stop. If that is
+ * impossible, the node is marked for fencing.
  */
 public final class RemoteOrderings {
 
-    /** What can be done through a connection. */
+    /** The state of a connection. */
     private enum Connection {
-        /** It is not up; whether it can be is seen when it starts. */
+        /** It is down. Its start will show whether it works. */
         UNKNOWN,
         /** It can be used now. */
         ALIVE,
@@ -35,7 +34,7 @@ public final class RemoteOrderings {
         RESTING,
         /** It is down and does not come back. */
         FAILED,
-        /** It goes down in good order. */
+        /** It stops cleanly. */
         STOPPED
     }
 
@@ -83,7 +82,7 @@ public final class RemoteOrderings {
         return resource instanceof Primitive primitive && primitive.remoteNode().isPresent();
     }
 
-    /** What moves to a remote node stops elsewhere only once the node is reached. */
+    /** A resource that moves to a remote node stops on its old node only after the connection has started. */
     private void keepUntilConnected(ScheduledResource resource, Node node, ScheduledResource connection) {
         for (var other : List.copyOf(resource.actions())) {
             if (other.task().equals(Task.STOP) && !other.isOn(node)) {
@@ -202,7 +201,10 @@ public final class RemoteOrderings {
                 Reason.of(Reason.Kind.FENCING, "node", node.name(), "resource", cause.id()));
     }
 
-    /** Without the connection nothing can be done there, but a monitor that is to end ends with it. */
+    /**
+     * An unrunnable start blocks every action on the node except a cancel. A monitor ends with its
+     * connection.
+     */
     private void afterStart(ScheduledResource first, GraphAction then, Relation... more) {
         var blocks = !then.task().equals(Task.CANCEL);
         order(End.of(first, Task.START), End.of(then),

@@ -22,9 +22,9 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
 /**
- * Why an action is carried out: what was noted when it became necessary; else what made the action before it
- * necessary; else what actions of its kind are for. Mere points in the order need no reason. What was noted
- * of another resource is no reason of this one: then it is what binds the two.
+ * Finds the reason for an action. It is the reason recorded when the action became required, else the usual
+ * reason for its task, else that of a required predecessor. Pseudo actions need no reason. A reason about
+ * another resource is replaced by the constraint or group that links the two.
  */
 final class Because {
 
@@ -33,11 +33,11 @@ final class Because {
     private static final Pattern ACTION = Pattern.compile("(.+)_[a-z-]+_\\d+");
 
     private final Cluster cluster;
-    /** By what comes second; read when the first is asked for. */
+    /** The order constraints by their second resource. Filled on first use. */
     private final Map<ScheduledResource, List<Order>> orders = new HashMap<>();
     private boolean areOrdersRead;
 
-    /** A constraint by which something waits for the first. */
+    /** An order constraint and its first resource. */
     private record Order(String constraint, ScheduledResource first) {}
 
     Because(Cluster cluster) {
@@ -83,7 +83,7 @@ final class Because {
         };
     }
 
-    /** What forbids it the node on which it stops. */
+    /** Why the resource is banned from the node on which it stops. */
     private static Optional<Reason> forbidden(GraphAction action) {
         return action.resource().filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .flatMap(primitive -> action.node().map(node -> primitive.allowed().get(node))
@@ -94,7 +94,7 @@ final class Because {
         return Optional.of(Reason.of(kind, "node", node, "resource", resource));
     }
 
-    // ----- what another did
+    // ----- reasons that come from another resource
 
     private static boolean isOfAnother(Reason reason, ScheduledResource resource) {
         var action = ACTION.matcher(reason.facts().getOrDefault("action", ""));
@@ -103,7 +103,7 @@ final class Because {
                 || ScheduledResource.withoutNumber(one.id()).equals(ScheduledResource.withoutNumber(named)));
     }
 
-    /** The resource, and all that it is in. */
+    /** The resource and its ancestors. */
     private static List<ScheduledResource> outwards(ScheduledResource resource) {
         var all = new ArrayList<ScheduledResource>();
         for (var one = Optional.of(resource); one.isPresent(); one = one.get().parent()) {
@@ -112,7 +112,7 @@ final class Because {
         return all;
     }
 
-    /** The first constraint or group by which it follows something that changes. */
+    /** The first constraint or group that ties the resource to one that changes. */
     private Optional<Reason> binding(ScheduledResource resource) {
         for (var own : outwards(resource)) {
             var found = ordered(own).or(() -> grouped(own)).or(() -> colocated(own));
@@ -133,7 +133,7 @@ final class Because {
                 .map(order -> reason(order, own));
     }
 
-    /** Only what comes from a constraint, is about starts, and has consequences. */
+    /** Keeps only the mandatory, configured orderings that do not begin with a stop or demote. */
     private void read(Ordering ordering) {
         var first = ordering.first().resource();
         var then = ordering.then().resource();

@@ -19,9 +19,7 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceActions;
 import org.quorate.state.Reason;
 
-/**
- * What an operator sees of a transition: which node is fenced, which resource starts, moves, is promoted, ...
- */
+/** Builds the transition summary: which nodes are fenced, and which resources start, move or change role. */
 final class Changes {
 
     private static final Place NOWHERE = new Place("", "");
@@ -70,7 +68,7 @@ final class Changes {
         }
     }
 
-    /** The change of one primitive, by its actions. */
+    /** Derives the change of one primitive from its actions. */
     private final class OfPrimitive {
 
         private final Primitive resource;
@@ -196,7 +194,7 @@ final class Changes {
             return Optional.ofNullable(cause).flatMap(because::of);
         }
 
-        /** Roles are shown where there is more than running and not. */
+        /** Roles are shown only if they say more than started or stopped. */
         private boolean hasRoles() {
             return before.compareTo(Role.STARTED) > 0 || after.compareTo(Role.UNPROMOTED) > 0;
         }

@@ -20,13 +20,13 @@ final class Graph {
 
     /** In the order of their ids. */
     private final List<GraphAction> actions = new ArrayList<>();
-    /** Of each id; none for what is not carried out. */
+    /** Indexed by action id. An action outside the graph has no inputs. */
     private final List<Inputs> inputs = new ArrayList<>();
     private List<GraphAction> order = List.of();
 
     private Graph() {}
 
-    /** What an action waits for; the ids beside, since to ask each action for its own takes time. */
+    /** The predecessors of an action. Their ids are copied to an array for speed. */
     private static final class Inputs {
 
         private static final Inputs NONE = new Inputs(List.of());
@@ -87,7 +87,7 @@ final class Graph {
                 naming.meta(action));
     }
 
-    /** Each once. */
+    /** Sorts the ids and drops duplicates. */
     private static List<Integer> sorted(int... inputs) {
         return switch (inputs.length) {
             case 0 -> List.of();
@@ -113,7 +113,7 @@ final class Graph {
         };
     }
 
-    /** One sequence in which they can be carried out: of those that can be next, the one made first. */
+    /** A topological order. Among the ready actions, the oldest comes first. */
     private List<GraphAction> order() {
         var thens = new Thens(inputs);
         var waitsFor = new int[inputs.size()];
@@ -143,7 +143,7 @@ final class Graph {
         return done;
     }
 
-    /** Links the other way round, all in one array: there are many, and they are gone through often. */
+    /** The successors of all actions in one array, because there are many and they are read often. */
     private static final class Thens {
 
         private final int[] begins;
@@ -182,10 +182,9 @@ final class Graph {
     }
 
     /**
-     * A transition must not wait for itself. In a circle of actions the orderings for the sake of load are
-     * given up first, then those that only say what comes first, then any; but never one between actions of
-     * the same resource, such as the stop after its migration, nor what waits for a fencing. What still waits
-     * for itself then is not carried out.
+     * Breaks cycles. It drops the orderings for capacity first, then plain orderings, then any. It never
+     * drops an ordering after fencing, or one between actions of the same resource, such as the stop after a
+     * migration. Actions that are still in a cycle are not executed.
      */
     private void breakLoops() {
         for (var weakness : Weakness.values()) {
@@ -224,7 +223,7 @@ final class Graph {
         }
     }
 
-    /** The ids of what is left when actions that wait for nothing are taken away again and again. */
+    /** The ids of the actions that the topological sort could not place. */
     private BitSet circular() {
         var left = new BitSet(inputs.size());
         actions.forEach(action -> left.set(action.id()));
@@ -232,7 +231,7 @@ final class Graph {
         return left;
     }
 
-    /** Whether a link lies on a circle: the first, by its inputs, waits for then. */
+    /** Whether a link is on a cycle, because first also waits for then. */
     private boolean isBetween(GraphAction first, GraphAction then) {
         var waiting = new ArrayDeque<GraphAction>(List.of(first));
         var seen = new BitSet(inputs.size());

@@ -4,10 +4,7 @@ import java.util.Optional;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 
-/**
- * Resources as an operator knows them: instances that are not told apart have the name of what they are made
- * from.
- */
+/** The resource names that an operator sees. An anonymous clone instance has no number. */
 final class Names {
 
     private Names() {}
@@ -16,7 +13,7 @@ final class Names {
         return isUntold(resource) ? ScheduledResource.withoutNumber(resource.id()) : resource.id();
     }
 
-    /** Which instance it is, of those that are not told apart. */
+    /** The number of an anonymous clone instance. */
     static Optional<String> number(ScheduledResource resource) {
         var shown = shown(resource);
         return shown.equals(resource.id())

@@ -8,8 +8,8 @@ import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.ScheduledResource;
 
 /**
- * How the steps of a plan name resources. Many actions of one resource follow each other, its probes above
- * all, and to most of them the same is told: what was made for the last is kept for the next.
+ * Computes the resource names and meta attributes of steps. It caches the last result, because consecutive
+ * actions, above all probes, usually have the same resource and attributes.
  */
 final class Naming {
 
@@ -19,13 +19,13 @@ final class Naming {
     private @Nullable Map<String, String> told;
     private TextMap meta = TextMap.NONE;
 
-    /** Empty for an action of no resource. */
+    /** Empty for an action without a resource. */
     String shown(GraphAction action) {
         look(action);
         return shown;
     }
 
-    /** What its agent is told, with the number of the instance where its name does not tell. */
+    /** The action's meta attributes, plus the instance number if the name does not contain it. */
     @SuppressWarnings("ReferenceEquality")
     Map<String, String> meta(GraphAction action) {
         look(action);

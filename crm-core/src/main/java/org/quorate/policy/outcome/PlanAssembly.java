@@ -4,7 +4,7 @@ import java.util.List;
 import org.quorate.policy.Plan;
 import org.quorate.policy.cluster.Cluster;
 
-/** From the working set, its orderings applied, to the plan. */
+/** Builds the plan from a working set whose orderings are applied. */
 public final class PlanAssembly {
 
     private PlanAssembly() {}

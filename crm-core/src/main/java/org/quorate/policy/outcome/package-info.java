@@ -1,5 +1,6 @@
 /**
- * From the working set to the plan: actions with prerequisites, the summary, the blocked.
+ * Builds the plan from the working set: the actions with their prerequisites, and the summary with blocked
+ * changes.
  *
  * <p>Kind: pure.
  */

@@ -16,7 +16,8 @@ import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
 
 /**
- * Assigns one resource after the other, what it depends on first; holds what all kinds of resources share.
+ * Assigns resources one by one, each after those it depends on. It holds the state that all kinds of
+ * resources share.
  */
 final class Assigner {
 
@@ -67,7 +68,7 @@ final class Assigner {
         return thresholds;
     }
 
-    /** Which of its kind a resource comes before: its priority, changed by how much it is to be promoted. */
+    /** The sort key of an instance: its priority, adjusted by its promotion score. */
     int rank(ScheduledResource resource) {
         return ranks.getOrDefault(resource, resource.priority());
     }
@@ -77,9 +78,9 @@ final class Assigner {
     }
 
     /**
-     * Gives a resource its node, the preferred one where it is among the best.
+     * Assigns a resource. It takes the preferred node if that is among the best.
      *
-     * @return the node of a primitive, the first member's of a group, else none
+     * @return the node of a primitive or of a group's first member; else empty
      */
     Optional<Node> assign(ScheduledResource resource, @Nullable Node preferred, OnFailure onFailure) {
         return switch (resource) {

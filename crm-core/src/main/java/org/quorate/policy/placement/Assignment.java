@@ -15,9 +15,9 @@ import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
 
 /**
- * Gives every resource its node. Connections to remote nodes come first, since what runs there depends on
- * them; then all others by priority, and in the order of their definition; a placement strategy other than
- * the default looks at scores before that.
+ * Assigns every resource to a node. Remote connections come first, because the resources on remote nodes
+ * depend on them. The others follow by priority, then in order of definition. With a placement strategy other
+ * than the default, scores count before the order of definition.
  */
 public final class Assignment {
 
@@ -34,7 +34,7 @@ public final class Assignment {
         }
     }
 
-    /** Those of bundles come with their bundles. */
+    /** The top-level connections. Those of bundles are assigned with their bundles. */
     private static List<ScheduledResource> connections(Cluster cluster) {
         return cluster.resources().stream().filter(resource -> resource.is(Flag.REMOTE_CONNECTION)).toList();
     }
@@ -52,8 +52,8 @@ public final class Assignment {
     }
 
     /**
-     * The one that is better off where it is first; else the one with the higher score on the first node that
-     * differs.
+     * Sorts by the score on the current node, then by the score on the first node where they differ. Higher
+     * comes first.
      */
     private static final class ByScores implements Comparator<ScheduledResource> {
 

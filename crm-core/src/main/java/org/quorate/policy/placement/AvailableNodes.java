@@ -10,7 +10,7 @@ final class AvailableNodes {
 
     private AvailableNodes() {}
 
-    /** Whether a node takes part and is to run resources, whatever they are. */
+    /** Whether the node can run resources at all. */
     static boolean isUsable(Node node) {
         return node.is(Node.Flag.ONLINE) && !node.is(Node.Flag.SHUTDOWN) && !node.is(Node.Flag.UNCLEAN)
                 && !node.is(Node.Flag.STANDBY) && !node.is(Node.Flag.STANDBY_BY_FAILURE)
@@ -26,7 +26,7 @@ final class AvailableNodes {
         return weights.values().stream().anyMatch(AvailableNodes::isOpen);
     }
 
-    /** Usable, and a guest's container will run. */
+    /** Whether the node is usable and, for a guest node, its container will run. */
     static boolean isUsableWithGuest(Node node) {
         var container = node.kind() == Node.Kind.GUEST
                 ? node.connection().flatMap(ScheduledResource::container)

@@ -7,7 +7,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.state.Reason;
 
-/** Forbids nodes to a resource and all that is inside, with the reason. */
+/** Bans a resource and its descendants from nodes, with a reason. */
 final class Bans {
 
     private Bans() {}

@@ -12,9 +12,7 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.state.Reason;
 
-/**
- * A bundle: its containers first, then what belongs to each, then what runs inside, on the nodes they make.
- */
+/** Assigns a bundle: first the containers, then their addresses and connections, then the inner resource. */
 final class BundleAssignment {
 
     private final Assigner assigner;
@@ -43,7 +41,7 @@ final class BundleAssignment {
         bundle.set(Flag.ASSIGNED);
     }
 
-    /** What runs inside has the nodes that the containers make, and no others. */
+    /** The inner resource may run only on the bundle's own nodes. */
     private static void keepInside(ScheduledResource inside, Bundle bundle) {
         var reason = Reason.of(Reason.Kind.CONTAINER, "container", bundle.id());
         for (var weight : inside.allowed().values()) {
@@ -72,7 +70,10 @@ final class BundleAssignment {
         clone.clear(Flag.BEING_ASSIGNED);
     }
 
-    /** A remote node takes connections from one host alone: those into its containers go with its own. */
+    /**
+     * A remote node accepts connections from one host only. So the connections to its containers are
+     * colocated with its own connection.
+     */
     private void nest(Primitive connection, Primitive container) {
         container.assignedTo().filter(Node::isRemoteOrGuest).flatMap(Node::connection)
                 .ifPresent(outer -> assigner.colocations()

@@ -10,9 +10,7 @@ import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.cluster.Weight.Discovery;
 import org.quorate.state.Reason;
 
-/**
- * What each resource may and wants to do by itself, before others are looked at: roles, and weights of nodes.
- */
+/** Computes the role limits and node scores of each resource by itself, before colocations apply. */
 public final class Candidates {
 
     private Candidates() {}
@@ -29,7 +27,7 @@ public final class Candidates {
         cluster.resources().forEach(resource -> sort(cluster, resource));
     }
 
-    /** What is in no configuration any more is to be stopped wherever it is. */
+    /** A removed resource is stopped wherever it runs. */
     private static void banRemoved(Cluster cluster) {
         if (!cluster.options().isOn("stop-removed-resources")) {
             return;
@@ -54,7 +52,7 @@ public final class Candidates {
         resource.children().forEach(Candidates::applyExclusiveDiscovery);
     }
 
-    /** A managed resource wants to stay on the one node where it is. */
+    /** Adds stickiness for a managed primitive that is active on exactly one node. */
     private static void stick(Cluster cluster, ScheduledResource resource) {
         resource.children().forEach(child -> stick(cluster, child));
         var active = resource.active();
@@ -71,7 +69,7 @@ public final class Candidates {
         }
     }
 
-    /** Nodes that a constraint brought in go to their place in the order of names. */
+    /** Restores the order of names after constraints have added nodes. */
     private static void sort(Cluster cluster, ScheduledResource resource) {
         resource.children().forEach(child -> sort(cluster, child));
         if (!isInOrder(cluster, resource)) {
@@ -81,7 +79,7 @@ public final class Candidates {
         }
     }
 
-    /** Whether its nodes stand as those of the cluster do; no names are compared for that. */
+    /** Whether its nodes are in the same order as the cluster's. This avoids comparing names. */
     private static boolean isInOrder(Cluster cluster, ScheduledResource resource) {
         var inOrder = cluster.nodes().iterator();
         for (var node : resource.allowed().keySet()) {

@@ -17,8 +17,8 @@ import org.quorate.policy.placement.ColocationLists.End;
 import org.quorate.state.Reason;
 
 /**
- * Utilization: nodes without the capacity for a resource, and for all that must run with it, are forbidden to
- * it.
+ * Applies utilization. It bans a resource from nodes that lack capacity for it and for the resources that
+ * must run with it.
  */
 final class Capacity {
 
@@ -28,7 +28,9 @@ final class Capacity {
         this.lists = lists;
     }
 
-    /** Negative where the first has more left. Each attribute counts one, however much the difference is. */
+    /**
+     * Negative if the first node has more capacity left. Each attribute counts once, whatever the difference.
+     */
     static int compare(Node left, Node right) {
         var result = 0;
         for (var entry : left.capacity().entrySet()) {
@@ -53,11 +55,10 @@ final class Capacity {
     }
 
     /**
-     * Forbids the nodes that lack capacity: for the resource and what must run with it where any node has
-     * enough
-     * for all of them, else for the resource alone.
+     * Bans the nodes that lack capacity. If any node has enough for the resource and all that must run with
+     * it, that total is required. Otherwise only the resource's own utilization is.
      *
-     * @return the node with the most capacity, to be preferred, where none has enough for all
+     * @return the node with the most capacity as the preferred node, if no node has enough for all
      */
     Optional<Node> banShort(Primitive resource) {
         var together = new ArrayList<ScheduledResource>();
@@ -92,7 +93,7 @@ final class Capacity {
                 .map(entry -> entry.getKey()).findFirst().orElse("");
     }
 
-    /** What those take together that have no node yet. */
+    /** The total utilization of those resources that are not assigned yet. */
     private static SortedMap<String, Integer> needs(ScheduledResource resource,
             List<ScheduledResource> together) {
         var sum = new TreeMap<String, Integer>();

@@ -10,7 +10,7 @@ import org.quorate.policy.placement.ColocatedPreferences.Option;
 import org.quorate.policy.placement.ColocationLists.End;
 import org.quorate.policy.placement.Ledger.OnFailure;
 
-/** A clone: what it is colocated with first, then its instances one after the other, then their roles. */
+/** Assigns a clone: first the primaries of its colocations, then its instances, then their roles. */
 final class CloneAssignment {
 
     private final Assigner assigner;

@@ -15,8 +15,8 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.ColocationLists.End;
 
 /**
- * Where resources that are colocated with another would like to be, added to that one's scores: those of its
- * dependents, and theirs, each attenuated by the colocation's score as a part of INFINITY.
+ * Adds the node preferences of colocated resources to a resource's scores. It follows dependents recursively.
+ * Each step is scaled by the colocation's score divided by INFINITY.
  */
 final class ColocatedPreferences {
 
@@ -24,9 +24,9 @@ final class ColocatedPreferences {
     enum Option {
         /** Where no node would be left, nothing is added. */
         KEEP_ACTIVE,
-        /** A node that would become forbidden is taken out of the reckoning instead. */
+        /** A node whose score would become negative is left out of the sum instead. */
         NO_NEGATIVE,
-        /** Ask those that a resource is colocated with instead of those colocated with it. */
+        /** Follow the resource's primaries instead of its dependents. */
         ASK_PRIMARIES
     }
 
@@ -42,12 +42,12 @@ final class ColocatedPreferences {
         this.lists = lists;
     }
 
-    /** The score of a colocation as a part of INFINITY. */
+    /** The score of a colocation divided by INFINITY. */
     static float factor(Colocation colocation) {
         return colocation.score().value() / INFINITY;
     }
 
-    /** Whether a dependent's wishes count for the primary, or for an instance of it. */
+    /** Whether the dependent's preferences count for the primary, or for an instance of it. */
     static boolean hasInfluence(Colocation colocation, ScheduledResource primary) {
         var dependent = colocation.dependent();
         var isReplicaConnection = dependent.is(Flag.REMOTE_CONNECTION)
@@ -58,7 +58,7 @@ final class ColocatedPreferences {
         return colocation.hasInfluence() || !Where.isActive(primary);
     }
 
-    /** While something works on a resource's scores, nobody asks it. */
+    /** Runs the work while the recursion skips this resource, whose scores are being changed. */
     void whileUnasked(ScheduledResource resource, Runnable work) {
         var isFirst = asked.add(resource);
         work.run();
@@ -67,7 +67,7 @@ final class ColocatedPreferences {
         }
     }
 
-    /** The resource's own scores with those of all that it is colocated with; to compare resources. */
+    /** The resource's own scores plus those of its primaries. Used to sort resources. */
     NodeScores own(ScheduledResource resource) {
         if (resource instanceof Group group) {
             return group.children().isEmpty()
@@ -84,9 +84,9 @@ final class ColocatedPreferences {
     private record Ask(float factor, EnumSet<Option> options) {}
 
     /**
-     * Adds what a resource would like to another's scores.
+     * Adds the preferences of the source to the target's scores.
      *
-     * @return the sum, or the scores as they were where nothing is to be added
+     * @return the sum, or the given scores if there is nothing to add
      */
     NodeScores add(ScheduledResource source, ScheduledResource target, NodeScores scores, Colocation via,
             EnumSet<Option> options) {
@@ -113,7 +113,7 @@ final class ColocatedPreferences {
         }
     }
 
-    /** Goes on with those that are colocated with the source; null where nothing of it is to count. */
+    /** Recurses into the resources colocated with the source. Returns null to discard the sum. */
     private @Nullable NodeScores further(ScheduledResource source, ScheduledResource target, NodeScores sum,
             Ask ask) {
         var result = sum;
@@ -139,7 +139,10 @@ final class ColocatedPreferences {
     /** Whose scores are added to whose, by which colocation. */
     private record Meeting(ScheduledResource source, ScheduledResource target, Colocation via) {
 
-        /** By name alone, as nobody looks at a container's host. */
+        /**
+         * Whether nodes match by name alone: the attribute is #uname, and neither side uses a container's
+         * host.
+         */
         boolean isByName() {
             return via.nodeAttribute().equals("#uname") && !Where.looksAtHost(source)
                     && !Where.looksAtHost(target);
@@ -164,8 +167,8 @@ final class ColocatedPreferences {
     }
 
     /**
-     * A resource is not drawn to where something that avoids it cannot be; but where that can be in one place
-     * alone, it makes room.
+     * A primary is not attracted to the nodes that an anti-colocated dependent cannot use. The exception is a
+     * dependent with only one allowed node: the primary makes room for it.
      */
     private static boolean isUnwelcome(Colocation via, int score) {
         return via.primary().stickiness().value() >= -score || !hasInfluence(via, via.primary())
@@ -177,7 +180,7 @@ final class ColocatedPreferences {
                 .count() == 1;
     }
 
-    /** Rounded, and not nothing where there is something. */
+    /** The rounded product. A product that is not zero never rounds to zero. */
     private static int delta(float factor, int score) {
         var exact = factor * score;
         var rounded = (int) (exact < 0 ? exact - 0.5 : exact + 0.5);
@@ -187,7 +190,7 @@ final class ColocatedPreferences {
         return factor > 0 ? 1 : -1;
     }
 
-    /** The best score of the source on nodes that count as the same. */
+    /** The source's best score among the nodes with the same value of the colocation's attribute. */
     private interface Best {
 
         int of(Node node);
@@ -224,8 +227,8 @@ final class ColocatedPreferences {
     }
 
     /**
-     * Where a group's member other than the first is itself the dependent: the group's locations, that only
-     * the first member's weights contain.
+     * The group's location scores, if the dependent is a group member other than the first. Only the first
+     * member's weights contain them.
      */
     private static Score extra(Meeting meeting, Node node) {
         var source = meeting.source();

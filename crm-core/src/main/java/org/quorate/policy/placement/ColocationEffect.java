@@ -12,9 +12,9 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 enum ColocationEffect {
 
     NONE,
-    /** Where it is assigned. */
+    /** It changes the node scores. */
     ON_LOCATION,
-    /** How much it is to be promoted, as its node is chosen already. */
+    /** It changes the promotion priority, because the node is already chosen. */
     ON_ROLE;
 
     static ColocationEffect now(ScheduledResource dependent, ScheduledResource primary,
@@ -28,7 +28,7 @@ enum ColocationEffect {
         return dependent.is(Flag.ASSIGNED) ? NONE : byRoles(dependent, primary, colocation);
     }
 
-    /** The same before either is assigned. */
+    /** The effect that the colocation will have, before either resource is assigned. */
     static ColocationEffect foreseen(ScheduledResource dependent, ScheduledResource primary,
             Colocation colocation) {
         return isAboutRole(dependent, colocation) ? ON_ROLE : byRoles(dependent, primary, colocation);
@@ -53,7 +53,7 @@ enum ColocationEffect {
         return role == null || role == Role.STARTED || role == Where.nextRole(resource);
     }
 
-    /** Whose role counts: for a container, that of what runs in it. */
+    /** The resource whose role counts. For a bundle container it is the inner resource. */
     static ScheduledResource actor(ScheduledResource resource) {
         if (resource.parent().orElse(null) instanceof Bundle bundle) {
             for (var replica : bundle.replicas()) {

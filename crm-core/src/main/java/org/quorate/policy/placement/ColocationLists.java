@@ -16,18 +16,18 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /**
- * Which colocations count for a resource, its containers' included, in their order: those with resources of
- * higher
- * priority first, then with bundles, promotable clones, clones, groups, primitives, then by id.
+ * Lists the colocations that apply to a resource, including those of its parents. They are sorted by the
+ * other resource's priority, then by its kind (bundle, promotable clone, clone, group, primitive), then by
+ * id.
  */
 final class ColocationLists {
 
-    /** From which end a resource is looked at. */
+    /** The side of a colocation that a resource is on. */
     enum End {
 
-        /** As the dependent of colocations. */
+        /** The resource is the dependent. */
         DEPENDENT,
-        /** As their primary. */
+        /** The resource is the primary. */
         PRIMARY;
 
         List<Colocation> own(ScheduledResource resource) {
@@ -78,7 +78,7 @@ final class ColocationLists {
         };
     }
 
-    /** A colocation that is known only when nodes are. */
+    /** Adds a colocation that arises during assignment. */
     void add(Colocation colocation) {
         colocation.dependent().colocations().add(colocation);
         colocation.primary().colocatedWithIt().add(colocation);
@@ -88,7 +88,7 @@ final class ColocationLists {
         primaries.remove(colocation.primary());
     }
 
-    /** Those that count for it seen from that end. */
+    /** The colocations that apply to the resource on that side. */
     List<Colocation> of(ScheduledResource resource, End end) {
         if (isChanging(resource)) {
             return collect(resource, end);
@@ -102,7 +102,7 @@ final class ColocationLists {
         return known;
     }
 
-    /** What counts inside others can depend on how far their assignment is. */
+    /** The list of a bundle or a child can change during assignment, so it is not cached. */
     private static boolean isChanging(ScheduledResource resource) {
         return resource instanceof Bundle || resource.parent().isPresent();
     }
@@ -156,7 +156,8 @@ final class ColocationLists {
     }
 
     /**
-     * Members follow the first one, unless an unmanaged one stands between; then they follow the group's own.
+     * Members follow the first member. After an unmanaged member they use the group's mandatory colocations
+     * directly.
      */
     private void collectBehindUnmanaged(Group group, ScheduledResource origin, List<Colocation> list) {
         for (var member : group.children()) {
@@ -171,7 +172,10 @@ final class ColocationLists {
         }
     }
 
-    /** The bundle and its containers; what runs inside only where it is promotable, and only for its role. */
+    /**
+     * A bundle's colocations apply to the bundle and its containers. They apply to the inner resource only if
+     * it is promotable, and only when its roles are chosen.
+     */
     private boolean countsInBundle(Bundle bundle, ScheduledResource origin) {
         if (origin == bundle
                 || bundle.replicas().stream().anyMatch(replica -> replica.container() == origin)) {

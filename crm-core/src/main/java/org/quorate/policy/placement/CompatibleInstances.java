@@ -16,7 +16,10 @@ final class CompatibleInstances {
         this.order = order;
     }
 
-    /** On the resource's node; where it has none yet, on the best of its nodes that has one. */
+    /**
+     * The instance on the resource's node. For an unassigned resource, the one on its best node that has an
+     * instance.
+     */
     Optional<ScheduledResource> find(ScheduledResource resource, ScheduledResource instances) {
         var node = Where.nextNode(resource);
         if (node.isPresent()) {
@@ -27,7 +30,7 @@ final class CompatibleInstances {
                 .findFirst();
     }
 
-    /** Beside a container is who runs in another container of the same host. */
+    /** For a bundle, a resource in another container counts as being on that container's host. */
     private static Node seen(Node node, ScheduledResource instances) {
         return instances instanceof Bundle ? Where.host(node).orElse(node) : node;
     }

@@ -10,8 +10,7 @@ import org.quorate.policy.faults.FailCounts;
 import org.quorate.state.Reason;
 
 /**
- * A resource that failed migration-threshold times on a node is banned there, until its failures are
- * forgotten.
+ * Bans a resource from a node where it has failed migration-threshold times, until the failures are cleared.
  */
 final class FailureThresholds {
 
@@ -37,7 +36,7 @@ final class FailureThresholds {
         return !after.isEmpty() && after.firstKey().startsWith("fail-count-");
     }
 
-    /** Of an anonymous clone no instance is better than another: all of it is banned. */
+    /** The instances of an anonymous clone are interchangeable, so the whole clone is banned. */
     private void apply(Primitive primitive, Node node) {
         if (!isToBeCleared(primitive, node) && isReached(primitive, node)) {
             var banned = primitive.is(Flag.UNIQUE) ? primitive : primitive.top();
@@ -51,7 +50,7 @@ final class FailureThresholds {
         return cluster.actions().find(primitive.key(Task.CLEAR_FAILCOUNT), node).isPresent();
     }
 
-    /** Whether it failed there so often that it has to go. */
+    /** Whether the fail count on the node has reached migration-threshold. */
     boolean isReached(ScheduledResource resource, Node node) {
         if (!(resource instanceof Primitive primitive) || primitive.migrationThreshold() == 0
                 || primitive.is(Flag.FAILURE_IGNORED)) {

@@ -32,7 +32,7 @@ public final class Health {
             case "only-green" -> apply(cluster, Strategy.ONLY_GREEN);
             case "progressive" -> apply(cluster, Strategy.PROGRESSIVE);
             default -> {
-                // none; or custom, which leaves everything to locations with rules
+                // The strategy is none, or custom, which relies on location rules.
             }
         }
     }

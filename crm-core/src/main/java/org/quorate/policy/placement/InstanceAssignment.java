@@ -15,8 +15,9 @@ import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.state.Reason;
 
 /**
- * Spreads the instances of a clone, or the containers of a bundle, over the nodes. First those that can stay
- * stay: how many a node is to have is found by trying, and who is there already is among them. Then the rest.
+ * Spreads the instances of a clone, or the containers of a bundle, over the nodes. The first pass keeps
+ * active instances on their nodes, if a trial assignment shows that the node would get one. The second pass
+ * assigns the rest.
  */
 final class InstanceAssignment {
 
@@ -62,7 +63,7 @@ final class InstanceAssignment {
         return usable;
     }
 
-    /** Where it is and may stay, as long as the node has not got its share. */
+    /** The instance's current node, if it may stay and the node does not have its share yet. */
     private static Optional<Node> place(ScheduledResource instance, int optimum) {
         if (instance.is(Flag.ASSIGNED) || instance.is(Flag.FAILED)) {
             return Optional.empty();
@@ -82,8 +83,8 @@ final class InstanceAssignment {
     }
 
     /**
-     * Tries to leave an instance where it is. When another node is better, one instance is set aside for that
-     * one and the trial is made again, until the instance stays or all that are left are set aside.
+     * Tries to keep an instance on its node. If another node is better, it reserves one instance for that
+     * node and tries again. It ends when the instance stays or all remaining instances are reserved.
      */
     private boolean stay(ScheduledResource instance, Node node, int maxPerNode, int available) {
         var there = instance.weight(node);
@@ -116,7 +117,7 @@ final class InstanceAssignment {
         return stays;
     }
 
-    /** It was only tried. */
+    /** Undoes a trial assignment. */
     private static void unassign(ScheduledResource instance) {
         instance.clearAll(Flag.ASSIGNED);
     }
@@ -133,7 +134,7 @@ final class InstanceAssignment {
         });
     }
 
-    /** Of the nodes of the whole, in their order. */
+    /** The instance counts of the parent's nodes, in their order. */
     private static int[] counts(ScheduledResource instance) {
         var shared = instance.parent().map(whole -> whole.allowed().values()).orElse(List.of());
         var counts = new int[shared.size()];
@@ -144,7 +145,7 @@ final class InstanceAssignment {
         return counts;
     }
 
-    /** Nodes that have come in since then are behind the others. */
+    /** Nodes that were added since the counts were saved come last, and are skipped. */
     private static void restoreCounts(ScheduledResource instance, int... counts) {
         instance.parent().ifPresent(whole -> {
             var next = 0;

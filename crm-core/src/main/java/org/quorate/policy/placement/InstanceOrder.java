@@ -12,9 +12,9 @@ import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.placement.ColocatedPreferences.Option;
 
 /**
- * Which instance gets a node first: one that is where it may be, of higher rank, active, on a usable node
- * that its whole is allowed on, not failed, where the whole's colocations would rather have it, of lower
- * number.
+ * The order in which instances are assigned. An instance comes first if it is, in this order: not on a banned
+ * node, of higher rank, active, on a usable node where its parent is allowed, not failed, on a node that the
+ * parent's colocations prefer, of lower number.
  */
 final class InstanceOrder implements Comparator<ScheduledResource> {
 
@@ -82,7 +82,7 @@ final class InstanceOrder implements Comparator<ScheduledResource> {
         return instance.is(Flag.FAILED) || instance.children().stream().anyMatch(InstanceOrder::hasFailed);
     }
 
-    /** What the colocations of the whole say of its node. */
+    /** The score that the parent's colocations give to the node. */
     private int wishes(ScheduledResource instance, Node node) {
         var whole = instance.parent().orElse(null);
         if (whole == null || (whole.colocations().isEmpty() && whole.colocatedWithIt().isEmpty())) {

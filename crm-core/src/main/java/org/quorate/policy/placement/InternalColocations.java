@@ -15,12 +15,12 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.state.Reason;
 
 /**
- * What belongs together without a constraint that says so: the members of a group, a bundle's address and its
- * container, what lives in a container and the container.
+ * Adds the implicit colocations: between group members, of a bundle's address with its container, and of a
+ * contained resource with its container.
  */
 final class InternalColocations {
 
-    /** How much a replica's connection wants to start from where its container is. */
+    /** The score that draws a replica's connection to the node of its container. */
     private static final Score CONNECTION_NEARBY = new Score(10_000);
 
     private InternalColocations() {}
@@ -34,14 +34,14 @@ final class InternalColocations {
             case Primitive primitive -> addPrimitive(primitive);
             case Group group -> addMembers(group);
             case Clone _ -> {
-                // its instances keep apart by their number per node
+                // clone-node-max keeps the instances apart.
             }
             case Bundle bundle -> addAddresses(bundle);
         }
         resource.children().forEach(InternalColocations::add);
     }
 
-    /** Nobody moves what is not managed, so nothing follows for it. */
+    /** An unmanaged resource is never moved, so it needs no colocation. */
     private static void addPrimitive(Primitive primitive) {
         if (!primitive.is(Flag.MANAGED)) {
             return;
@@ -89,7 +89,7 @@ final class InternalColocations {
                 isConnectionOfReplica ? CONNECTION_NEARBY : Score.INFINITY, true);
     }
 
-    /** The connection that makes what the outer resource runs a node, if it does. */
+    /** The connection that makes the outer resource a remote or guest node, if there is one. */
     private static Optional<ScheduledResource> connection(ScheduledResource outer) {
         return outer.is(Flag.REMOTE_CONNECTION)
                 ? Optional.of(outer)

@@ -10,20 +10,20 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
-/** Gives resources their nodes, and keeps count of what each node has been given and has left. */
+/** Records assignments, and keeps each node's resource list and remaining capacity up to date. */
 final class Ledger {
 
     /** What it means when a resource gets no node. */
     enum OnFailure {
         /** It stops. */
         STOP,
-        /** Nothing yet: it was only tried. */
+        /** Nothing happens, because the assignment was only a trial. */
         TRY_AGAIN
     }
 
     private Ledger() {}
 
-    /** Gives the node, or none, to a resource and all that is inside, whatever the weights say. */
+    /** Assigns a resource and its descendants to the node, or to no node, regardless of scores. */
     static void force(ScheduledResource resource, @Nullable Node node, OnFailure onFailure) {
         if (!(resource instanceof Primitive)) {
             resource.children().forEach(child -> force(child, node, onFailure));
@@ -49,7 +49,7 @@ final class Ledger {
         }
     }
 
-    /** Takes its node from a primitive, and from all that is inside a container. */
+    /** Unassigns a resource and its descendants. */
     static void release(ScheduledResource resource) {
         resource.children().forEach(Ledger::release);
         resource.assignedTo().ifPresent(node -> {

@@ -16,7 +16,7 @@ import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.cluster.Weight.Discovery;
 import org.quorate.state.Reason;
 
-/** Locations become weights: of the resource they name, and of what is inside. */
+/** Adds the scores of location constraints to the weights of their resources and the descendants. */
 final class Locations {
 
     private Locations() {}
@@ -34,7 +34,7 @@ final class Locations {
         weigh(resource, location, location.scores());
         switch (resource) {
             case Primitive _ -> {
-                // nothing inside
+                // It has no children.
             }
             case Group group -> applyToMembers(group, location);
             case Clone clone -> clone.children().forEach(instance -> apply(instance, location));
@@ -43,8 +43,7 @@ final class Locations {
     }
 
     /**
-     * In a colocated group the first member's weights count for all; the others only learn which nodes there
-     * are.
+     * In a colocated group only the first member gets the scores. The others get the same nodes with score 0.
      */
     private static void applyToMembers(Group group, Location location) {
         var scores = location.scores();
@@ -78,8 +77,8 @@ final class Locations {
     }
 
     /**
-     * Whether a location holds when nodes are chosen. What is promoted starts unpromoted; so every role but
-     * Promoted and Stopped is any role.
+     * Whether a location applies when nodes are chosen. A promoted instance starts unpromoted, so Started and
+     * Unpromoted mean any role.
      */
     static boolean holdsFor(ScheduledResource resource, Location location) {
         var role = location.role();

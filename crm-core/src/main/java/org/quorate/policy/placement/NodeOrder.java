@@ -12,8 +12,8 @@ import org.quorate.policy.cluster.Options;
 import org.quorate.policy.cluster.Weight;
 
 /**
- * The order in which nodes come into question: by score; then, by the placement strategy, the one with more
- * capacity left, with fewer resources assigned, the one where it is already; then by name.
+ * Sorts candidate nodes by score. Depending on the placement strategy, a tie goes to the node with more free
+ * capacity, then with fewer assigned resources, then to the current node. The name decides last.
  */
 final class NodeOrder {
 
@@ -47,7 +47,7 @@ final class NodeOrder {
         return sorted;
     }
 
-    /** The best; empty only where there are none. */
+    /** The best weight; empty only if there are none. */
     Optional<Weight> best(Collection<Weight> weights, Optional<Node> active) {
         var current = active.orElse(null);
         Weight best = null;
@@ -59,7 +59,7 @@ final class NodeOrder {
         return Optional.ofNullable(best);
     }
 
-    /** All nodes, as they come into question for something without any wish. */
+    /** Sorts the nodes for a resource without preferences. */
     List<Node> sorted(Collection<Node> nodes) {
         return sorted(nodes.stream().map(node -> new Weight(node, node.score())).toList(), Optional.empty())
                 .stream()

@@ -6,10 +6,10 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.state.Reason;
 
-/** Scores of nodes to reckon with, apart from the weights that they began as. */
+/** A working copy of node scores. Changes to it do not affect the weights that it came from. */
 final class NodeScores {
 
-    /** Marks a node that is out of the reckoning until {@link #settle}. */
+    /** Marks a node that is left out of sums until {@link #settle}. */
     static final int OUT = Integer.MIN_VALUE;
 
     private final Node[] nodes;
@@ -56,7 +56,7 @@ final class NodeScores {
         scores[index] = changed;
     }
 
-    /** The score of a node; that of a forbidden one where it is not among these. */
+    /** The score of a node, or {@code otherwise} if the node is not included. */
     int of(Node node, int otherwise) {
         for (var i = 0; i < nodes.length; i++) {
             if (nodes[i] == node) {
@@ -75,7 +75,7 @@ final class NodeScores {
         return false;
     }
 
-    /** Nodes that were taken out come back, just acceptable. */
+    /** Gives the nodes that were left out the score 1. */
     void settle() {
         for (var i = 0; i < scores.length; i++) {
             if (scores[i] == OUT) {
@@ -84,7 +84,7 @@ final class NodeScores {
         }
     }
 
-    /** Makes these the scores of the weights. */
+    /** Writes these scores back to the weights. */
     void into(Map<Node, Weight> weights, Reason reason) {
         for (var i = 0; i < nodes.length; i++) {
             var weight = weights.get(nodes[i]);

@@ -20,8 +20,8 @@ import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.state.Reason;
 
 /**
- * Changes a dependent's weights (or, when its node is chosen, how much it is to be promoted) by where its
- * primary is.
+ * Applies a colocation to its dependent, given the primary's node. It changes the dependent's node scores, or
+ * its promotion priority if it is already assigned.
  */
 final class PrimaryInfluence {
 
@@ -51,7 +51,9 @@ final class PrimaryInfluence {
         }
     }
 
-    /** The first member of a group leads the others; members on nodes of their own follow each for itself. */
+    /**
+     * In a colocated group the colocation applies to the first member. Otherwise it applies to each member.
+     */
     private static List<ScheduledResource> leading(Group group, Colocation colocation) {
         if (group.children().isEmpty() || (!group.isColocated() && colocation.score().isInfinite())) {
             return List.of();
@@ -69,7 +71,7 @@ final class PrimaryInfluence {
             }
             return;
         }
-        // who must be with the group must be where all of it is
+        // A mandatory colocation needs the whole group, so it follows the last member.
         apply(dependent,
                 colocation.score().isInfinite() ? group.children().getLast() : group.children().getFirst(),
                 colocation);
@@ -80,7 +82,7 @@ final class PrimaryInfluence {
             case ON_LOCATION -> changeWeights(dependent, primary, colocation);
             case ON_ROLE -> changeRank(dependent, primary, colocation);
             case NONE -> {
-                // decided already, or not yet
+                // The colocation has no effect at this point.
             }
         }
     }
@@ -139,7 +141,7 @@ final class PrimaryInfluence {
         raise(actor, more);
     }
 
-    /** What must be promoted beside something that does not run cannot be promoted. */
+    /** An instance cannot be promoted if the primary of its mandatory colocation does not run. */
     private void forbidWithout(ScheduledResource dependent, ScheduledResource primary,
             Colocation colocation) {
         if (primary.assignedTo().isEmpty() && colocation.score().isInfinite()
@@ -148,7 +150,7 @@ final class PrimaryInfluence {
         }
     }
 
-    /** What is said of the member of a cloned group is said of the group. */
+    /** A change for a member of a cloned group applies to the group too. */
     private void raise(ScheduledResource resource, Score more) {
         assigner.rank(resource, new Score(assigner.rank(resource)).plus(more).value());
         resource.parent().filter(Group.class::isInstance).ifPresent(group -> raise(group, more));
@@ -186,7 +188,7 @@ final class PrimaryInfluence {
         }
     }
 
-    /** Instance with instance, one beside the other. */
+    /** Whether the colocation pairs instances on the same node. */
     private static boolean isInterleaved(Colocation colocation) {
         return switch (colocation.dependent()) {
             case Clone clone -> clone.isInterleaved() && colocation.primary() instanceof Clone primary
@@ -197,7 +199,7 @@ final class PrimaryInfluence {
         };
     }
 
-    /** Where instances are in the role that the colocation names. */
+    /** Colocates the dependent with the instances that will have the colocation's primary role. */
     private void withRole(ScheduledResource dependent, Clone clone, Colocation colocation) {
         var nodes = new LinkedHashMap<Node, Score>();
         for (var instance : clone.children()) {
@@ -214,7 +216,9 @@ final class PrimaryInfluence {
         }
     }
 
-    /** How much the first of an instance wanted the node it got; what is not managed had no choice. */
+    /**
+     * The score of the instance's first primitive on its node. An unmanaged one uses the node's own score.
+     */
     private static Score chosenFor(ScheduledResource instance, Node node) {
         var first = instance.primitives().getFirst();
         return first.is(Flag.MANAGED)
@@ -279,7 +283,7 @@ final class PrimaryInfluence {
         keepTo(dependent, bundle, colocation, nodes);
     }
 
-    /** Forbids all nodes but those that are the same as one of these, and adds these' scores. */
+    /** Bans all nodes that match none of the given nodes, and adds the given scores to the rest. */
     private static void keepTo(ScheduledResource dependent, ScheduledResource primary, Colocation colocation,
             Map<Node, Score> nodes) {
         var reason = reason(colocation, primary);

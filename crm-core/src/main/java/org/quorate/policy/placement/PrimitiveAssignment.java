@@ -21,7 +21,10 @@ import org.quorate.policy.placement.NodeOrder.Strategy;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
 
-/** The node of one primitive: colocations first, the mandatory ones before the others; then the best node. */
+/**
+ * Assigns one primitive. It applies the mandatory colocations, then the optional ones, then takes the best
+ * node.
+ */
 final class PrimitiveAssignment {
 
     private final Assigner assigner;
@@ -69,7 +72,7 @@ final class PrimitiveAssignment {
         }
     }
 
-    /** The primary gets its node first; then the dependent's weights are changed by it. */
+    /** Assigns the primary first, then applies the colocation to the dependent's weights. */
     private void follow(Primitive primitive, Colocation colocation) {
         var isRevocable = colocation.dependentRole() == Role.PROMOTED
                 || (colocation.score().value() < 0 && !colocation.isMandatory());
@@ -132,7 +135,7 @@ final class PrimitiveAssignment {
                 onFailure);
     }
 
-    /** @param best by its score and the order of nodes */
+    /** @param best the best weight according to {@link NodeOrder} */
     private static Weight best(Primitive primitive, Weight best, @Nullable Node wanted,
             Optional<Node> current) {
         var favored = wanted == null ? null : primitive.allowed().get(wanted);
@@ -150,13 +153,13 @@ final class PrimitiveAssignment {
                 .orElse(best);
     }
 
-    /** A guest's node will be there when its connection is, which the order of actions sees to. */
+    /** A guest node need not be online yet. Its actions are ordered after the start of its connection. */
     private static boolean canRun(Weight weight) {
         return weight.score().value() >= 0
                 && (AvailableNodes.isUsable(weight.node()) || weight.node().kind() == Node.Kind.GUEST);
     }
 
-    /** Whether the node behind a connection can be given work follows from whether the connection runs. */
+    /** Marks the remote node as online or shutting down, depending on whether its connection will run. */
     private static void connect(Primitive connection) {
         connection.remoteNode().ifPresent(node -> {
             var isStopping = connection.isNextRoleKnown() && connection.nextRole() == Role.STOPPED;

@@ -19,8 +19,8 @@ import org.quorate.policy.placement.ColocationLists.End;
 import org.quorate.state.Reason;
 
 /**
- * Which instances of a promotable clone are promoted: those with the best promotion scores, with what
- * locations and colocations for the promoted role add.
+ * Chooses the instances of a promotable clone to promote. The best promotion scores win, after locations and
+ * colocations for the promoted role are added.
  */
 final class Promotion {
 
@@ -66,7 +66,7 @@ final class Promotion {
             case STARTED -> assigner.rank(instance, promotionScore(instance, node));
             case STOPPED, UNPROMOTED -> assigner.rank(instance, NEVER);
             case PROMOTED -> {
-                // it is and stays promoted
+                // It is promoted and stays promoted.
             }
         }
         applyLocations(instance, instance, node);
@@ -77,7 +77,10 @@ final class Promotion {
         order.put(instance, next == Role.PROMOTED ? ALWAYS : assigner.rank(instance));
     }
 
-    /** Without a score, -1: a location can make up for it, nothing else. Without a node, never. */
+    /**
+     * A missing score counts as -1, which a location can outweigh. An instance without a node is never
+     * promoted.
+     */
     private int promotionScore(ScheduledResource instance, Optional<Node> node) {
         return node.map(there -> scores.score(instance, there).map(Score::value).orElse(-1)).orElse(NEVER);
     }
@@ -179,7 +182,7 @@ final class Promotion {
         }
     }
 
-    /** The clone's weight of the node where the instance is to be promoted; empty where it is not. */
+    /** The clone's weight on the node where the instance will be promoted; empty if it will not be. */
     private Optional<Weight> promotedOn(Clone clone, ScheduledResource instance, int promoted) {
         var isWanted = score(instance) >= 0
                 && (promoted < clone.limits().promotedMax() || !clone.is(Flag.MANAGED));

@@ -14,7 +14,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.state.Reason;
 
-/** How much instances are to be promoted: the node attributes {@code master-NAME} that agents set. */
+/** Reads promotion scores: the node attributes {@code master-NAME} that agents set. */
 final class PromotionScores {
 
     private static final String PREFIX = "master-";
@@ -26,7 +26,9 @@ final class PromotionScores {
         this.assigner = assigner;
     }
 
-    /** Instances like to be where they can be promoted. */
+    /**
+     * Adds promotion scores to the node scores, so that instances prefer nodes where they can be promoted.
+     */
     void add(Clone clone) {
         if (added.add(clone)) {
             clone.children().forEach(this::add);
@@ -69,9 +71,9 @@ final class PromotionScores {
     }
 
     /**
-     * A primitive of an instance, with what does not depend on the node.
+     * A primitive of an instance, with the values that are the same for all nodes.
      *
-     * @param siblings the same in all instances, itself included
+     * @param siblings the same primitive in all instances, including this one
      */
     private record Member(Primitive primitive, String attribute, String plainAttribute,
             List<Primitive> siblings) {
@@ -116,9 +118,9 @@ final class PromotionScores {
         }
 
         /**
-         * A score counts where the instance may run and is known: active or probed there. What one instance
-         * of an anonymous clone is known for counts for the others; before anything is known, all scores
-         * count.
+         * A score counts on a node where the instance may run, and is active or was probed. In an anonymous
+         * clone, the probe of one instance counts for the others. If the instance is not known on any node,
+         * all scores count.
          */
         private boolean counts(Node node) {
             if (primitive.weight(node).filter(weight -> weight.score().value() >= 0).isEmpty()) {

@@ -13,8 +13,8 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
 /**
- * With shutdown-lock, what ran on a node that is shut down in good order waits for it (uncloned resources
- * only).
+ * Applies shutdown-lock: the resources of a cleanly shut down node wait for it. Clones and bundles are
+ * exempt.
  */
 final class ShutdownLocks {
 
@@ -31,7 +31,7 @@ final class ShutdownLocks {
             case Group group -> group.children().forEach(member -> lock(cluster, member));
             case Primitive primitive -> lockPrimitive(cluster, primitive);
             case Clone _,Bundle _ -> {
-                // they run on other nodes anyway
+                // They run on other nodes anyway.
             }
         }
     }
@@ -56,7 +56,7 @@ final class ShutdownLocks {
         });
     }
 
-    /** What runs needs to wait for no node; the record that still says so is deleted. */
+    /** An active resource needs no lock. The history that holds the lock is deleted. */
     private static void end(Cluster cluster, Primitive primitive, Node node) {
         primitive.lockTo(null);
         ResourceActions.require(cluster, primitive, Task.LRM_DELETE, node,

@@ -6,8 +6,8 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.ScheduledResource;
 
 /**
- * The roles that target-role asks for. Only less than the most is said here: that a promotable resource may
- * be promoted is decided when its instances have their nodes.
+ * Applies target-role as an upper limit on the next role. Promotions are decided later, when the instances
+ * have their nodes.
  */
 final class WantedRoles {
 

@@ -13,7 +13,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 
-/** Where a resource is and will be, and in which role; a container where anything inside is. */
+/** Finds the current and next nodes and roles of a resource. A collective has those of its descendants. */
 final class Where {
 
     private static final Set<String> CONTAINER_HOST = Set.of("host");
@@ -61,8 +61,8 @@ final class Where {
     }
 
     /**
-     * The node that counts where it is active on several: the source of a migration; for what needs no
-     * fencing one that is in order; else the first.
+     * The current node. If the resource is active on several, it is the source of a migration; else a clean
+     * online node, if the resource does not require fencing; else the first.
      */
     static Optional<Node> current(ScheduledResource resource) {
         var nodes = now(resource);
@@ -86,7 +86,7 @@ final class Where {
                 : resource.children().stream().map(Where::role).reduce(Role.STOPPED, Where::higher);
     }
 
-    /** The highest role it shall have; null where nothing has said yet. */
+    /** Its highest next role; null if that is not decided yet. */
     static @Nullable Role nextRole(ScheduledResource resource) {
         if (resource instanceof Primitive) {
             return resource.isNextRoleKnown() ? resource.nextRole() : null;
@@ -111,8 +111,7 @@ final class Where {
     }
 
     /**
-     * An attribute of a node as a resource sees it: what runs in a container may look at the container's
-     * host.
+     * A node attribute as a resource sees it. A resource in a container may use the attributes of the host.
      */
     static Optional<String> attribute(Node node, String name, ScheduledResource resource) {
         if (node.kind() != Node.Kind.GUEST || !looksAtHost(resource)) {

@@ -16,33 +16,32 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
 /**
- * What runs where, in which role, and how the nodes are.
+ * The nodes and roles of all resources, and the states of the nodes.
  *
- * @param resources role by node, by resource; instances of anonymous clones under the name of the primitive,
- *        replica
- *        N of bundle B as {@code B#N} on its host. What is stopped is left out
- * @param failed the names of primitives of which an operation failed that has not been made good
+ * @param resources the role by resource and node. Anonymous clone instances have the primitive's name.
+ *     Replica N of bundle B is {@code B#N}, on its host. Stopped resources are left out
+ * @param failed the names of the primitives with a failure that is not yet recovered
  */
 public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resources,
         SortedMap<String, NodeState> nodes, SortedSet<String> failed) {
 
-    /** In which role something runs, or what is recorded as under way. */
+    /** The role of a resource, or its pending operation. */
     public enum Shown {
 
         STARTED, UNPROMOTED, PROMOTED, STARTING, STOPPING, MIGRATING, PROMOTING, DEMOTING;
 
-        /** As the field writes it: {@code Started}. */
+        /** In Pacemaker's spelling, such as {@code Started}. */
         public String word() {
             return name().charAt(0) + name().substring(1).toLowerCase(Locale.ROOT);
         }
     }
 
-    /** How a node is, in one word. */
+    /** The state of a node. */
     public enum NodeState {
         ONLINE, OFFLINE, STANDBY, MAINTENANCE, PENDING, UNCLEAN_ONLINE, UNCLEAN_OFFLINE
     }
 
-    /** As it will be, once all that is under way has come to its end. */
+    /** The situation after all pending operations have finished. */
     public static ClusterSummary settled(Cluster cluster) {
         cluster.primitives().forEach(primitive -> primitive.pendingTask(""));
         return of(cluster);
@@ -63,7 +62,7 @@ public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resourc
         return new ClusterSummary(resources, nodes, failed);
     }
 
-    /** The names of all that could run, as they are in {@link #resources}. */
+    /** The names of all resources, running or not, in the form of {@link #resources}. */
     public static SortedSet<String> names(Cluster cluster) {
         var names = new TreeSet<String>();
         cluster.resources().forEach(resource -> addNames(resource, names));
@@ -96,14 +95,14 @@ public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resourc
         }
     }
 
-    /** It comes and goes with the guest, and nobody has configured it. */
+    /** The connection to a guest is implicit. It starts and stops with the guest. */
     private static boolean isConnectionToGuest(Primitive primitive) {
         return primitive.is(ScheduledResource.Flag.REMOTE_CONNECTION) && primitive.container().isPresent();
     }
 
     /**
-     * An instance on a node that is known to be down counts for nothing, unless nobody manages it; nor does
-     * what one node has taken over and another tells to be stopped.
+     * The nodes to show. A managed instance on a cleanly offline node is left out. So is a resource that is
+     * listed as active but has the role Stopped.
      */
     private static List<Node> activeNodes(Primitive primitive) {
         if (primitive.role() == Role.STOPPED && primitive.pendingTask().isEmpty()) {
@@ -134,7 +133,7 @@ public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resourc
                 (one, other) -> one.compareTo(other) >= 0 ? one : other);
     }
 
-    /** Instances of anonymous clones under the name of the primitive. */
+    /** The name to show. An anonymous clone instance has the name of its primitive. */
     static String name(Primitive primitive) {
         if (primitive.is(ScheduledResource.Flag.UNIQUE)) {
             return primitive.id();
@@ -162,7 +161,7 @@ public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resourc
                 .orElse(false);
     }
 
-    /** A guest is a node only while what it lives in runs. */
+    /** A guest node is shown only while its container runs. */
     private static boolean isThere(Node node) {
         return node.kind() != Node.Kind.GUEST || node.is(Node.Flag.ONLINE) || node.is(Node.Flag.UNCLEAN);
     }

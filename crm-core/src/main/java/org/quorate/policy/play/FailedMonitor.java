@@ -10,7 +10,7 @@ record FailedMonitor(Cluster cluster, StatusTraces traces) {
 
     private static final int GENERIC_ERROR = 1;
     private static final int RUNNING_PROMOTED = 8;
-    /** How often a resource is taken to be monitored whose configuration says nothing. */
+    /** The interval to assume if no monitor is configured. */
     private static final long DEFAULT_INTERVAL_MS = 10_000;
 
     void record(String resource) {

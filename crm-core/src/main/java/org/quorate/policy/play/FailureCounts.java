@@ -3,10 +3,13 @@ package org.quorate.policy.play;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Options;
 
-/** Counts failures where a node counts them, with when the last one was: in its transient attributes. */
+/** Updates the fail count and the time of the last failure in a node's transient attributes. */
 record FailureCounts(NodeTrace node, Options options) {
 
-    /** One more; where a stop failed, or a start, there is no use in trying it there again. */
+    /**
+     * Counts one failure. A failed stop counts as INFINITY, and so does a failed start with
+     * start-failure-is-fatal.
+     */
     void count(String resource, InjectedResult result) {
         var operation = resource + "#" + result.task() + "_" + result.intervalMs();
         var name = "fail-count-" + operation;

@@ -5,10 +5,10 @@ import org.quorate.cib.Element;
 /**
  * A result to be recorded.
  *
- * @param stepId of the step that it came of, 0 for none
+ * @param stepId the step that produced it, 0 for none
  * @param exit the agent's exit code
- * @param expected the one that it should have been
- * @param digest of the parameters that the agent was given
+ * @param expected the expected exit code
+ * @param digest the digest of the agent's parameters
  */
 record InjectedResult(int stepId, String task, long intervalMs, int exit, int expected, String digest) {
 
@@ -24,8 +24,8 @@ record InjectedResult(int stepId, String task, long intervalMs, int exit, int ex
     }
 
     /**
-     * The record of it. Which node made it is not said, as in Pacemaker's simulation: it stands with the
-     * others of its node, and is the newest of them by its call, although the clock may stand earlier.
+     * The history entry. As in Pacemaker's simulation, it has no {@code on_node}. Its call id makes it the
+     * newest entry of its node, even if its time is earlier.
      */
     Element entry(String resource, int callId) {
         var transition = stepId + ":-1:" + expected + ":xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";

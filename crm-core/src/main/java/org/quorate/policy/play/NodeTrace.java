@@ -17,11 +17,11 @@ final class NodeTrace {
 
     private final Instant now;
     private Element state;
-    /** By resource as the history names it. */
+    /** The histories by resource name. */
     private final SequencedMap<String, Element> resources = new LinkedHashMap<>();
     private final Predicate<String> isKnown;
 
-    /** @param isKnown whether any resource has that name, or is known by it to a node */
+    /** @param isKnown whether a name is the id or history name of any resource */
     NodeTrace(Element state, Instant now, Predicate<String> isKnown) {
         this.state = state;
         this.now = now;
@@ -86,8 +86,8 @@ final class NodeTrace {
     }
 
     /**
-     * The name under which the node knows it. Older histories number instances of anonymous clones; such a
-     * name is kept where it is the only one. What is configured no longer keeps the name that it has.
+     * The resource's name in this node's history. Older histories number the instances of anonymous clones.
+     * Such a name is kept if it is the only one. A removed resource keeps its name.
      */
     private String historyName(Primitive primitive) {
         if (primitive.is(ScheduledResource.Flag.UNIQUE) || primitive.parent().isEmpty()) {

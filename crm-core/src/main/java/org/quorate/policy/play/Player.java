@@ -10,15 +10,12 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Options;
 
 /**
- * Plays a plan on a CIB: each action leaves in the status section the trace that it leaves when it succeeds
- * with the
- * result that is expected of it. Actions that are meant to fail leave their failure, and what waits for them
- * is not
- * carried out.
+ * Simulates a plan on a CIB. Each action is recorded in the status section with its expected result. An
+ * injected failure is recorded as a failure, and the actions that wait for it are skipped.
  */
 public final class Player {
 
-    /** Tasks whose results the history keeps; as Pacemaker plays it, a cancellation is one of them. */
+    /** The tasks whose results are recorded. As in Pacemaker's simulation, cancel is one of them. */
     private static final Set<String> RECORDED = Set.of("start", "stop", "promote", "demote", "monitor",
             "migrate_to", "migrate_from", "reload-agent", "cancel");
 
@@ -30,10 +27,10 @@ public final class Player {
     private final Set<Integer> notDone = new HashSet<>();
 
     /**
-     * For one CIB.
+     * Creates a player for one CIB.
      *
-     * @param before the working set of the CIB that is played on
-     * @param failures the operations that are meant to fail
+     * @param before the working set of that CIB
+     * @param failures the failures to inject
      */
     public Player(Cluster before, List<Failure> failures) {
         traces = new StatusTraces(before);
@@ -55,7 +52,7 @@ public final class Player {
         }
     }
 
-    /** The CIB once all steps are done that can be done. */
+    /** Returns the CIB after all steps that can run. */
     public Cib play(Plan plan) {
         for (var step : plan.steps()) {
             if (step.after().stream().anyMatch(notDone::contains)) {

@@ -12,21 +12,21 @@ import org.quorate.policy.play.ClusterSummary.NodeState;
 import org.quorate.state.Reason;
 
 /**
- * A decision and what comes of it.
+ * A decision and its simulated outcome.
  *
- * @param decided the working set after the decision, with all that led to it
+ * @param decided the working set after the decision
  * @param before where everything is now
- * @param after where everything is once the plan is carried out
- * @param cib the CIB after it
+ * @param after where everything is after the plan
+ * @param cib the CIB after the plan
  */
 public record Simulation(Plan plan, Cluster decided, ClusterSummary before, ClusterSummary after, Cib cib) {
 
-    /** Where each action succeeds. */
+    /** Simulates a decision in which every action succeeds. */
     public static Simulation of(Cib cib, Instant now) {
         return of(cib, now, List.of());
     }
 
-    /** Where some operations fail. */
+    /** Simulates a decision with injected failures. */
     public static Simulation of(Cib cib, Instant now, List<Failure> failures) {
         var cluster = Policy.read(cib, now);
         var before = ClusterSummary.of(cluster);
@@ -42,8 +42,8 @@ public record Simulation(Plan plan, Cluster decided, ClusterSummary before, Clus
     }
 
     /**
-     * The same where this was the situation before something was supposed: what ran on a node that is away
-     * since starts for that reason.
+     * Refines the reasons, given the situation before the what-if changes. If a resource ran on a node that
+     * is now offline, the lost node is the reason for its start.
      */
     public Simulation since(ClusterSummary former) {
         var explained = new Plan(

@@ -24,14 +24,14 @@ final class StatusTraces {
     private final Cluster before;
     private final Digests digests;
     private final Map<String, List<Primitive>> byName = new HashMap<>();
-    /** The names of resources and those that nodes know them by. */
+    /** The ids and history names of all primitives. */
     private final Set<String> known = new HashSet<>();
     private final SequencedMap<String, NodeTrace> traces = new LinkedHashMap<>();
 
     /**
-     * Begins with what is recorded.
+     * Starts from the recorded status.
      *
-     * @param before the working set of the CIB, its status read
+     * @param before the working set of the CIB, with its status read
      */
     StatusTraces(Cluster before) {
         this.before = before;
@@ -52,7 +52,7 @@ final class StatusTraces {
                 .orElse(state.id()));
     }
 
-    /** What is recorded of a node; begun where nothing is. */
+    /** The status of a node. It is created if the CIB has none. */
     NodeTrace of(String node) {
         return traces.computeIfAbsent(node,
                 name -> new NodeTrace(newState(name), before.now(), known::contains));
@@ -66,7 +66,7 @@ final class StatusTraces {
                 : state;
     }
 
-    /** The resource that the step is for; of an anonymous clone, that instance. */
+    /** The resource of a step. For an anonymous clone it is the step's instance. */
     Optional<Primitive> primitive(Step step) {
         var named = byName.getOrDefault(step.what().resource(), List.of());
         var number = step.meta().get(Plan.INSTANCE);

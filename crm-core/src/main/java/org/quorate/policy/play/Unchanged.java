@@ -11,10 +11,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.operation.Digests;
 import org.quorate.policy.operation.OperationSettings;
 
-/**
- * For a status that tells what runs, and not with which parameters: they are taken to be those of the
- * configuration.
- */
+/** Completes a status that has no digests. It assumes that resources run with the configured parameters. */
 public final class Unchanged {
 
     private final Cluster cluster;

@@ -11,7 +11,7 @@ import org.quorate.model.Suggestion;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 
-/** A change of the state of a cluster, to see what would come of it. */
+/** A hypothetical change of the cluster's state, for a simulation. */
 public sealed interface WhatIf {
 
     /** A node is a member and ready for work. */
@@ -20,13 +20,13 @@ public sealed interface WhatIf {
     /** A node has left the cluster and runs nothing. */
     record NodeDown(String node) implements WhatIf {}
 
-    /** A node is not heard any more; what it runs is not known. */
+    /** A node has stopped responding. The state of its resources is unknown. */
     record NodeLost(String node) implements WhatIf {}
 
-    /** A node is to run nothing. */
+    /** A node enters standby. */
     record NodeStandby(String node) implements WhatIf {}
 
-    /** A node is in standby no longer. */
+    /** A node leaves standby. */
     record NodeOnline(String node) implements WhatIf {}
 
     /** A monitor of a resource has failed wherever it runs. */
@@ -35,22 +35,22 @@ public sealed interface WhatIf {
     /** Whether this part of the cluster has quorum. */
     record Quorum(Quorum.State state) implements WhatIf {
 
-        /** Had or not. */
+        /** Whether quorum is held. */
         public enum State {
             HELD, LOST
         }
     }
 
-    /** What a site may do by a ticket. */
+    /** A ticket changes its state. */
     record Ticket(String ticket, Ticket.State state) implements WhatIf {
 
-        /** Granted or not, or granted with its resources at rest. */
+        /** A ticket on standby is granted, but its resources do not run. */
         public enum State {
             GRANTED, REVOKED, STANDBY
         }
     }
 
-    /** Why it cannot be asked of that cluster; empty where it can. */
+    /** Why the change is invalid for that cluster; empty if it is valid. */
     default Optional<String> problem(Cluster cluster) {
         return switch (this) {
             case NodeUp(var node) -> noNode(cluster, node);

@@ -29,7 +29,7 @@ public final class WhyNot {
         this.after = after;
     }
 
-    /** The reasons by the name of the resource; only of those that are missed. */
+    /** The reasons by resource name, only for resources that are stopped or have no promoted instance. */
     public static SortedMap<String, List<Reason>> of(Simulation simulation) {
         var why = new WhyNot(simulation.decided(), simulation.after());
         var reasons = new TreeMap<String, List<Reason>>();
@@ -69,7 +69,7 @@ public final class WhyNot {
         return new ArrayList<>(reasons);
     }
 
-    /** The first order by which it waits for something that does not run either. */
+    /** The first order constraint that makes it wait for a resource that does not run either. */
     private Optional<Reason> waitsFor(Primitive primitive) {
         for (var ordering : cluster.orderings()) {
             var first = ordering.first().resource();

@@ -1,5 +1,5 @@
 /**
- * What comes of a plan: it is played on the CIB as if each action succeeded, and the status is read again.
+ * Simulates a plan: records its actions in the CIB as successful, and reads the status again.
  *
  * <p>Kind: pure.
  */

@@ -14,8 +14,8 @@ import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
 
 /**
- * What follows from all that is known of a resource on a node: where it is active, known, failed; whom to
- * fence.
+ * Applies the findings for a resource on a node. It marks the resource as active, known or failed, and marks
+ * nodes for fencing.
  */
 record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
 
@@ -65,7 +65,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
         }
     }
 
-    /** It may still run on a node that is not there. */
+    /** The resource may still run on an offline node. */
     private void fenceLostNode(Primitive resource, Node node) {
         if (node.kind() == Node.Kind.GUEST) {
             resource.set(Flag.FAILED);
@@ -74,7 +74,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
             return;
         } else if (node.kind() == Node.Kind.REMOTE
                 && node.connection().filter(connection -> !connection.is(Flag.FAILED)).isPresent()) {
-            // Should the connection come up elsewhere, the fencing is not needed after all.
+            // If the connection comes up elsewhere, the fencing is not needed after all.
             node.set(Node.Flag.UNSEEN);
         }
         fence(node, resource, "it may still run there");
@@ -89,7 +89,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
         var resource = findings.resource();
         var node = findings.node();
         if (onFail == OnFail.IGNORE) {
-            // Nothing failed, or nobody minds: so it is nearly always, and no reason is made for it.
+            // Nothing failed, or the failure is ignored. This is the common case, so it builds no reason.
             return;
         }
         var why = Reason.of(Reason.Kind.FAILED, "resource", resource.id(), "node", node.name());
@@ -156,7 +156,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
     private static void markFailed(ScheduledResource resource, OnFail onFail) {
         switch (onFail) {
             case IGNORE -> {
-                // It is well.
+                // The resource is healthy.
             }
             case DEMOTE, BLOCK -> resource.set(Flag.FAILED);
             case RESTART, RESET_REMOTE, RESTART_CONTAINER, BAN, STOP, STANDBY, FENCE -> markToStop(resource);

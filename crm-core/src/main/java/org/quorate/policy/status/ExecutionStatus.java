@@ -1,6 +1,6 @@
 package org.quorate.policy.status;
 
-/** How the execution of an operation ended, by the numbers of the status section. */
+/** The {@code op-status} codes of the status section. */
 final class ExecutionStatus {
 
     static final int UNKNOWN = -2;

@@ -19,7 +19,7 @@ final class Exit {
 
     private Exit() {}
 
-    /** For a monitor degraded is well enough; any other operation that ends so has failed. */
+    /** Maps degraded (190) to success for monitors only, and degraded promoted (191) to promoted. */
     static int effective(String task, int exit) {
         return switch (exit) {
             case DEGRADED -> task.equals(Task.MONITOR) ? OK : exit;

@@ -19,10 +19,7 @@ import org.quorate.policy.faults.FailCounts;
 import org.quorate.policy.faults.FenceActions;
 import org.quorate.state.Reason;
 
-/**
- * Which failures are so old that they no longer count (failure-timeout), or were made by parameters that
- * changed.
- */
+/** Finds failures that no longer count, because failure-timeout has passed or the parameters have changed. */
 final class Expiry {
 
     private final Cluster cluster;
@@ -70,7 +67,7 @@ final class Expiry {
         return Reason.of(kind, "resource", findings.resource().id(), "node", findings.node().name());
     }
 
-    /** What a probe found stays true however old it is. */
+    /** The result of a successful probe never expires. */
     private static boolean isLastingProbe(HistoryEntry entry) {
         return ResourceHistory.isProbe(entry) && switch (entry.exit()) {
             case Exit.OK, Exit.NOT_RUNNING, Exit.PROMOTED, Exit.DEGRADED, Exit.DEGRADED_PROMOTED -> true;
@@ -78,7 +75,7 @@ final class Expiry {
         };
     }
 
-    /** A lost connection that is to be retried later is not forgotten before its node is fenced. */
+    /** With reconnect_interval, the failure of a connection does not expire before its node is fenced. */
     private boolean waitsForFencing(Primitive resource, HistoryEntry entry) {
         return reconnects(resource) && cluster.options().isFencingEnabled() && entry.intervalMs() > 0
                 && entry.task().equals(Task.MONITOR)
@@ -107,7 +104,7 @@ final class Expiry {
                         EnumSet.of(Relation.FIRST_IMPLIES_THEN)));
     }
 
-    /** Whether a connection that was lost is tried again only after a while. */
+    /** Whether the resource is a connection with a reconnect_interval. */
     boolean reconnects(Primitive resource) {
         return resource.is(Flag.REMOTE_CONNECTION)
                 && Durations

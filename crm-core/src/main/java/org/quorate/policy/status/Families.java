@@ -20,17 +20,20 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 
 /**
- * What several nodes record, in the order in which it is to be judged. What went wrong is judged in the order
- * of the status section, since on a node that must be fenced for one resource later failures are forgiven.
- * Most records only say that a resource does not run there. Those tell nothing of other resources, so they
- * are judged resource by resource: a big cluster has as many of them as resources times nodes, and node by
- * node each resource would have left the processor's cache before the next node tells of it.
+ * Puts the histories of several nodes into the order in which they are evaluated.
+ *
+ * <p>Failures are evaluated in the order of the status section. Once a node must be fenced for one resource,
+ * later failures on it are ignored.
+ *
+ * <p>Most histories only say that a resource does not run on a node. They do not affect other resources, so
+ * they are evaluated resource by resource. A big cluster has resources times nodes of them. Node by node,
+ * each resource would drop out of the processor's cache between two of its histories.
  */
 final class Families {
 
     /**
-     * @param number its place in the status section
-     * @param about what is configured under that name when all are read
+     * @param number its position in the status section
+     * @param about the configured resource of that name, looked up before the histories are evaluated
      */
     record Told(int number, Recorded recorded, Element xml, @Nullable ScheduledResource about) {
 
@@ -43,7 +46,7 @@ final class Families {
         }
     }
 
-    /** The records of one resource, or of all in one group or clone. */
+    /** The histories of one resource, or of all members of one group or clone. */
     private static final class Family {
 
         private final List<Told> members;
@@ -55,9 +58,9 @@ final class Families {
     }
 
     /**
-     * What a name in the status section means; looked up once, and at hand for all nodes.
+     * A resolved name of the status section. It is looked up once and reused for all nodes.
      *
-     * @param place among the names
+     * @param place its index among the names
      * @param isAlone whether it depends on no other resource
      */
     private record Meaning(int place, String name, @Nullable ScheduledResource about, Agent agent,
@@ -71,18 +74,18 @@ final class Families {
     private final Map<String, Family> families = new LinkedHashMap<>();
     private final Map<String, Meaning> byName = new HashMap<>();
     private final List<Meaning> meanings = new ArrayList<>();
-    /** One for all that are the same: it is compared with every record. */
+    /** Equal agents share one object, because it is compared with every history. */
     private final Map<Agent, Agent> agents = new HashMap<>();
     private int next;
     private int count;
 
-    /** @param nodes of how many there will be records, so that there is room for them at once */
+    /** @param nodes the number of nodes with histories, to size the lists */
     Families(InstanceFinder finder, int nodes) {
         this.finder = finder;
         this.nodes = nodes;
     }
 
-    /** @param isLock whether a record without operations counts, too: it may hold the resource there */
+    /** @param isLock whether to keep a history without operations, which may hold a shutdown lock */
     void add(Node node, Element entry, boolean isLock) {
         var meaning = meaning(entry);
         var recorded = new Recorded(node, meaning.name, meaning.agent.named(entry),
@@ -94,7 +97,7 @@ final class Families {
         }
     }
 
-    /** Nodes mostly record the same resources in the same order, so it is mostly the next one. */
+    /** Nodes usually list the same resources in the same order, so the next known name is tried first. */
     private Meaning meaning(Element entry) {
         var name = entry.id();
         var meaning = next < meanings.size() ? meanings.get(next) : null;
@@ -130,14 +133,14 @@ final class Families {
         }
     }
 
-    /** Instances of clones depend on each other, and what is in a container or a bundle on that. */
+    /** Clone instances depend on each other. A resource in a container or bundle depends on that. */
     private static boolean isAlone(@Nullable ScheduledResource about) {
         return about instanceof Primitive resource && !resource.is(Flag.REMOTE_CONNECTION)
                 && resource.container().isEmpty() && resource.contained().isEmpty()
                 && !(resource.top() instanceof Clone) && resource.top().parent().isEmpty();
     }
 
-    /** Whether it tells of no failure and of nothing that runs where nobody is. */
+    /** Whether the history shows no failure, and no activity on an offline node. */
     private static boolean isPlain(Recorded recorded) {
         for (var entry : recorded.entries()) {
             if (!isPlain(entry)) {

@@ -8,7 +8,7 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 
-/** What the record of one resource on one node has told so far, operation by operation. */
+/** The state of one resource on one node, updated while its history is read. */
 final class Findings {
 
     private final Primitive resource;
@@ -47,7 +47,7 @@ final class Findings {
         return role == Role.STOPPED;
     }
 
-    /** It runs, in the lowest role that running can mean, unless it is known to have a higher one. */
+    /** Marks it as active in the lowest role, unless it is active already. */
     void atLeastActive() {
         if (!isActive()) {
             activate();
@@ -79,7 +79,7 @@ final class Findings {
         lastFailure = failure;
     }
 
-    /** Later operations put right what failed before. */
+    /** A later operation has cleared the earlier failure. */
     void forgive() {
         onFail = OnFail.IGNORE;
         resource.forgetNextRole();

@@ -18,8 +18,8 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
 /**
- * Reads what each node records of its resources. A remote node's record counts once it is known that its
- * connection runs, which another node's record tells; so nodes are gone through until nothing new is read.
+ * Reads the resource histories of all nodes. A remote node's history counts only after another node's history
+ * shows that its connection runs. So the nodes are read in passes, until a pass reads nothing new.
  */
 final class Histories {
 
@@ -45,14 +45,14 @@ final class Histories {
     static void read(Cluster cluster) {
         var reader = new Histories(cluster);
         while (reader.readThoseReady()) {
-            // A record that was read may make others ready; each is read once.
+            // Reading one node may make others ready. Each node is read once.
         }
         reader.readRest();
         reader.stopContainers();
         reader.settleRemotes();
     }
 
-    /** Nodes of the cluster that follow one another together, remote ones each when its turn comes. */
+    /** Reads consecutive cluster nodes as one batch. A remote node ends the batch before it. */
     private boolean readThoseReady() {
         var isAnyRead = false;
         var ready = new LinkedHashMap<Node, Element>();
@@ -85,7 +85,9 @@ final class Histories {
         };
     }
 
-    /** Where nodes can be fenced, what those record that are not there counts too: it may still run. */
+    /**
+     * With fencing enabled, the histories of offline nodes count too, because their resources may still run.
+     */
     private void readRest() {
         if (!cluster.options().isFencingEnabled()) {
             return;
@@ -134,7 +136,7 @@ final class Histories {
         }
     }
 
-    /** A bundle's container runs perhaps elsewhere than its connection did; now it is known where. */
+    /** A bundle's container may run on another node than its connection. That node is known only now. */
     private void stopContainers() {
         for (var container : histories.containersToStop()) {
             container.active().stream().findFirst().ifPresent(node -> {

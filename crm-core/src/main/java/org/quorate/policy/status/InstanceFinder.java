@@ -14,8 +14,8 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.input.ResourceUnpacker;
 
 /**
- * Finds the resource that a record is about. For a clone whose instances are not told apart that is the
- * instance which is active there, else one that is active nowhere yet, else one more, which is to be stopped.
+ * Finds the resource that a history belongs to. For an anonymous clone it takes the instance that is active
+ * on the node, else an inactive instance, else a new surplus instance, which will be stopped.
  */
 final class InstanceFinder {
 
@@ -29,13 +29,13 @@ final class InstanceFinder {
         reader = new ResourceUnpacker(cluster);
     }
 
-    /** What of the configuration bears that name; of an anonymous clone its first instance. */
+    /** The configured resource of that name. For an anonymous clone it is the first instance. */
     Optional<ScheduledResource> configured(String name) {
         var found = cluster.resource(name);
         if (found.isEmpty()) {
             found = firstInstance(name);
         }
-        // The number may be beyond those there are now.
+        // The instance number may be higher than any that exists now.
         return found.isPresent() ? found : firstInstance(ScheduledResource.withoutNumber(name));
     }
 
@@ -43,7 +43,7 @@ final class InstanceFinder {
         return cluster.resource(plain + ":0").filter(first -> !first.is(Flag.UNIQUE));
     }
 
-    /** Empty for what is configured no longer, unless another record of it came before. */
+    /** Empty for a removed resource, unless an earlier history has already added it. */
     Optional<Primitive> find(Families.Told told) {
         var name = told.name();
         var node = told.node();
@@ -146,9 +146,9 @@ final class InstanceFinder {
     }
 
     /**
-     * On a node that is lost, what needs no fencing counts as inactive, so that its number is free for
-     * another node;
-     * not where there is a number for each node, nor on guests, whose stop is certain.
+     * On a lost node, an instance that does not require fencing counts as inactive. That frees its number for
+     * another node. There are two exceptions: clones with an instance for each node, and guest nodes, whose
+     * stop is certain.
      */
     private boolean mayCount(Primitive chosen, Clone clone, Node node) {
         var isLost = !node.is(Node.Flag.ONLINE) || node.is(Node.Flag.UNCLEAN);

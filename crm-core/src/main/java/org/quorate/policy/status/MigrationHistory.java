@@ -12,9 +12,8 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.policy.status.RecordOrder.Origin;
 
 /**
- * What recorded live migrations mean. One has three steps: to the target, told at the source; from the
- * source, told
- * at the target; the stop at the source. Either record may have been cleaned in between.
+ * Interprets recorded live migrations. A migration has three steps: migrate_to on the source, migrate_from on
+ * the target, and stop on the source. Either node's history may have been cleaned up in between.
  */
 record MigrationHistory(Cluster cluster, Records records) {
 
@@ -34,7 +33,7 @@ record MigrationHistory(Cluster cluster, Records records) {
         }
     }
 
-    /** It left the source. */
+    /** Handles a successful migrate_to. */
     void left(Findings findings, HistoryEntry entry) {
         Ends.of(entry).ifPresent(ends -> left(findings, entry, ends));
     }
@@ -94,7 +93,7 @@ record MigrationHistory(Cluster cluster, Records records) {
         resource.clear(Flag.ALLOW_MIGRATE);
     }
 
-    /** It failed to leave the source; perhaps it is at both ends. */
+    /** Handles a failed migrate_to. The resource may be active on both nodes. */
     void failedToLeave(Findings findings, HistoryEntry entry) {
         Ends.of(entry).ifPresent(ends -> {
             var resource = findings.resource();
@@ -112,7 +111,7 @@ record MigrationHistory(Cluster cluster, Records records) {
         });
     }
 
-    /** It failed to arrive at the target; perhaps it is still at the source too. */
+    /** Handles a failed migrate_from. The resource may still be active on the source too. */
     void failedToArrive(Findings findings, HistoryEntry entry) {
         Ends.of(entry).ifPresent(ends -> {
             var resource = findings.resource();
@@ -140,9 +139,7 @@ record MigrationHistory(Cluster cluster, Records records) {
                 arriving.detail().xml());
     }
 
-    /**
-     * Call numbers tell more than times; so the record that was made on that node itself is compared with.
-     */
+    /** Call ids are more reliable than times, so this prefers to compare with an entry from the same node. */
     private boolean hasNewerState(Primitive resource, String node, Element one, Element other) {
         var since = isMadeOn(one, node) ? one : isMadeOn(other, node) ? other : one;
         var origin = isMadeOn(since, node) ? Origin.SAME_NODE : Origin.OTHER_NODE;

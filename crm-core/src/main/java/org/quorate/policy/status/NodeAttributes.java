@@ -9,7 +9,7 @@ import org.quorate.policy.input.ResourceFacts;
 import org.quorate.policy.input.Utilization;
 import org.quorate.rules.Words;
 
-/** Lays the attributes that last until a node's next start over the configured ones. */
+/** Overlays the permanent attributes of a node with its transient ones. */
 record NodeAttributes(NvSets sets) {
 
     void addTransient(Node node, Element state) {

@@ -16,9 +16,8 @@ import org.quorate.rules.Words;
 import org.quorate.state.Reason;
 
 /**
- * Which cluster nodes are members and can be given work, and which must be fenced. Of remote nodes only that
- * they
- * were fenced; whether they can be reached depends on the histories of their connections.
+ * Determines which cluster nodes are online and which must be fenced. For remote nodes it reads only whether
+ * they were fenced. Whether they are online depends on the histories of their connections.
  */
 final class NodeStates {
 
@@ -30,10 +29,10 @@ final class NodeStates {
     private final NodeAttributes attributes;
 
     /**
-     * How far a node has come in joining.
+     * The join state of a node.
      *
-     * @param member when it became a member: seconds, 0 for not, -1 where nothing was ever told
-     * @param process when its controller came: seconds, 0 for not
+     * @param member when it became a member, in epoch seconds; 0 if it is not one, -1 if it was never seen
+     * @param process when its controller came up, in epoch seconds; 0 if it is down
      */
     private record Presence(long member, long process, String join, String expected) {}
 
@@ -105,7 +104,7 @@ final class NodeStates {
                 state.attribute("expected", DOWN));
     }
 
-    /** A yes without a time is as good as now. */
+    /** A boolean true has no time, and counts as now. */
     private long memberSince(Element state) {
         var word = state.attribute("in_ccm", "").toLowerCase(Locale.ROOT);
         return switch (word) {

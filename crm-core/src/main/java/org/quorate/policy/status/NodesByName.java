@@ -18,7 +18,7 @@ final class NodesByName {
         cluster.nodes().forEach(node -> byId.put(node.id(), node));
     }
 
-    /** By id, else by name; empty for a node that is configured no longer. */
+    /** Looks up by id, then by name; empty for a removed node. */
     Optional<Node> of(Element state) {
         var found = byId.get(state.id());
         return found != null ? Optional.of(found) : cluster.node(state.attribute("uname", ""));

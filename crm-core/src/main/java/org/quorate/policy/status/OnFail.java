@@ -9,9 +9,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 
-/**
- * What follows from a failed operation, the mildest first: of several failures the gravest consequence holds.
- */
+/** The response to a failed operation, the mildest first. With several failures, the most severe applies. */
 enum OnFail {
 
     IGNORE, DEMOTE, RESTART, RESET_REMOTE, RESTART_CONTAINER,
@@ -64,7 +62,7 @@ enum OnFail {
                         && operation.role().equals("Promoted"));
     }
 
-    /** A failed demotion is treated as a failure of what watches the promoted role. */
+    /** A failed demote uses the on-fail of the monitor for the promoted role. */
     private static Optional<String> asForPromoted(Primitive resource) {
         return resource.operations().stream()
                 .filter(spec -> spec.isEnabled() && spec.name().equals(Task.MONITOR) && spec.intervalMs() > 0

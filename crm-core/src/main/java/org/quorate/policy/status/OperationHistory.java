@@ -16,10 +16,7 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
-/**
- * Reads one recorded operation after the other: what each tells of the resource's role, and which failures
- * count.
- */
+/** Reads recorded operations one by one, to find the resource's role and the failures that count. */
 final class OperationHistory {
 
     private final Cluster cluster;
@@ -34,12 +31,12 @@ final class OperationHistory {
         migrations = new MigrationHistory(cluster, new Records(cluster));
     }
 
-    /** Adds what the entry tells to the findings; returns it as later phases shall see it. */
+    /** Adds the entry to the findings. Returns the entry that later phases should use. */
     HistoryEntry read(Findings findings, HistoryEntry entry) {
         if (entry.task().equals(Task.NOTIFY) || entry.task().equals("meta-data")) {
             return entry;
         }
-        // That an agent is missing is no failure which time heals, or other parameters.
+        // The failure of a missing agent does not expire, by time or by changed parameters.
         var age = entry.status() == ExecutionStatus.NOT_INSTALLED
                 ? Result.Age.CURRENT
                 : expiry.judge(findings, entry);
@@ -64,8 +61,8 @@ final class OperationHistory {
     }
 
     /**
-     * A monitor whose failure is forgotten must report anew, be it the same failure: its digest is made to
-     * differ.
+     * A monitor whose failure has expired must report again, even the same failure. A changed digest
+     * reschedules it.
      */
     private static HistoryEntry toBeDoneAnew(HistoryEntry entry) {
         return new HistoryEntry(entry.node(), entry.task(), entry.intervalMs(), entry.exit(), entry.status(),
@@ -117,7 +114,7 @@ final class OperationHistory {
                 }
             }
             default -> {
-                // Says nothing of the role.
+                // The role is unchanged.
             }
         }
         if (resource.pendingTask().isEmpty() && !ResourceHistory.isProbe(entry)) {
@@ -126,7 +123,7 @@ final class OperationHistory {
         }
     }
 
-    /** A recurring monitor's failure is recorded apart; the monitor itself may still stand as under way. */
+    /** The failure of a recurring monitor has its own entry. The monitor may still be recorded as pending. */
     private static boolean hasFailedSince(Findings findings, HistoryEntry entry) {
         return entry.task().equals(Task.MONITOR) && findings.lastFailure()
                 .filter(failure -> failure.task().equals(entry.task())
@@ -164,9 +161,7 @@ final class OperationHistory {
         }
     }
 
-    /**
-     * @param roleAfter what the resource is to be after the failure; STARTED for what it would be anyway
-     */
+    /** @param roleAfter the next role after the failure; STARTED means no limit */
     private record Failure(OnFail onFail, Role roleAfter) {}
 
     private Failure failure(Findings findings, HistoryEntry entry) {
@@ -215,7 +210,7 @@ final class OperationHistory {
         }
     }
 
-    /** Were it still called promoted it would be demoted again and again; its recovery stops it anyway. */
+    /** If it stayed promoted, it would be demoted again and again. Its recovery stops it anyway. */
     private static void failDemotion(Findings findings, Result result, Failure failure) {
         if (failure.onFail == OnFail.BLOCK) {
             findings.role(Role.PROMOTED);
@@ -225,7 +220,7 @@ final class OperationHistory {
         }
     }
 
-    /** What a success tells. */
+    /** Applies a successful operation. */
     private void update(Findings findings, HistoryEntry entry, int exit) {
         var isForgiving = switch (entry.task()) {
             case Task.MONITOR -> isMonitorOfFailure(findings, entry);
@@ -282,7 +277,7 @@ final class OperationHistory {
         }
     }
 
-    /** A failure of one instance counts for all of a clone whose instances are not told apart. */
+    /** In an anonymous clone, the failure of one instance counts for the whole clone. */
     private static ScheduledResource shared(Primitive resource) {
         ScheduledResource shared = resource;
         while (!resource.is(Flag.UNIQUE)

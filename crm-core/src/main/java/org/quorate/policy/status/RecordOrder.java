@@ -11,14 +11,14 @@ final class RecordOrder {
 
     private static final Pattern MAGIC = Pattern.compile("-?\\d+:-?\\d+;-?\\d+:(-?\\d+):-?\\d+:(.+)");
 
-    /** Whether records that do not say on which node they were made come from one. */
+    /** Whether two entries without {@code on_node} come from the same node. */
     enum Origin {
         SAME_NODE, OTHER_NODE
     }
 
     private RecordOrder() {}
 
-    /** Above 0 where the first is newer, 0 where that cannot be told. */
+    /** Positive if the first is newer; 0 if the order is unknown. */
     static int compare(Element a, Element b, Origin origin) {
         var isSameNode = isSameNode(a, b, origin);
         if (isSameNode && a.id().equals(b.id())) {
@@ -54,7 +54,7 @@ final class RecordOrder {
         return b >= 0 && a > b ? 1 : 0;
     }
 
-    /** One of them is still under way; the numbers of the transitions they belong to tell which is older. */
+    /** One entry is pending, so the transition numbers decide which is older. */
     private static int compareTransitions(Element a, Element b, boolean isSecondPending) {
         var magicA = MAGIC.matcher(a.attribute("transition-magic", ""));
         var magicB = MAGIC.matcher(b.attribute("transition-magic", ""));
@@ -78,8 +78,8 @@ final class RecordOrder {
     }
 
     /**
-     * Oldest first; what cannot be told apart stays as it stands. The order is not total, so nothing is
-     * skipped.
+     * Sorts the oldest first. Entries of unknown order keep their positions. It is an insertion sort, because
+     * the order is not total.
      */
     static List<Element> sorted(List<Element> operations) {
         if (operations.size() < 2) {

@@ -10,7 +10,7 @@ import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.HistoryEntry.HistoryDetail;
 import org.quorate.policy.cluster.Node;
 
-/** Reads which operations a node records of a resource ({@code lrm_resource}), not what they mean. */
+/** Parses the operations of an {@code lrm_resource}, without interpreting them. */
 final class RecordReader {
 
     private static final int ERROR = 1;

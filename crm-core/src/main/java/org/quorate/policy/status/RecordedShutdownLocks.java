@@ -11,7 +11,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
-/** Holds what ran on a node that was shut down in good order to that node, until the lock expires. */
+/** Reads shutdown locks. They tie a resource to a cleanly shut down node until they expire. */
 final class RecordedShutdownLocks {
 
     private RecordedShutdownLocks() {}

@@ -9,11 +9,11 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.status.RecordOrder.Origin;
 
-/** Looks up single records of the status section: what did a node record of a resource. */
+/** Looks up single history entries by resource and node. */
 final class Records {
 
     private final Cluster cluster;
-    /** Of those nodes that were asked for: only migrations ask. */
+    /** Filled on demand, because only migrations need it. */
     private final Map<String, Map<String, Element>> byNode = new HashMap<>();
 
     Records(Cluster cluster) {
@@ -37,13 +37,13 @@ final class Records {
                 .map(Element::children).orElse(List.of());
     }
 
-    /** The first record of that operation there. */
+    /** The first entry of that operation on the node. */
     Optional<Element> find(String resource, String task, String node) {
         return operations(resource, node).stream()
                 .filter(operation -> operation.attribute("operation", "").equals(task)).findFirst();
     }
 
-    /** The record of a migration to or from a node, on the other. */
+    /** The entry on {@code node} for a migration to or from {@code other}. */
     Optional<Element> migration(String resource, String task, String node, String other) {
         var attribute = task.equals(Task.MIGRATE_TO) ? "migrate_target" : "migrate_source";
         return operations(resource, node).stream()
@@ -52,13 +52,13 @@ final class Records {
                 .findFirst();
     }
 
-    /** Whether nothing is recorded there but what never ran. */
+    /** Whether the node has no entry with a known result. */
     boolean isUnknown(String resource, String node) {
         return operations(resource, node).stream()
                 .allMatch(operation -> operation.attribute("rc-code", "").equals("193"));
     }
 
-    /** Whether the resource was started, stopped or moved there after that. */
+    /** Whether the resource was started, stopped or migrated on the node after the given entry. */
     boolean hasChangedSince(String resource, String node, Element since, Origin origin) {
         return operations(resource, node).stream().filter(operation -> !operation.equals(since))
                 .filter(operation -> switch (operation.attribute("operation", "")) {
@@ -67,7 +67,7 @@ final class Records {
                 }).anyMatch(operation -> RecordOrder.compare(operation, since, origin) > 0);
     }
 
-    /** Whether it was seen not to run there after that. */
+    /** Whether a monitor found the resource stopped on the node after the given entry. */
     boolean wasSeenStoppedSince(String resource, String node, Element since, Origin origin) {
         return find(resource, Task.MONITOR, node)
                 .filter(monitor -> monitor.attribute("rc-code", "").equals("7")

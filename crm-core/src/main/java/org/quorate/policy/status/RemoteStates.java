@@ -8,7 +8,10 @@ import org.quorate.policy.cluster.Node.Flag;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.input.NvSets;
 
-/** How remote and guest nodes are, once it is known where their connections and machines run. */
+/**
+ * Determines the state of remote and guest nodes, once it is known where their connections and containers
+ * run.
+ */
 final class RemoteStates {
 
     private final Cluster cluster;
@@ -43,7 +46,7 @@ final class RemoteStates {
         }
     }
 
-    /** Whether the node can be reached, by the state of its connection and of what it lives in. */
+    /** Sets the node online or offline, from the state of its connection and container. */
     void determine(Node node) {
         var connection = node.connection().orElse(null);
         if (connection == null) {

@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.input.ResourceUnpacker;
 import org.quorate.state.Reason;
 
-/** Makes resources of records whose resources are configured no longer, so that they are stopped. */
+/** Creates a resource for each history of a removed resource (an orphan), so that it can be stopped. */
 record RemovedResources(Cluster cluster) {
 
     Optional<Primitive> add(Element entry) {
@@ -59,7 +59,7 @@ record RemovedResources(Cluster cluster) {
         return node;
     }
 
-    /** Puts removed connections back into the resources in which their nodes lived. */
+    /** Links removed guest connections to their containers. */
     void putIntoContainers(List<Element> entries) {
         for (var entry : new ArrayList<>(entries)) {
             var inner = cluster.resource(entry.id()).filter(found -> found.is(Flag.REMOVED_GUEST))

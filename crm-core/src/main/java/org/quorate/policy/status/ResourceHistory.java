@@ -13,7 +13,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 
-/** Reads the record of one resource on one node, from its oldest operation to its newest. */
+/** Reads the history of one resource on one node, from its oldest operation to its newest. */
 final class ResourceHistory {
 
     private final OperationHistory operations;
@@ -25,7 +25,7 @@ final class ResourceHistory {
         consequences = new Consequences(cluster, containersToStop);
     }
 
-    /** Containers of bundles of which a failure inside demands the restart. */
+    /** The bundle containers that must restart because of a failure inside. */
     Set<ScheduledResource> containersToStop() {
         return containersToStop;
     }
@@ -42,7 +42,7 @@ final class ResourceHistory {
         settleRole(resource, roleBefore, findings);
     }
 
-    /** The same, or what later phases shall see of it. */
+    /** Returns the history that later phases should use. It is the same object if no entry changed. */
     private Recorded read(Findings findings, Recorded recorded) {
         var given = recorded.entries();
         var seen = given;
@@ -58,7 +58,7 @@ final class ResourceHistory {
                 : new Recorded(recorded.node(), recorded.name(), recorded.agent(), List.copyOf(seen));
     }
 
-    /** Most records are of a probe that did not find the resource; nobody asks for them again. */
+    /** Most histories hold only a probe that found nothing. No later phase needs those. */
     private static boolean isOfUse(Primitive resource, Recorded recorded) {
         if (resource.is(Flag.REMOVED) || resource.is(Flag.SURPLUS)
                 || !recorded.agent().isSame(resource.agent())) {
@@ -78,7 +78,7 @@ final class ResourceHistory {
         }
     }
 
-    /** Of all nodes the highest role counts. */
+    /** The highest role on any node counts. */
     private static void settleRole(Primitive resource, Role before, Findings findings) {
         var found = findings.role();
         if (found.isPresent() || before != Role.STOPPED) {
@@ -87,7 +87,7 @@ final class ResourceHistory {
         }
     }
 
-    /** A probe that did not find it. */
+    /** Whether the entry is a probe that found the resource stopped. */
     static boolean isAbsent(HistoryEntry entry) {
         return isProbe(entry) && entry.exit() == Exit.NOT_RUNNING && entry.status() == ExecutionStatus.DONE;
     }

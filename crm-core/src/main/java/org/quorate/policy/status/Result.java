@@ -8,7 +8,7 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
 
 /**
- * What a recorded operation really came to: an exit code is good or bad by what was expected of it.
+ * The effective result of a recorded operation. The expected exit code decides whether it failed.
  *
  * @param status as in {@link ExecutionStatus}
  */
@@ -19,10 +19,7 @@ record Result(int exit, int status) {
         CURRENT, EXPIRED
     }
 
-    /**
-     * Judges the result; where it says by itself that the resource is stopped or promoted, the findings learn
-     * it.
-     */
+    /** Evaluates the result. If the exit code shows the role stopped or promoted, it updates the findings. */
     static Result of(Cluster cluster, Findings findings, HistoryEntry entry, Age age) {
         var exit = Exit.effective(entry.task(), entry.exit());
         var status = entry.status();
@@ -40,7 +37,7 @@ record Result(int exit, int status) {
         };
     }
 
-    /** A probe where the agent is missing or cannot work says as much as "not running". */
+    /** A probe counts as "not running" if the agent is missing or its parameters are invalid. */
     static boolean isMasked(HistoryEntry entry) {
         return ResourceHistory.isProbe(entry) && (entry.exit() == Exit.NOT_INSTALLED
                 || entry.exit() == Exit.INVALID_PARAMETERS
@@ -74,7 +71,7 @@ record Result(int exit, int status) {
             });
         }
 
-        /** No failure for a probe, for what should be stopped, and for what is not managed. */
+        /** "Not running" is not a failure for a probe, if it was expected, or for an unmanaged resource. */
         private int notRunning() {
             findings.role(Role.STOPPED);
             findings.forgive();
@@ -104,7 +101,7 @@ record Result(int exit, int status) {
             return ExecutionStatus.ERROR_HARD;
         }
 
-        /** A stop that cannot work is followed by fencing; where that cannot be done, by nothing at all. */
+        /** A hard stop failure leads to fencing. If the node cannot be fenced, the resource is blocked. */
         private void blockAfterStop() {
             if (age == Age.CURRENT && entry.task().equals(Task.STOP)
                     && !FenceMarks.canFence(cluster, findings.node())) {

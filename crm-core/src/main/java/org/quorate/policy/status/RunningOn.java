@@ -10,9 +10,7 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.ScheduledResource.MultipleActive;
 import org.quorate.state.Reason;
 
-/**
- * Notes that a resource is active on a node, in its containers too, and what follows if it is so on several.
- */
+/** Marks a resource and its parents as active on a node, and applies multiple-active. */
 final class RunningOn {
 
     private RunningOn() {}
@@ -50,7 +48,7 @@ final class RunningOn {
                     Reason.of(Reason.Kind.TOO_MANY, "resource", resource.id()));
             case BLOCK -> blockWithSiblings(resource);
             case STOP_START, STOP_UNEXPECTED -> {
-                // Actions follow from its being active on several nodes.
+                // The actions phase handles these.
             }
         }
     }

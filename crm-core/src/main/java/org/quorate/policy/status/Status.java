@@ -27,7 +27,9 @@ public final class Status {
         resource.children().forEach(Status::readTargetRole);
     }
 
-    /** A lost connection is tried again when its failure is forgotten: that is what its interval says. */
+    /**
+     * A lost connection is retried when its failure expires, so reconnect_interval is its failure-timeout.
+     */
     private static void readReconnection(Cluster cluster) {
         var settings = new OperationSettings(cluster);
         for (var primitive : cluster.primitives()) {
@@ -48,7 +50,7 @@ public final class Status {
         }
     }
 
-    /** What an administrator asked of a resource beyond what it would do anyway. */
+    /** Reads a target-role that limits the resource: Stopped or Unpromoted. */
     static final class TargetRole {
 
         private TargetRole() {}

@@ -12,7 +12,7 @@ final class Weights {
 
     private Weights() {}
 
-    /** The first weights of a resource that was not in the configuration. */
+    /** Sets the initial weights of a resource that is not in the configuration. */
     static void begin(Cluster cluster, ScheduledResource resource) {
         if (cluster.options().isSymmetric()) {
             cluster.nodes().forEach(node -> weight(resource, node));

@@ -1,5 +1,6 @@
 /**
- * Reads the status half of a CIB into the working set: what runs where, what failed, which nodes are there.
+ * Reads the status half of a CIB into the working set: what runs where, what failed, and which nodes are
+ * online.
  *
  * <p>Kind: pure.
  */
