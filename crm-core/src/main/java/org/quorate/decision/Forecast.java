@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
@@ -35,6 +36,7 @@ public final class Forecast {
 
     private final ClusterState before;
     private final Instant now;
+    private final Function<Run, Optional<Duration>> recorded;
     /** What is done to each resource, in order. */
     private final Map<ResourceId, List<Played>> played = new LinkedHashMap<>();
     private ClusterState state;
@@ -56,15 +58,26 @@ public final class Forecast {
 
     private record Played(Run run, Duration begins, Duration ends) {}
 
-    private Forecast(ClusterState before, Instant now) {
+    private Forecast(ClusterState before, Instant now, Function<Run, Optional<Duration>> recorded) {
         this.before = before;
         this.now = now;
+        this.recorded = recorded;
         state = before;
     }
 
     /** The effects of the command; none if it would be refused. */
     public static List<Effect> of(ClusterState state, Command command) {
-        var forecast = new Forecast(state, command.at());
+        return of(state, command, _ -> Optional.empty());
+    }
+
+    /**
+     * The effects of the command; none if it would be refused.
+     *
+     * @param recorded the last duration of an operation that the state does not keep, such as a stop
+     */
+    public static List<Effect> of(ClusterState state, Command command,
+            Function<Run, Optional<Duration>> recorded) {
+        var forecast = new Forecast(state, command.at(), recorded);
         if (forecast.apply(command)) {
             for (int round = 0; round < MOST_TRANSITIONS && forecast.playNext(); round++) {
                 // Repeat until the cluster is idle.
@@ -108,7 +121,7 @@ public final class Forecast {
     private Duration lastTime(Run run) {
         return before.resource(run.resource()).nodes().values().stream()
                 .flatMap(known -> Stream.ofNullable(known.operations().get(run.key()))).map(OpRecord::took)
-                .max(Duration::compareTo).orElse(Duration.ZERO);
+                .max(Duration::compareTo).or(() -> recorded.apply(run)).orElse(Duration.ZERO);
     }
 
     private void succeed(Action action) {
