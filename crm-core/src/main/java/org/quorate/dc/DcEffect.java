@@ -10,7 +10,7 @@ public sealed interface DcEffect {
     /** Offer the command to the log; answer with {@link DcEvent.ProposalEnded} of this number. */
     record Propose(long proposal, Command command) implements DcEffect {}
 
-    /** Wake it at that time; replaces an earlier wish. */
+    /** Wake the controller at that time. This replaces an earlier request. */
     record WakeAt(Instant when) implements DcEffect {}
 
     /** Hand the leadership of the log to that voter. */

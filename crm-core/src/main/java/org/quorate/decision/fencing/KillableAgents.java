@@ -10,10 +10,11 @@ import org.quorate.rules.Words;
 import org.quorate.state.Owner;
 
 /**
- * The agents whose service ends for certain when its processes are killed and its addresses removed, so that
- * a guardian makes them harmless. Whatever is not here may leave something behind that only fencing ends: a
- * mounted file system, a device promoted to primary, a lock held by another machine; or a service that can
- * leave all that its processes are known by (docs/decisions/0022).
+ * The agents whose service certainly ends when the guardian kills its processes and removes its addresses.
+ *
+ * <p>Any other agent may leave something that only fencing ends: a mounted file system, a device promoted to
+ * primary, or a lock on another machine. Or its processes may escape the guardian's tracking
+ * (docs/design/executor.md).
  */
 public final class KillableAgents {
 
@@ -28,12 +29,14 @@ public final class KillableAgents {
     }
 
     private static final Map<String, Why> OCF = table();
-    /** With this parameter tomcat is no child of its agent but of systemd. */
+    /** With this parameter, systemd starts tomcat, so it is not a child of its agent. */
     private static final String BY_SYSTEMD = "force_systemd";
 
     private KillableAgents() {}
 
-    /** Whether the guardian can end the resource: by its agent, unless the operator says. */
+    /**
+     * Whether the guardian can end the resource. The meta-attribute isolation overrides the agent's default.
+     */
     public static boolean isKillable(Primitive resource, ResourceOptions options) {
         return switch (options.isolation()) {
             case KILL -> true;
@@ -43,8 +46,8 @@ public final class KillableAgents {
     }
 
     /**
-     * Whether a lost node, alone, has ended the resource once the takeover wait is over: by what that very
-     * life had, whatever a later one has.
+     * Whether a lost node has ended the resource by itself when the takeover wait is over. The isolation of
+     * the owning incarnation counts, not that of a later one.
      */
     public static boolean isEndedAlone(Owner owner, Primitive resource, ResourceOptions options) {
         return !owner.isEndedByFencingAlone() && switch (owner.isolation()) {
@@ -61,7 +64,7 @@ public final class KillableAgents {
 
     static Optional<Why> why(AgentName agent) {
         if (!agent.standard().equals("ocf")) {
-            // A plugin looks at what others run.
+            // A Nagios plugin only monitors; it runs no service.
             return agent.standard().equals("nagios") ? Optional.of(Why.NOTHING) : Optional.empty();
         }
         return agent.provider().equals("quorate")

@@ -18,16 +18,16 @@ import org.quorate.state.Reason;
 import org.quorate.state.Work.Run;
 
 /**
- * Whether a resource may be started on a node in spite of its possible owners (design.md section 6).
+ * Decides whether a resource may start on a node although it has other possible owners
+ * (docs/design/leases.md).
  *
- * <p>An owner that is a member must have it stopped in the same transition. A lost one must be fenced; where
- * that is impossible, or has failed once, waiting is enough if something makes the resource harmless on that
- * node: an armed watchdog, or a guardian for a resource that killing ends. The node that starts does the
- * waiting.
+ * <p>An owner that is a member must stop it in the same transition. A lost owner must be fenced. If fencing
+ * is impossible or has failed once, waiting is enough in two cases: the lost node has an armed watchdog, or
+ * it has a guardian and killing ends the resource. The starting node does the waiting.
  */
 public sealed interface Takeover {
 
-    /** What a member may have, and must not any more when another begins. */
+    /** A resource that a member may still hold, and must release before another node claims it. */
     record Held(ResourceId resource, NodeName node) implements Comparable<Held> {
 
         @Override
@@ -37,7 +37,7 @@ public sealed interface Takeover {
         }
     }
 
-    /** It may, when that is held no more and after these fence actions. */
+    /** The claim is allowed after these resources are released and these nodes are fenced. */
     record Allowed(List<Held> held, List<NodeName> fences) implements Takeover {
 
         public Allowed {
@@ -46,7 +46,7 @@ public sealed interface Takeover {
         }
     }
 
-    /** It must not. */
+    /** The claim is not allowed. */
     record Denied(List<Reason> reasons) implements Takeover {
 
         public Denied {
@@ -54,9 +54,7 @@ public sealed interface Takeover {
         }
     }
 
-    /**
-     * Whether that start, or promotion, of the resource may be.
-     */
+    /** Decides on one start or promotion. */
     static Takeover of(Situation situation, FencePlan plan, ResourceView resource, Run claim) {
         if (resource.options().exclusivity() == Exclusivity.AT_LEAST_ONE) {
             return new Allowed(List.of(), List.of());
@@ -103,7 +101,7 @@ public sealed interface Takeover {
                 "why", "it is being fenced");
     }
 
-    /** What the lost owners ask for: nodes to fence before, or reasons not to start at all. */
+    /** What the lost owners require: nodes to fence first, or reasons to deny the claim. */
     record Answers(SortedSet<NodeName> fences, List<Reason> reasons) {}
 
     private static void askLost(Situation situation, FencePlan plan, ResourceView resource, Owner owner,

@@ -18,9 +18,9 @@ import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
 /**
- * What comes before what besides the order of the plan: what is in flight before anything new for the
- * same resource on its node, and, where the plan does not know of it, for what is tied to it; all that
- * ends an owner, and fencing, before what makes the next one.
+ * Adds the orderings that policy's plan lacks. An action in flight comes before any new action of the same
+ * resource on its node. If the plan does not contain it, it also comes before new actions of tied resources.
+ * Fencing, and every action that ends an ownership, comes before the next claim.
  */
 final class Order {
 
@@ -54,7 +54,7 @@ final class Order {
         return order.edges;
     }
 
-    /** What is in flight keeps the prerequisites that have not ended. */
+    /** An action in flight keeps the prerequisites that have not ended. */
     private void addCarried() {
         var byId = new HashMap<ActionId, Draft>();
         all.stream().filter(Draft::isCarried).forEach(draft -> byId.put(draft.id(), draft));
@@ -154,7 +154,7 @@ final class Order {
         }
     }
 
-    /** A monitor that recurs with another definition begins when the old one has been cancelled. */
+    /** A redefined recurring monitor starts after the old one is cancelled. */
     private void addCancels() {
         record Key(Place place, String key) {}
         var cancels = new HashMap<Key, Draft>();
@@ -173,7 +173,7 @@ final class Order {
         }
     }
 
-    /** What left the configuration together is stopped one after the other, the last defined first. */
+    /** Resources that were removed together stop one after the other, the last defined first. */
     private void addRemovals() {
         var removed = situation.state().cib().removed().reversed();
         var last = new HashMap<NodeName, Draft>();
