@@ -3,12 +3,17 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.crmsh.language.Token;
+import org.quorate.model.Suggestion;
 
 /** The words after a command, and the command's own word. */
-public record Arguments(Token command, List<Token> words) {
+public record Arguments(Token command, List<Token> words, boolean wantsJson) {
 
     public Arguments {
         words = List.copyOf(words);
+    }
+
+    public Arguments(Token command, List<Token> words) {
+        this(command, words, false);
     }
 
     public int size() {
@@ -29,6 +34,24 @@ public record Arguments(Token command, List<Token> words) {
 
     public List<String> texts() {
         return words.stream().map(Token::text).toList();
+    }
+
+    /** The same arguments without a keyword, wherever it stands. */
+    Arguments without(String word) {
+        return new Arguments(command, words.stream().filter(token -> !token.text().equals(word)).toList(),
+                wantsJson);
+    }
+
+    /** The word at an index, which must be one of the choices. */
+    String choice(int index, String... choices) {
+        var all = List.of(choices);
+        var word = text(index);
+        if (!all.contains(word)) {
+            var others = String.join(", ", all.subList(0, all.size() - 1));
+            throw Refusal.usage(command + ": expected " + (others.isEmpty() ? "" : others + " or ")
+                    + all.getLast() + ", got '" + word + "'" + Suggestion.hint(word, all));
+        }
+        return word;
     }
 
     /** All words, the command's first. */

@@ -1,6 +1,8 @@
 package org.quorate.crmsh.commands;
 
 import java.util.List;
+import java.util.Optional;
+import org.quorate.crmsh.language.Token;
 
 /**
  * A command of a level.
@@ -9,6 +11,9 @@ import java.util.List;
  * @param action does it, or ends with a {@link Refusal}
  */
 public record Command(String name, List<String> aliases, String usage, Arity arity, Action action) {
+
+    private static final String JSON = "--json";
+    private static final String JSON_USAGE = "[" + JSON + "]";
 
     public Command {
         aliases = List.copyOf(aliases);
@@ -40,8 +45,41 @@ public record Command(String name, List<String> aliases, String usage, Arity ari
         void run(Arguments arguments);
     }
 
+    /** The action of a crmsh command that has no place in Quorate. */
+    private record Advice(String text) implements Action {
+
+        @Override
+        public void run(Arguments arguments) {
+            throw Refusal.because(text);
+        }
+    }
+
+    /** A crmsh command that has no place in Quorate. It fails and says what does its job instead. */
+    static Command replaced(String name, String advice) {
+        return of(name, "", Arity.ANY, new Advice(name + ": " + advice));
+    }
+
     static Command of(String name, String usage, Arity arity, Action action) {
         return new Command(name, List.of(), usage, arity, action);
+    }
+
+    /** What to use instead; empty unless the command is {@link #replaced}. */
+    Optional<String> advice() {
+        return action instanceof Advice(var text) ? Optional.of(text) : Optional.empty();
+    }
+
+    /** The same command with the option {@code --json}; see {@link Arguments#wantsJson}. */
+    Command withJson() {
+        return new Command(name, aliases, (usage + " " + JSON_USAGE).strip(), arity, action);
+    }
+
+    /** Takes {@code --json} out of the words. In {@code OBJECT set NAME --json} it is a value and stays. */
+    Arguments arguments(Token word, List<Token> words) {
+        if (!usage.endsWith(JSON_USAGE) || (words.size() > 1 && words.get(1).text().equals("set"))) {
+            return new Arguments(word, words);
+        }
+        var others = words.stream().filter(token -> !token.text().equals(JSON)).toList();
+        return new Arguments(word, others, others.size() < words.size());
     }
 
     Command alias(String... others) {

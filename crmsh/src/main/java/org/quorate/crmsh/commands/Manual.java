@@ -5,18 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import org.quorate.model.Suggestion;
 
 /**
- * The manual pages (docs/man), as {@code help} shows them. A page describes each command under a heading of
- * the third rank that begins with its name.
+ * Reads the manual pages (docs/man). A page describes each command under a {@code ###} heading that begins
+ * with the command's name.
  */
 final class Manual {
 
     private static final String FOLDER = "/org/quorate/crmsh/man/";
     private static final String HEADING = "### ";
-    /** How lines begin that Markdown leaves as they are. */
+    /** The indentation of a Markdown code block. */
     private static final String VERBATIM = "    ";
 
     /** @param usage the heading: name and arguments */
@@ -34,55 +32,30 @@ final class Manual {
             int end = text.indexOf(". ");
             return plain(end < 0 ? text : text.substring(0, end + 1));
         }
-    }
 
-    /** What {@code help WORDS} shows when typed at a level. */
-    String topic(String level, List<String> words, Screen.Traits traits) {
-        if (words.isEmpty()) {
-            return overview(level, traits);
-        }
-        var first = words.getFirst();
-        if (RootLevel.LEVELS.contains(first) && words.size() > 1) {
-            return section(first, words.get(1), traits);
-        }
-        if (level.isEmpty() && RootLevel.LEVELS.contains(first)) {
-            return overview(first, traits);
-        }
-        return section(level, first, traits);
-    }
-
-    private String section(String level, String name, Screen.Traits traits) {
-        var found = find(level, name).or(() -> find("", name));
-        if (found.isEmpty() && RootLevel.LEVELS.contains(name)) {
-            return overview(name, traits);
-        }
-        var names = new TreeSet<String>(RootLevel.LEVELS);
-        sections(level).forEach(section -> names.add(section.name()));
-        var section = found.orElseThrow(() -> Refusal.usage("there is no help on '" + name + "'"
-                + Suggestion.hint(name, names)));
-        var text = new StringBuilder(
-                new Paint(traits.hasColours()).as(Paint.Tone.STRONG, section.usage()));
-        paragraphs(section.lines()).forEach(paragraph -> text.append('\n').append(
-                paragraph.startsWith(VERBATIM)
-                        ? "  " + paragraph
-                        : String.join("\n", Wrapping.wrap("  ", paragraph, traits.width())).stripTrailing()));
-        return text.toString().stripTrailing();
-    }
-
-    /** Lines that are shown as they stand, blank ones, and the rest joined to paragraphs. */
-    private static List<String> paragraphs(List<String> lines) {
-        var paragraphs = new ArrayList<String>();
-        boolean isOpen = false;
-        for (var line : lines) {
-            boolean isText = !line.isBlank() && !line.startsWith(VERBATIM);
-            if (isText && isOpen && !line.startsWith("- ") && !line.startsWith("|")) {
-                paragraphs.add(paragraphs.removeLast() + " " + plain(line));
-            } else {
-                paragraphs.add(plain(line));
+        /** Code lines and blank lines as they are; the other lines joined to paragraphs. */
+        List<String> paragraphs() {
+            var paragraphs = new ArrayList<String>();
+            boolean isOpen = false;
+            for (var line : lines) {
+                boolean isText = !line.isBlank() && !line.startsWith(VERBATIM);
+                if (isText && isOpen && !line.startsWith("- ") && !line.startsWith("|")) {
+                    paragraphs.add(paragraphs.removeLast() + " " + plain(line));
+                } else {
+                    paragraphs.add(plain(line));
+                }
+                isOpen = isText;
             }
-            isOpen = isText;
+            return paragraphs;
         }
-        return paragraphs;
+    }
+
+    static boolean isVerbatim(String line) {
+        return line.startsWith(VERBATIM);
+    }
+
+    static String pageName(String level) {
+        return level.isEmpty() ? "crm" : "crm-" + level;
     }
 
     /** How a command is typed, without its level; empty where no page describes it. */
@@ -90,29 +63,27 @@ final class Manual {
         return find(level, name).map(Section::usage);
     }
 
-    private Optional<Section> find(String level, String name) {
+    Optional<Section> find(String level, String name) {
         return sections(level).stream().filter(section -> section.name().equals(name)).findFirst();
     }
 
-    private String overview(String level, Screen.Traits traits) {
-        var sections = sections(level);
-        int column = sections.stream().mapToInt(section -> section.name().length()).max().orElse(0);
-        var text = new StringBuilder(new Paint(traits.hasColours()).as(Paint.Tone.STRONG,
-                level.isEmpty() ? "crm" : "crm " + level)).append('\n');
-        for (var section : sections) {
-            var name = "  " + section.name() + " ".repeat(column - section.name().length() + 2);
-            Wrapping.wrap(name, section.summary(), traits.width())
-                    .forEach(line -> text.append(line).append('\n'));
+    /** The commands of a level. The root also lists each level, by the title of its page. */
+    List<Section> sections(String level) {
+        var sections = parse(page(pageName(level)));
+        if (level.isEmpty()) {
+            for (var name : RootLevel.LEVELS) {
+                var title = page(pageName(name)).lines().findFirst().orElse("").replaceFirst(".*?: ", "");
+                sections.add(new Section(name, List.of("Level: " + title + ".")));
+            }
+
         }
-        return text.append("More: help <command>, or man crm").append(level.isEmpty() ? "" : "-" + level)
-                .toString();
+        return sections;
     }
 
-    /** The commands of a level's page; the root's page is {@code crm}. */
-    List<Section> sections(String level) {
+    private static List<Section> parse(String page) {
         var sections = new ArrayList<Section>();
         List<String> lines = new ArrayList<>();
-        for (var line : page(level.isEmpty() ? "crm" : "crm-" + level).lines().toList()) {
+        for (var line : page.lines().toList()) {
             if (line.startsWith(HEADING)) {
                 lines = new ArrayList<>();
                 sections.add(new Section(plain(line.substring(HEADING.length())), lines));

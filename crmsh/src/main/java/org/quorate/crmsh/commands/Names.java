@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.TreeSet;
 import org.quorate.model.Suggestion;
 
-/** Finds what a word means among names: the same, else the only one it begins. */
+/** Matches an abbreviated word against names. */
 final class Names {
 
     private Names() {}
 
-    /** What a word came to. */
+    /** The result of a match. */
     sealed interface Match {
 
         record One(String name) implements Match {}
@@ -20,7 +20,7 @@ final class Names {
         record None(String hint) implements Match {}
     }
 
-    /** @param first of several that it begins the only one among these is meant */
+    /** @param first the names that win when the word is a prefix of several */
     static Match match(String word, Collection<String> names, Collection<String> first) {
         var match = match(word, names);
         if (match instanceof Match.Several(var several)) {
@@ -30,6 +30,20 @@ final class Names {
         return match;
     }
 
+    /** The names that begin with the word's first letter and hold its other letters in order. */
+    static List<String> withSubsequence(String word, Collection<String> names) {
+        return names.stream().filter(name -> isSubsequence(word, name)).sorted().toList();
+    }
+
+    private static boolean isSubsequence(String word, String name) {
+        int found = 0;
+        for (int i = 0; i < name.length() && found < word.length(); i++) {
+            found += name.charAt(i) == word.charAt(found) ? 1 : 0;
+        }
+        return found > 0 && found == word.length() && name.charAt(0) == word.charAt(0);
+    }
+
+    /** The same name, else the names that begin with the word. */
     static Match match(String word, Collection<String> names) {
         var sorted = new TreeSet<>(names);
         if (sorted.contains(word)) {

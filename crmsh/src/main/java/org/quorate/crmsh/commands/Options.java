@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param message why something is changed, kept with the change; empty: the command itself
  */
 public record Options(Set<Flag> flags, Duration limit, String message, @Nullable Path settings,
-        @Nullable Path socket) {
+        @Nullable Path socket, UserPreferences preferences) {
 
     public static final Duration LIMIT = Duration.ofSeconds(60);
     public static final Options NONE = new Options(EnumSet.noneOf(Flag.class), LIMIT, "", null, null);
@@ -35,8 +35,19 @@ public record Options(Set<Flag> flags, Duration limit, String message, @Nullable
         flags = Set.copyOf(flags);
     }
 
+    public Options(Set<Flag> flags, Duration limit, String message, @Nullable Path settings,
+            @Nullable Path socket) {
+        this(flags, limit, message, settings, socket, UserPreferences.DEFAULTS);
+    }
+
+    public Options withPreferences(UserPreferences changed) {
+        return new Options(flags, limit, message, settings, socket, changed);
+    }
+
+    /** Whether the command line or a preference sets the flag. */
     public boolean has(Flag flag) {
-        return flags.contains(flag);
+        return flags.contains(flag) || (flag == Flag.WAIT && preferences.isOn(Preference.WAIT))
+                || (flag == Flag.FORCE && preferences.isOn(Preference.FORCE) && !flags.contains(Flag.NO));
     }
 
     public Optional<Path> settingsFile() {

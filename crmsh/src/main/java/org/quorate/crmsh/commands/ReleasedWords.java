@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The commands, and their other names, of the first released version, by level. A beginning that was enough
- * for one of them goes on meaning it, whatever commands have come since: scripts and fingers rely on it.
+ * The commands and aliases of the first release, by level. A prefix that was unique in that release keeps its
+ * meaning when new commands are added, because scripts rely on it.
  */
 final class ReleasedWords {
 

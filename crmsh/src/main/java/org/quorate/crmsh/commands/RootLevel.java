@@ -1,32 +1,47 @@
 package org.quorate.crmsh.commands;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.commands.Command.Arity;
 import org.quorate.crmsh.demo.Demo;
 
-/** Where the shell begins. */
+/** The top level of the shell: its own commands, and the table of all other levels. */
 public final class RootLevel implements Level {
 
-    public static final Set<String> LEVELS = new TreeSet<>(
-            List.of("cib", "cluster", "configure", "import", "node", "ra", "resource"));
+    public static final Set<String> LEVELS = levels();
 
+    private final Shell shell;
     private final Session session;
     private final List<Command> commands;
 
-    RootLevel(Session session) {
-        this.session = session;
+    RootLevel(Shell shell) {
+        this.shell = shell;
+        this.session = shell.session();
         var status = new StatusCommand(session);
         var simulate = new SimulateCommand(session, java.time.Clock.systemUTC());
         commands = List.of(
                 Command.of("status", "[--json | --watch | xml]", Arity.ANY, status::run).alias("st"),
-                Command.of("verify", "", Arity.NONE,
-                        _ -> ((ConfigureLevel) makeLevel("configure")).verify()),
+                Command.of("verify", "", Arity.NONE, _ -> new ConfigureLevel(session).verify()),
                 Command.of("lint", "[<file>]", Arity.of(0, 1), new LintCommand(session)::run),
                 Command.of("simulate", SimulateCommand.USAGE, Arity.ANY, simulate::run),
                 Command.of("demo", "[<option> ...]", Arity.ANY, this::demo));
+    }
+
+    private static Set<String> levels() {
+        var names = new TreeSet<>(List.of("cluster", "import", "node", "options", "ra", "resource"));
+        names.addAll(ConfigurationLevels.NAMES);
+
+        return Collections.unmodifiableSet(names);
+    }
+
+    /** Whether a word names a level, in full or abbreviated. */
+    public static boolean isLevel(String word) {
+        var names = new TreeSet<>(LEVELS);
+        names.addAll(ReleasedWords.of(""));
+        return Names.match(word, names, ReleasedWords.of("")) instanceof Names.Match.One(var name)
+                && LEVELS.contains(name);
     }
 
     @Override
@@ -41,14 +56,13 @@ public final class RootLevel implements Level {
 
     Level makeLevel(String name) {
         return switch (name) {
-            case "cib" -> new CibLevel(session, ShadowCibs.of(System.getenv()));
             case "cluster" -> new ClusterLevel(session);
-            case "configure" -> new ConfigureLevel(session);
             case "import" -> new ImportLevel(session);
             case "node" -> new NodeLevel(session);
+            case "options" -> new OptionsLevel(shell);
             case "ra" -> new AgentLevel(session);
             case "resource" -> new ResourceLevel(session);
-            default -> throw new IllegalArgumentException("no level: " + name);
+            default -> ConfigurationLevels.make(name, shell);
         };
     }
 

@@ -5,13 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.quorate.agent.AgentMetadata;
-import org.quorate.codec.AgentMetadataJson;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -21,7 +19,6 @@ import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.Reply;
 import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.model.AgentName;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Durations;
 import org.quorate.model.Printable;
@@ -39,15 +36,18 @@ public final class Session implements AutoCloseable {
     private static final int NOBODY_KNOWS = 504;
 
     private final Screen screen;
-    private final Options options;
+    private Options options;
+    private final Map<String, String> environment;
     private final DaemonPlace place;
     private final Api cluster;
     /** The cluster, or the shadow CIB that is in use. */
     private Api client;
+    private Optional<Path> cibFile;
     private Optional<String> shadow = Optional.empty();
     /** Looked at once: to ask for each of many lines takes longer than to print them. */
     private final boolean isForPeople;
-    private final InstalledAgents agents = new InstalledAgents();
+    private final boolean hasColours;
+    private final AgentKnowledge agents;
     private String line = "";
     private Optional<Aftermath> aftermath = Optional.empty();
     private int calls;
@@ -59,23 +59,34 @@ public final class Session implements AutoCloseable {
     }
 
     Session(Screen screen, Options options, DaemonPlace place, Supplier<LocalAgents> machine) {
+        this(screen, options, place, machine, System.getenv());
+    }
+
+    Session(Screen screen, Options options, DaemonPlace place, Supplier<LocalAgents> machine,
+            Map<String, String> environment) {
+        this.environment = environment;
         this.machine = machine;
         this.screen = screen;
         this.options = options;
         this.place = place;
         this.cluster = Api.at(place);
         this.client = cluster;
+        this.cibFile = place.cib();
+        this.agents = new DaemonAgents(cluster);
         this.isForPeople = screen.traits().isTerminal();
+        this.hasColours = screen.traits().hasColours();
     }
 
     /** From now on commands are for a shadow CIB. */
     void workOn(String name, Path file) {
         client = Api.onFile(file);
         shadow = Optional.of(name);
+        cibFile = Optional.of(file);
     }
 
     /** From now on commands are for the cluster. */
     void workOnCluster() {
+        cibFile = place.cib();
         client = cluster;
         shadow = Optional.empty();
     }
@@ -94,6 +105,39 @@ public final class Session implements AutoCloseable {
         } finally {
             client = before;
         }
+    }
+
+    /** Runs commands against another view of the cluster, such as its past. */
+    void through(UnaryOperator<Api> view, Runnable work) {
+        var before = client;
+        client = view.apply(cluster);
+        try {
+            work.run();
+        } finally {
+            client = before;
+        }
+    }
+
+    /** The shadow CIB or {@code CIB_file} that commands work on; empty for the cluster. */
+    Optional<Path> cibFile() {
+        return cibFile;
+    }
+
+    boolean isOnFile() {
+        return cibFile.isPresent();
+    }
+
+    /** The environment of the shell and of the programs that it starts. */
+    Map<String, String> environment() {
+        return environment;
+    }
+
+    public UserPreferences preferences() {
+        return options.preferences();
+    }
+
+    void prefer(UserPreferences changed) {
+        options = options.withPreferences(changed);
     }
 
     public Screen screen() {
@@ -132,7 +176,7 @@ public final class Session implements AutoCloseable {
 
     /** Text in colours ({@link Paint}), which has nothing else in it that steers a terminal. */
     void sayPainted(String text) {
-        screen.line(text);
+        screen.line(preferences().hasOutput("plain") ? OutputStyle.plain(text) : text);
     }
 
     /** The same value to a program, and harmless to people. */
@@ -142,7 +186,15 @@ public final class Session implements AutoCloseable {
 
     /** A part of the configuration: to people without secrets; a pipe gets all, for it may restore it. */
     void sayOf(String configuration) {
-        say(isForPeople ? Secrets.inText(configuration) : configuration);
+        var text = isForPeople ? Secrets.inText(configuration) : configuration;
+        if (preferences().hasOutput("uppercase")) {
+            var painted = OutputStyle.withUpperCaseKeywords(Highlight.of(text));
+            sayPainted(hasColours ? painted : OutputStyle.plain(painted));
+        } else if (hasColours) {
+            sayPainted(Highlight.of(text));
+        } else {
+            say(text);
+        }
     }
 
     void warn(List<Problem> warnings) {
@@ -233,7 +285,16 @@ public final class Session implements AutoCloseable {
 
     /** Commits edits at once, whatever the version; says what the cluster warns of. */
     void edit(List<ConfigurationEdit> edits) {
-        var reply = post("/v1/edit", Json.object().put("message", message())
+        edit(edits, Json.object());
+    }
+
+    /** Commits edits only if the configuration still has that version. */
+    void edit(List<ConfigurationEdit> edits, long baseVersion) {
+        edit(edits, Json.object().put("baseVersion", baseVersion));
+    }
+
+    private void edit(List<ConfigurationEdit> edits, Json.Fields fields) {
+        var reply = post("/v1/edit", fields.put("message", message())
                 .putUnlessEmpty("force", Json.of(options.has(Options.Flag.FORCE)))
                 .put("edits", org.quorate.codec.ConfigurationJson.editsJson(edits)));
         reply.maybe("warnings").map(org.quorate.codec.ConfigurationJson::readProblems)
@@ -319,36 +380,6 @@ public final class Session implements AutoCloseable {
             local.close();
         }
         cluster.close();
-    }
-
-    /** The agents of the daemon's node, asked for once; without a daemon nothing is known of them. */
-    private final class InstalledAgents implements AgentKnowledge {
-
-        private Optional<SortedSet<AgentName>> names = Optional.empty();
-
-        @Override
-        public SortedSet<AgentName> agents() {
-            if (names.isEmpty()) {
-                var found = new TreeSet<AgentName>();
-                if (cluster.get("/v1/agents", ANSWER_LIMIT) instanceof Reply.Done(var body)) {
-                    body.list("agents", JsonAt::text)
-                            .forEach(name -> AgentName.parse(name).ifPresent(found::add));
-                }
-                names = Optional.of(found);
-            }
-            return names.get();
-        }
-
-        @Override
-        public Optional<AgentMetadata> metadata(AgentName agent) {
-            try {
-                return cluster.get("/v1/agents/" + agent, ANSWER_LIMIT) instanceof Reply.Done(var body)
-                        ? Optional.of(AgentMetadataJson.metadata(body))
-                        : Optional.empty();
-            } catch (CodecException e) {
-                return Optional.empty();
-            }
-        }
     }
 
     /** The text of a file that a command names, or of standard input for {@code -}. */

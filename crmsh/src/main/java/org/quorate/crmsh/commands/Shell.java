@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.codec.CodecException;
+import org.quorate.crmsh.commands.Vocabulary.Meaning;
 import org.quorate.crmsh.language.Lexer;
 import org.quorate.crmsh.language.Token;
 import org.quorate.model.Suggestion;
@@ -17,20 +19,34 @@ import org.quorate.model.Suggestion;
  */
 public final class Shell {
 
-    private static final List<String> UP = List.of("up", "end", "back");
-    private static final List<String> QUIT = List.of("quit", "bye", "exit");
-    private static final List<String> HELP = List.of("help", "?", "-h", "--help");
+    /** The switch for crmsh's own regression tests. Scripts may hold it; it changes nothing here. */
+    private static final String REGRESSION_MODE = "_regtest";
 
     private final Session session;
     private final RootLevel root;
     private final Map<String, Level> visited = new HashMap<>();
     private final ArrayDeque<Level> path = new ArrayDeque<>();
     private boolean hasEnded;
+    /** The line of a batch file that is running; empty outside a batch. */
+    private List<Token> batchLine = List.of();
 
     public Shell(Session session) {
         this.session = session;
-        this.root = new RootLevel(session);
+        this.root = new RootLevel(this);
         path.push(root);
+    }
+
+    Session session() {
+        return session;
+    }
+
+    /** Whether a level has been entered and not yet left. */
+    boolean isIn(String name) {
+        return path.stream().anyMatch(level -> level.name().equals(name));
+    }
+
+    boolean isInBatch() {
+        return !batchLine.isEmpty();
     }
 
     public boolean hasEnded() {
@@ -44,7 +60,22 @@ public final class Shell {
 
     /** The level of that name. */
     public Level level(String name) {
-        return visited.computeIfAbsent(name, wanted -> root.makeLevel(wanted));
+        // Not computeIfAbsent: making one level may ask for another.
+        var level = visited.get(name);
+        if (level == null) {
+            level = root.makeLevel(name);
+            visited.put(name, level);
+        }
+        return level;
+    }
+
+    /** The full name of the command or level that a word means; empty if it is unknown or ambiguous. */
+    public Optional<String> resolve(String level, String word) {
+        try {
+            return new Vocabulary(level.isEmpty() ? root : level(level), root).find(word).map(Meaning::name);
+        } catch (Refusal ambiguous) {
+            return Optional.empty();
+        }
     }
 
     public RootLevel root() {
@@ -56,8 +87,26 @@ public final class Shell {
         return path.size() > 1;
     }
 
-    /** Runs a text of lines, all of them even where one fails. */
+    /** Runs a batch file, or standard input for {@code -}. Each error names its line. */
+    public ExitStatus runFile(String file) {
+        try {
+            return runEach(session.read(file), line -> {
+                batchLine = line;
+                return run(line);
+            });
+        } catch (Refusal refusal) {
+            return reported(refusal);
+        } finally {
+            batchLine = List.of();
+        }
+    }
+
+    /** Runs every line of a text, also after one has failed. */
     public ExitStatus runAll(String text) {
+        return runEach(text, this::run);
+    }
+
+    private ExitStatus runEach(String text, Function<List<Token>, ExitStatus> runner) {
         var lexed = Lexer.lex(text);
         var status = ExitStatus.DONE;
         for (var problem : lexed.problems()) {
@@ -66,7 +115,7 @@ public final class Shell {
         }
         for (var line : lexed.lines()) {
             if (!hasEnded) {
-                status = status.and(run(line));
+                status = status.and(runner.apply(line));
             }
         }
         return status;
@@ -84,18 +133,18 @@ public final class Shell {
         });
     }
 
+    /** Runs a line on behalf of another command. A failure is thrown as a {@link Refusal}. */
+    void runAtRoot(List<Token> words) {
+        interpret(root, words);
+    }
+
     private String prefix() {
         return isBelowRoot() ? level().name() + " " : "";
     }
 
     /** Leaves every level; what is not committed is committed, or asked about. */
     public ExitStatus leave() {
-        return guarded(() -> {
-            while (isBelowRoot() && up()) {
-                // One level at a time.
-            }
-            hasEnded = !isBelowRoot();
-        });
+        return guarded(this::quit);
     }
 
     /** Ends at once; what is not committed is lost. */
@@ -108,145 +157,116 @@ public final class Shell {
             work.run();
             return ExitStatus.DONE;
         } catch (Refusal refusal) {
-            refusal.lines().forEach(line -> session.screen().errorLine("error: " + line));
-            return refusal.status();
+            return reported(refusal);
         } catch (CodecException e) {
-            session.screen().errorLine("error: the daemon's answer is not understood: " + e.getMessage()
-                    + "; are crm and quorated of one version?");
-            return ExitStatus.REFUSED;
+            return reported(Refusal.because("the daemon's answer is not understood: " + e.getMessage()
+                    + "; are crm and quorated of one version?"));
         }
+    }
+
+    private ExitStatus reported(Refusal refusal) {
+        refusal.lines().forEach(line -> session.screen().errorLine("error: " + numbered(line)));
+        return refusal.status();
+    }
+
+    /** Adds the line number in a batch, unless the message already points into that line. */
+    private String numbered(String message) {
+        return !isInBatch()
+                || batchLine.stream().anyMatch(word -> message.startsWith("line " + word.line() + ","))
+                        ? message
+                        : "line " + batchLine.getFirst().line() + ": " + message;
     }
 
     private void interpret(Level level, List<Token> words) {
         var word = words.getFirst();
         var rest = words.subList(1, words.size());
         if (word.text().equals("crm") && !rest.isEmpty()) {
-            // Pasted from where it was typed to another shell.
+            // The line was pasted from a system shell.
             interpret(level, rest);
             return;
         }
-        if (isControl(word.text(), rest)) {
+        if (word.text().equals(REGRESSION_MODE)) {
             return;
         }
-        var names = names(level);
-        var match = Names.match(word.text(), names.keySet(), ReleasedWords.of(level.name()));
-        // Not in the switch: the first switch over patterns takes longer than all else of a short command.
-        if (match instanceof Names.Match.One(var name)) {
-            follow(level, names.get(name), word, rest);
+        // Not a switch: the first switch over patterns takes longer than the rest of a short command.
+        var meaning = new Vocabulary(level, root).meaning(word.text());
+        if (meaning instanceof Meaning.Run(var owner, var command)) {
+            execute(owner, command, command.arguments(word, rest));
+        } else if (meaning instanceof Meaning.Enter(var name)) {
+            enter(level(name), rest);
+        } else if (meaning instanceof Meaning.BuiltIn(var name)) {
+            builtIn(name, new Arguments(word, rest).texts());
+        }
+    }
+
+    private void execute(Level level, Command command, Arguments arguments) {
+        if (arguments.size() > 0 && arguments.text(arguments.size() - 1).equals("--help")) {
+            help(level, List.of(command.name()));
             return;
         }
-        switch (match) {
-            case Names.Match.One one -> follow(level, names.get(one.name()), word, rest);
-            case Names.Match.Several(var several) -> throw Refusal.usage("'" + word + "' may mean "
-                    + String.join(", ", several));
-            case Names.Match.None(var hint) -> {
-                var fromRoot = names(root).get(word.text());
-                if (fromRoot == null) {
-                    throw Refusal.usage("unknown command '" + word + "'"
-                            + (level == root ? "" : " in " + level.name())
-                            + (hint.isEmpty() ? "; see: help" : hint));
-                }
-                follow(root, fromRoot, word, rest);
-            }
+        if (!command.arity().allows(arguments.size())) {
+            var usage = (command.name() + " " + command.usage()).strip();
+            throw Refusal.usage("usage: crm " + (level == root ? "" : level.name() + " ")
+                    + new Manual().usage(level.name(), command.name()).orElse(usage));
+        }
+        if (LongOutput.isOf(level, command)) {
+            paged(() -> command.action().run(arguments));
+        } else {
+            command.action().run(arguments);
         }
     }
 
-    /** A command, or a level to go to. */
-    private sealed interface Target {
-
-        record Run(Command command) implements Target {}
-
-        record Enter(String level) implements Target {}
-    }
-
-    private Map<String, Target> names(Level level) {
-        var names = new HashMap<String, Target>();
-        if (level == root) {
-            RootLevel.LEVELS.forEach(name -> names.put(name, new Target.Enter(name)));
-        }
-        for (var command : level.commands()) {
-            names.put(command.name(), new Target.Run(command));
-            command.aliases().forEach(alias -> names.put(alias, new Target.Run(command)));
-        }
-        return names;
-    }
-
-    private void follow(Level level, @org.jspecify.annotations.Nullable Target target, Token word,
-            List<Token> rest) {
-        if (target instanceof Target.Run(var command)) {
-            if (!rest.isEmpty() && rest.getLast().text().equals("--help")) {
-                help(level, List.of(command.name()));
-                return;
-            }
-            if (!command.arity().allows(rest.size())) {
-                var usage = command.name() + (command.usage().isEmpty() ? "" : " " + command.usage());
-                throw Refusal.usage("usage: crm " + (level == root ? "" : level.name() + " ")
-                        + new Manual().usage(level.name(), command.name()).orElse(usage));
-            }
-            command.action().run(new Arguments(word, rest));
-        } else if (target instanceof Target.Enter(var name)) {
-            if (rest.isEmpty()) {
-                path.push(level(name));
-            } else {
-                visit(level(name), rest);
-            }
+    private void paged(Runnable work) {
+        if (isInBatch()) {
+            work.run();
+        } else {
+            session.screen().paged(session.preferences().get(Preference.PAGER), work);
         }
     }
 
-    /** Runs one command of another level and comes back. */
-    private void visit(Level other, List<Token> words) {
+    /** Without words the shell stays in the level. With words it runs them there and comes back. */
+    private void enter(Level other, List<Token> words) {
         path.push(other);
+        if (words.isEmpty()) {
+            return;
+        }
+        int depth = path.size();
         try {
             interpret(other, words);
         } finally {
-            path.pop();
+            // The words may have changed the level themselves, as in "configure cib" or "node up".
+            if (path.size() == depth && level().equals(other)) {
+                path.pop();
+            }
         }
         if (!path.contains(other)) {
             other.finish();
         }
     }
 
-    private boolean isControl(String word, List<Token> rest) {
-        if (UP.contains(word) && rest.isEmpty()) {
-            if (isBelowRoot()) {
-                up();
-            }
-            return true;
+    private void builtIn(String name, List<String> words) {
+        if (!words.isEmpty() && !name.equals("help") && !name.equals("cd")) {
+            throw Refusal.usage(name + " takes no arguments");
         }
-        if (QUIT.contains(word) && rest.isEmpty()) {
-            leaveOrRefuse();
-            return true;
+        switch (name) {
+            case "help" -> help(level(), words);
+            case "cd" -> cd(words.isEmpty() ? "/" : words.getFirst());
+            case "ls" -> new Vocabulary(level(), root).names().forEach(session::say);
+            case "up" -> up();
+            default -> quit();
         }
-        if (HELP.contains(word)) {
-            help(level(), rest.stream().map(Token::text).toList());
-            return true;
-        }
-        if (word.equals("ls") && rest.isEmpty()) {
-            names(level()).keySet().stream().sorted().forEach(session::say);
-            return true;
-        }
-        if (word.equals("cd")) {
-            cd(rest);
-            return true;
-        }
-        return false;
     }
 
     private void help(Level level, List<String> topic) {
-        session.sayPainted(new Manual().topic(level.name(), topic, session.screen().traits()));
+        paged(() -> session.sayPainted(new Help(this).on(level, topic)));
     }
 
-    private void leaveOrRefuse() {
-        while (isBelowRoot() && up()) {
-            // One level at a time.
-        }
-        hasEnded = !isBelowRoot();
+    private void quit() {
+        hasEnded = upToRoot();
     }
 
-    /** Without a path, and for one that begins with a slash, from the root. */
-    private void cd(List<Token> rest) {
-        var target = rest.isEmpty() ? "/" : rest.getFirst().text();
-        if (target.startsWith("/") && isBelowRoot() && !up()) {
+    private void cd(String target) {
+        if (target.startsWith("/") && !upToRoot()) {
             return;
         }
         for (var step : target.split("/", -1)) {
@@ -255,16 +275,24 @@ public final class Shell {
                     return;
                 }
             } else if (!step.isEmpty() && !step.equals(".")) {
-                if (!RootLevel.LEVELS.contains(step) || isBelowRoot()) {
+                if (!(Names.match(step, RootLevel.LEVELS) instanceof Names.Match.One(var name))) {
                     throw Refusal.usage("there is no level '" + step + "' here"
                             + Suggestion.hint(step, RootLevel.LEVELS));
                 }
-                path.push(level(step));
+                path.push(level(name));
             }
         }
     }
 
-    /** False where the level asked to stay. */
+    /** False if a level asked to stay. */
+    private boolean upToRoot() {
+        while (up()) {
+            // One level at a time.
+        }
+        return !isBelowRoot();
+    }
+
+    /** False at the root, and if the level asked to stay. */
     private boolean up() {
         if (!isBelowRoot() || !level().leave()) {
             return false;

@@ -4,10 +4,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.crmsh.commands.Options;
 import org.quorate.crmsh.commands.Options.Flag;
+import org.quorate.crmsh.commands.Preference;
+import org.quorate.crmsh.commands.Refusal;
+import org.quorate.crmsh.commands.UserPreferences;
 import org.quorate.model.Durations;
 import org.quorate.model.Suggestion;
 
@@ -16,14 +20,16 @@ import org.quorate.model.Suggestion;
  *
  * @param script a file of commands, {@code -} for standard input; empty: none
  * @param shadow the shadow CIB to work on; empty: the cluster
+ * @param history the report that {@code history} reads; empty: the cluster
  */
-record CommandLine(Options options, String script, Colours colours, String shadow, List<String> words) {
+record CommandLine(Options options, String script, Colours colours, String shadow, String history,
+        List<String> words) {
 
     private static final Duration LONGEST = Duration.ofMinutes(10);
     private static final Set<String> WITH_VALUE = Set.of("-f", "--file", "-t", "--timeout", "-m", "--message",
-            "--socket", "--settings", "-D", "--display", "-c", "--cib");
+            "--socket", "--settings", "-D", "--display", "-c", "--cib", "-o", "--opt", "-H", "--history");
     private static final List<String> LONG = List.of("--file", "--force", "--wait", "--timeout", "--message",
-            "--socket", "--settings", "--display", "--cib", "--version", "--help", "--no");
+            "--socket", "--settings", "--display", "--cib", "--version", "--help", "--no", "--opt");
 
     /** When to use colours. */
     enum Colours {
@@ -43,11 +49,20 @@ record CommandLine(Options options, String script, Colours colours, String shado
     Options atPrompt() {
         var flags = EnumSet.of(Flag.PROMPT);
         flags.addAll(options.flags());
-        return new Options(flags, options.limit(), options.message(), options.settings(), options.socket());
+        return new Options(flags, options.limit(), options.message(), options.settings(), options.socket(),
+                options.preferences());
     }
 
     static Result parse(List<String> arguments) {
-        return new Reading(arguments).read();
+        return parse(arguments, System.getenv());
+    }
+
+    static Result parse(List<String> arguments, Map<String, String> environment) {
+        try {
+            return new Reading(arguments, environment).read();
+        } catch (Refusal refusal) {
+            return new Result.Wrong(String.join("; ", refusal.lines()));
+        }
     }
 
     /** Reads options one by one. */
@@ -58,13 +73,16 @@ record CommandLine(Options options, String script, Colours colours, String shado
         private Duration limit = Options.LIMIT;
         private String message = "";
         private String script = "";
-        private Colours colours = Colours.AUTO;
-        private String shadow = "";
+        private UserPreferences preferences;
+        private String shadow;
+        private String history = "";
         private @Nullable Path settings;
         private @Nullable Path socket;
         private int at;
 
-        Reading(List<String> arguments) {
+        Reading(List<String> arguments, Map<String, String> environment) {
+            this.preferences = UserPreferences.of(environment);
+            this.shadow = environment.getOrDefault("CIB_shadow", "");
             this.arguments = arguments;
         }
 
@@ -80,8 +98,16 @@ record CommandLine(Options options, String script, Colours colours, String shado
                 }
             }
             return new Result.Run(
-                    new CommandLine(new Options(flags, limit, message, settings, socket), script,
-                            colours, shadow, List.copyOf(arguments.subList(at, arguments.size()))));
+                    new CommandLine(new Options(flags, limit, message, settings, socket, preferences), script,
+                            colours(), shadow, history,
+                            List.copyOf(arguments.subList(at, arguments.size()))));
+        }
+
+        private Colours colours() {
+            if (preferences.hasOutput("color-always")) {
+                return Colours.ALWAYS;
+            }
+            return preferences.hasOutput("color") ? Colours.AUTO : Colours.NEVER;
         }
 
         private static boolean isHelp(String option) {
@@ -98,6 +124,9 @@ record CommandLine(Options options, String script, Colours colours, String shado
                 case "-F", "--force" -> flags.add(Flag.FORCE);
                 case "-w", "--wait" -> flags.add(Flag.WAIT);
                 case "-n", "--no" -> flags.add(Flag.NO);
+                case "-d", "--debug", "-R", "--regression-tests" -> {
+                    // In crmsh these print the Pacemaker tools that it runs. This shell runs none.
+                }
                 default -> {
                     return "unknown option '" + option + "'" + Suggestion.hint(option, LONG);
                 }
@@ -115,18 +144,11 @@ record CommandLine(Options options, String script, Colours colours, String shado
                 case "-f", "--file" -> script = value;
                 case "-m", "--message" -> message = value;
                 case "-c", "--cib" -> shadow = value;
+                case "-H", "--history" -> history = value;
                 case "--socket" -> socket = Path.of(value);
                 case "--settings" -> settings = Path.of(value);
-                case "-D", "--display" -> {
-                    switch (value) {
-                        case "plain" -> colours = Colours.NEVER;
-                        case "color" -> colours = Colours.AUTO;
-                        case "color-always" -> colours = Colours.ALWAYS;
-                        default -> {
-                            return "'" + value + "' is not plain, color or color-always";
-                        }
-                    }
-                }
+                case "-D", "--display" -> preferences = preferences.with(Preference.OUTPUT, value);
+                case "-o", "--opt" -> preferences = preferences.with(value);
                 default -> {
                     var parsed = Durations.parse(value);
                     if (parsed.isEmpty() || !parsed.get().isPositive()

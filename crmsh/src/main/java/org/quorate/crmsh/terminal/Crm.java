@@ -3,9 +3,9 @@ package org.quorate.crmsh.terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.ExitStatus;
+import org.quorate.crmsh.commands.RootLevel;
 import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.Shell;
 import org.quorate.crmsh.language.Lexer;
@@ -84,24 +84,25 @@ public final class Crm {
                 status = shell.run(Lexer.words(line.words()));
             }
             if (!isOneShot || shell.isBelowRoot()) {
-                status = status
-                        .and(shell.runAll(session.read(line.script().isEmpty() ? "-" : line.script())));
+                status = status.and(shell.runFile(line.script().isEmpty() ? "-" : line.script()));
             }
             return status.and(shell.leave());
         }
     }
 
-    /** Whatever follows is for the shadow CIB that {@code -c} names. */
+    /** Selects the shadow CIB of {@code -c} and the history source of {@code -H}. */
     static ExitStatus useShadow(CommandLine line, Shell shell) {
-        return line.shadow().isEmpty()
+        var status = line.shadow().isEmpty()
                 ? ExitStatus.DONE
                 : shell.run(Lexer.words(List.of("cib", "use", line.shadow())));
+        return line.history().isEmpty()
+                ? status
+                : status.and(shell.run(Lexer.words(List.of("history", "source", line.history()))));
     }
 
     /** A level alone, as in {@code crm configure}, asks for a prompt there. */
     private static boolean isLevel(List<String> words) {
-        return words.size() == 1 && org.quorate.crmsh.commands.RootLevel.LEVELS
-                .contains(words.getFirst().toLowerCase(Locale.ROOT));
+        return words.size() == 1 && RootLevel.isLevel(words.getFirst());
     }
 
     private static String version() {

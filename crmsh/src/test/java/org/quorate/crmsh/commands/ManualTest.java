@@ -8,29 +8,38 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.crmsh.client.DaemonPlace;
 
 class ManualTest {
 
-    private static final Set<String> CONTROLS = Set.of("help", "cd", "up", "ls", "quit", "cib", "cluster",
-            "configure", "import", "node", "ra",
-            "resource");
+    private static final Set<String> CONTROLS = Set.of("help", "cd", "up", "ls", "quit");
 
     private final Transcript screen = new Transcript();
     private final Shell shell = new Shell(new Session(screen, Options.NONE,
             DaemonPlace.find(Optional.empty(), Optional.of(Path.of("/none")), Map.of())));
 
+    static Stream<String> levels() {
+        return Stream.concat(Stream.of(""), RootLevel.LEVELS.stream());
+    }
+
+    private List<Command> described(String level) {
+        return (level.isEmpty() ? shell.root() : shell.level(level)).commands().stream()
+                .filter(command -> command.advice().isEmpty()).toList();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"", "cib", "cluster", "configure", "import", "node", "ra", "resource"})
+    @MethodSource("levels")
     void describesEveryCommandAndNoOther(String level) {
         var commands = new TreeSet<String>();
-        (level.isEmpty() ? shell.root() : shell.level(level)).commands().stream().map(Command::name)
+        described(level).stream().map(Command::name)
                 .forEach(commands::add);
         if (level.isEmpty()) {
             commands.addAll(CONTROLS);
+            commands.addAll(RootLevel.LEVELS);
         }
 
         var sections = new TreeSet<>(new Manual().sections(level).stream().map(Manual.Section::name)
@@ -42,8 +51,8 @@ class ManualTest {
 
     @Test
     void saysOfEveryCommandWhatItsUsageSays() {
-        for (var level : List.of("cib", "cluster", "import", "node", "ra", "resource")) {
-            for (var command : shell.level(level).commands()) {
+        for (var level : RootLevel.LEVELS.stream().filter(name -> !name.equals("configure")).toList()) {
+            for (var command : described(level)) {
                 assertThat(new Manual().sections(level)).extracting(Manual.Section::usage)
                         .contains((command.name() + " " + command.usage()).strip());
             }
