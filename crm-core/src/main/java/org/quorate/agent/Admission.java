@@ -4,15 +4,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What may have to let a node in before it starts something: fence devices that cut nodes off from their
- * storage or network instead of turning them off. Which of them do, their agents say.
+ * The fence devices that may have to unfence a node before it starts a resource. Such devices cut a node off
+ * from storage or network instead of powering it off. Their agents' metadata says which ones do.
  *
- * @param devices those that can fence the node
- * @param cutOffAt when the node was last fenced, as the log tells; {@link Instant#EPOCH} for never
+ * @param devices the devices that can fence the node
+ * @param cutOffAt when the node was last fenced, according to the log; {@link Instant#EPOCH} for never
  */
 public record Admission(List<FenceDevice> devices, Instant cutOffAt) {
 
-    /** For what needs none. */
+    /** For calls that need no unfencing. */
     public static final Admission FREE = new Admission(List.of(), Instant.EPOCH);
 
     public Admission {

@@ -9,9 +9,9 @@ public enum AgentAction {
     START("start"), STOP("stop"), MONITOR("monitor"), PROMOTE("promote"), DEMOTE("demote"), NOTIFY(
             "notify"), MIGRATE_TO("migrate_to"), MIGRATE_FROM(
                     "migrate_from"), META_DATA("meta-data"), VALIDATE_ALL("validate-all"),
-    /** Of agents older than OCF 1.1. */
+    /** The reload action of agents older than OCF 1.1. */
     RELOAD("reload"),
-    /** Of agents that follow OCF 1.1. */
+    /** The reload action of OCF 1.1 agents. */
     RELOAD_AGENT("reload-agent");
 
     private final String word;

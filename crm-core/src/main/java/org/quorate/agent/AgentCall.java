@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 /**
  * One run of an agent.
  *
- * @param resource   OCF_RESOURCE_INSTANCE: the resource's id (anonymous clones: without {@code :n})
+ * @param resource OCF_RESOURCE_INSTANCE: the resource's id (anonymous clones: without {@code :n})
  * @param parameters the instance attributes, exported as OCF_RESKEY_name (OCF_CHECK_LEVEL without the prefix)
- * @param meta       exported as OCF_RESKEY_CRM_meta_name, {@code -} written {@code _}; a recurring monitor
- *                   has {@code interval} in ms here, a probe has none
- * @param timeout    from start to forced kill, in [1 ms, 24 h]
- * @param admission  what may have to let the node in before a start
+ * @param meta exported as OCF_RESKEY_CRM_meta_name, with {@code _} for {@code -}; a recurring monitor has
+ *     {@code interval} in ms here, a probe has none
+ * @param timeout from start to forced kill, in [1 ms, 24 h]
+ * @param admission the devices that may have to unfence the node before a start
  */
 public record AgentCall(String resource, AgentName agent, AgentAction action,
         SortedMap<String, String> parameters,
@@ -50,17 +50,17 @@ public record AgentCall(String resource, AgentName agent, AgentAction action,
         return Collections.unmodifiableSortedMap(new TreeMap<>(map));
     }
 
-    /** Whether it is one run of a monitor that repeats, and no probe. */
+    /** Whether this is a run of a recurring monitor, as opposed to a probe. */
     public boolean isRecurring() {
         return action == AgentAction.MONITOR && meta.containsKey("interval");
     }
 
-    /** The same call, for a node that these devices may have to let in. */
+    /** The same call, with the devices that may have to unfence the node first. */
     public AgentCall after(Admission other) {
         return new AgentCall(resource, agent, action, parameters, meta, timeout, other);
     }
 
-    /** The same call of another action. */
+    /** The same call with another action. */
     public AgentCall as(AgentAction other) {
         return new AgentCall(resource, agent, other, parameters, meta, timeout, admission);
     }

@@ -6,10 +6,10 @@ import java.util.SortedSet;
 /** The agents that this node has. */
 public interface AgentCatalog {
 
-    /** Every agent found, by reading directories; milliseconds. */
+    /** All installed agents. Only reads directories, which takes milliseconds. */
     SortedSet<AgentName> agents();
 
-    /** What the agent says about itself: runs it once (up to 30 s), then answers from memory. */
+    /** The agent's metadata. The first call runs the agent (up to 30 s); later calls use a cache. */
     Lookup metadata(AgentName name);
 
     /** An answer of {@link #metadata}. */
@@ -17,10 +17,10 @@ public interface AgentCatalog {
 
         record Found(AgentMetadata metadata) implements Lookup {}
 
-        /** There is no such agent here; the text names the nearest that there is. */
+        /** The agent is not installed. The text suggests the closest name. */
         record Unknown(String why) implements Lookup {}
 
-        /** It is there, but its meta-data action failed or is not well-formed. */
+        /** The agent is installed, but its meta-data action failed or printed malformed XML. */
         record Unreadable(String why) implements Lookup {}
     }
 }

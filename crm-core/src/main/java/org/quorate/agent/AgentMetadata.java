@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What an agent says about itself (its meta-data action, OCF 1.1 section 5). */
+/** The output of an agent's meta-data action (OCF 1.1, section 5). */
 public record AgentMetadata(AgentName name, String version, String shortText, String longText,
         List<Parameter> parameters, List<Action> actions) {
 
@@ -27,12 +27,12 @@ public record AgentMetadata(AgentName name, String version, String shortText, St
     /**
      * One parameter.
      *
-     * @param type         the content type: string, integer, boolean, time, select, ...
-     * @param defaultValue empty when there is none
-     * @param uniqueGroup  parameters of one group must together differ between resources; empty when it may
-     *                     repeat
-     * @param sameAs       another name of the same parameter: the older one that this one obsoletes, or of a
-     *                     deprecated one its replacement; empty when there is none
+     * @param type the content type: string, integer, boolean, time, select, ...
+     * @param defaultValue empty if there is none
+     * @param uniqueGroup the combined values of a group must be unique across resources; empty if the value
+     *     may repeat
+     * @param sameAs an alias: the name that this parameter obsoletes, or its replacement if it is deprecated;
+     *     empty if there is none
      */
     public record Parameter(String name, String type, String defaultValue, String uniqueGroup,
             Set<Trait> traits,
@@ -61,10 +61,7 @@ public record AgentMetadata(AgentName name, String version, String shortText, St
         }
     }
 
-    /**
-     * One action as advertised, with its hints; zero where the agent gives none. The name may be no OCF
-     * action.
-     */
+    /** An advertised action with its hints, which are zero if absent. The name need not be an OCF action. */
     public record Action(String name, Duration timeout, Duration interval, int depth, String role,
             Set<Condition> conditions) {
 
@@ -78,11 +75,11 @@ public record AgentMetadata(AgentName name, String version, String shortText, St
         }
     }
 
-    /** What a fence agent says of when and where an action is to be run. */
+    /** Flags in a fence agent's metadata that say when and where an action runs. */
     public enum Condition {
-        /** Of {@code on}: run for each node that joins, and not to undo its fencing. */
+        /** For {@code on}: it runs for every node that joins (unfencing), not to undo a fencing. */
         AUTOMATIC,
-        /** Run by the very node that it is about. */
+        /** The action runs on its target node. */
         ON_TARGET
     }
 
@@ -94,7 +91,7 @@ public record AgentMetadata(AgentName name, String version, String shortText, St
         return actions.stream().anyMatch(listed -> listed.name().equals(action.word()));
     }
 
-    /** Whether a node is let in by this fence agent, with {@code on}, as it joins. */
+    /** Whether this fence agent unfences joining nodes with {@code on}. */
     public boolean isUnfencing() {
         return actions.stream().anyMatch(listed -> listed.name().equals(FenceAction.ON.word())
                 && listed.conditions().contains(Condition.AUTOMATIC));
@@ -105,8 +102,8 @@ public record AgentMetadata(AgentName name, String version, String shortText, St
     }
 
     /**
-     * Whether somebody has to set the parameter. Not one that has a default, nor one that the cluster tells a
-     * fence agent with each call; and what is deprecated is asked for by its new name.
+     * Whether the user must set the parameter. That excludes parameters with a default, those that the
+     * cluster passes to a fence agent itself, and deprecated ones (their replacement is required instead).
      */
     public boolean isAsked(Parameter parameter) {
         return parameter.isRequired() && parameter.defaultValue().isEmpty() && !parameter.isDeprecated()
@@ -121,16 +118,15 @@ public record AgentMetadata(AgentName name, String version, String shortText, St
     }
 
     /**
-     * The action that gives it changed parameters while its service goes on: that of OCF 1.1, or the one
-     * before.
+     * The action that applies changed parameters without a restart: reload-agent, or else the older reload.
      */
     public Optional<AgentAction> reload() {
         return Stream.of(AgentAction.RELOAD_AGENT, AgentAction.RELOAD).filter(this::supports).findFirst();
     }
 
     /**
-     * The names of the parameters that {@link #reload} takes. Before OCF 1.1 agents could not say it: those
-     * that need not be unique are taken for such, as by Pacemaker.
+     * The parameters that {@link #reload} can change. Agents before OCF 1.1 cannot declare them. For those,
+     * all non-unique parameters count, as in Pacemaker.
      */
     public SortedSet<String> reloadable() {
         var names = new TreeSet<String>();

@@ -6,17 +6,17 @@ import java.time.Duration;
 public sealed interface AgentOutcome {
 
     /**
-     * The agent ran to its end.
+     * The agent exited.
      *
-     * @param exitReason the last reason that it wrote to stderr, or nothing
-     * @param output     the last 64 KiB of stderr, then of stdout
+     * @param exitReason the last exit reason that it wrote to stderr, or empty
+     * @param output the last 64 KiB of stderr, then of stdout
      */
     record Exited(ExitCode code, String exitReason, String output) implements AgentOutcome {}
 
     /**
-     * It did not end in time, and its process group was killed.
+     * The agent timed out, and its process group was killed.
      *
-     * @param exitReason what kept it, where that is known; else nothing
+     * @param exitReason the cause if known, otherwise empty
      */
     record TimedOut(Duration after, String exitReason, String output) implements AgentOutcome {
 
@@ -28,12 +28,12 @@ public sealed interface AgentOutcome {
     /** There is no such agent on this node. */
     record NotInstalled(String why) implements AgentOutcome {}
 
-    /** It was not run, or was killed before its end because it was cancelled. */
+    /** The agent was not run, or it was cancelled and killed. */
     record CouldNotRun(String why) implements AgentOutcome {}
 
     /**
-     * Whether this tells the cluster nothing new after {@code earlier}: the same kind of end with the same
-     * code, and where that is "degraded" for the same reason.
+     * Whether this outcome is no change from {@code earlier}: it has the same kind and exit code and, if
+     * degraded, the same reason.
      */
     default boolean repeats(AgentOutcome earlier) {
         return switch (this) {
@@ -45,7 +45,7 @@ public sealed interface AgentOutcome {
         };
     }
 
-    /** The same end with another reason; what did not run to an end has its reason already. */
+    /** The same outcome with another exit reason. An agent that could not run keeps its reason. */
     default AgentOutcome because(String why) {
         return switch (this) {
             case Exited(var code, _, var output) -> new Exited(code, why, output);
@@ -54,17 +54,14 @@ public sealed interface AgentOutcome {
         };
     }
 
-    /** The resource runs, but an operator should look: for this reason. */
+    /** The same outcome marked as degraded: the resource runs, but needs an operator's attention. */
     default AgentOutcome degraded(String why) {
         return this instanceof Exited(var code, _, var output)
                 ? new Exited(code.degraded(), why, output)
                 : this;
     }
 
-    /**
-     * What decisions and failcounts see: OCF's word for this end (a timeout is an error, Pacemaker does the
-     * same).
-     */
+    /** The OCF code that decisions and failcounts use. A timeout is an error, as in Pacemaker. */
     default ExitCode code() {
         return switch (this) {
             case Exited(var code, _, _) -> code;

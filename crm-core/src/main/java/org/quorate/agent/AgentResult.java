@@ -6,13 +6,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The end of one run.
+ * The result of one run.
  *
- * @param ticket    as given to {@link AgentRunner#run} or {@link MonitorRunner#repeat}
- * @param startedAt when the agent's process started, or would have: time since boot, on CLOCK_BOOTTIME
- * @param endedAt   when the end was known, on the same clock
- * @param reloadable of a start or a reload: the parameters that the agent can be given anew while its
- *                   service goes on
+ * @param ticket as given to {@link AgentRunner#run} or {@link MonitorRunner#repeat}
+ * @param startedAt when the agent's process started, or would have, on CLOCK_BOOTTIME
+ * @param endedAt when its end was seen, on the same clock
+ * @param reloadable after a start or reload, the parameters that can change without a restart
  */
 public record AgentResult(long ticket, AgentOutcome outcome, Duration startedAt, Duration endedAt,
         SortedSet<String> reloadable) {

@@ -8,11 +8,11 @@ package org.quorate.agent;
 public interface AgentRunner {
 
     /**
-     * Starts the call as soon as the limits allow; returns at once. A stop or demote first ends all recurring
-     * monitors of the resource, as {@link MonitorRunner#cancel} does, and kills one that runs: they are to be
-     * given again after it. A full queue ends the ticket with {@link AgentOutcome.CouldNotRun}.
+     * Queues the call and returns at once. It starts as soon as the limits allow. A stop or demote first
+     * cancels all recurring monitors of the resource, like {@link MonitorRunner#cancel}; the caller must
+     * register them again afterwards. If the queue is full, the result is {@link AgentOutcome.CouldNotRun}.
      *
-     * @param ticket the caller's number for this run; not one that is still open
+     * @param ticket the caller's id for this run; must not be in use
      */
     void run(long ticket, AgentCall call);
 

@@ -1,17 +1,17 @@
 package org.quorate.agent;
 
-/** Where this node tells the cluster what it has found: its transient attributes. From any thread. */
+/** Publishes this node's transient attributes to the cluster. Thread-safe. */
 @FunctionalInterface
 public interface Bulletin {
 
-    /** Read by nobody, for an executor outside a cluster. */
+    /** Discards all values, for an executor outside a cluster. */
     Bulletin NONE = (_, _) -> {};
 
     /**
-     * Says what an attribute is to be from now on; returns at once. It is offered to the cluster until that
-     * has agreed, in every life of this node; what it is already costs nothing.
+     * Sets an attribute and returns at once. In every life of this node, the value is submitted until the
+     * cluster has agreed on it. Setting an unchanged value costs nothing.
      *
-     * @param value an empty one removes it
+     * @param value empty to remove the attribute
      */
     void say(String attribute, String value);
 }

@@ -9,7 +9,7 @@ import org.quorate.model.Durations;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 
-/** Looks whether a fence device can do what it is configured for: which nodes, when, and told how. */
+/** Validates the configuration of a fence device: its targets, its delays and its parameter values. */
 final class DeviceCheck {
 
     private static final String HOSTS = "name the nodes that it fences, as pcmk_host_list=n1";
@@ -44,7 +44,7 @@ final class DeviceCheck {
         device.parameters().forEach((name, value) -> {
             if (!name.startsWith("pcmk_") && FenceDevice.isMoreThanALine(name, value)) {
                 problems.add(new Problem(path(name),
-                        "has more than one line, and a fence agent is told one for each parameter"));
+                        "has more than one line, but a fence agent reads one line per parameter"));
             }
         });
     }
@@ -66,7 +66,7 @@ final class DeviceCheck {
         }
     }
 
-    /** Whether the agent can do without being told a node, and cannot say which there are. */
+    /** Whether the agent requires no target and cannot list any. */
     private boolean isForOneMachine() {
         return !metadata.supports(FenceAction.LIST) && device.parameter("pcmk_host_argument").isEmpty()
                 && metadata.parameters().stream().noneMatch(parameter -> parameter.isRequired()

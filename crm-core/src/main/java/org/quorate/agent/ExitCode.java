@@ -27,7 +27,7 @@ public enum ExitCode {
         return text;
     }
 
-    /** Whether the resource runs, and needs nothing done to it. */
+    /** Whether the resource runs and needs no recovery. */
     public boolean isWell() {
         return switch (this) {
             case OK, PROMOTED, DEGRADED, DEGRADED_PROMOTED -> true;
@@ -37,12 +37,12 @@ public enum ExitCode {
         };
     }
 
-    /** Whether it runs, and yet an operator should look. */
+    /** Whether the resource runs but needs an operator's attention. */
     public boolean isDegraded() {
         return this == DEGRADED || this == DEGRADED_PROMOTED;
     }
 
-    /** The same with a warning, where the resource runs. */
+    /** The degraded variant of a running code. Other codes stay unchanged. */
     public ExitCode degraded() {
         return switch (this) {
             case OK -> DEGRADED;

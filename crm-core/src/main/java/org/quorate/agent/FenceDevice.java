@@ -11,16 +11,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A configured fence device: a resource of class stonith. Which nodes it can fence and under which name it
- * knows them follows Pacemaker's {@code pcmk_*} parameters (pacemaker-fenced(7)); names of nodes are compared
- * without regard to case, as there.
+ * A configured fence device: a resource of class stonith. Pacemaker's {@code pcmk_*} parameters say which
+ * nodes it can fence and what it calls them (pacemaker-fenced(7)). Node names are case-insensitive, as in
+ * Pacemaker.
  *
- * @param agent the fence agent's file name, as {@code fence_ipmilan}
+ * @param agent the fence agent's file name, such as {@code fence_ipmilan}
  */
 public record FenceDevice(String id, String agent, SortedMap<String, String> parameters) {
 
     private static final String HOST_CHECK = "pcmk_host_check";
-    /** Between the pairs of a map; one behind a backslash belongs to a name. */
+    /** Separates the pairs of a map, unless escaped with a backslash. */
     private static final String PAIRS = "(?<!\\\\)[;\\s]+";
     private static final String SIDES = "(?<!\\\\)[:=]";
 
@@ -31,10 +31,7 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
         }
     }
 
-    /**
-     * {@code action=off}, of those who know fence agents from elsewhere, is said for reboot here: {@code
-     * pcmk_reboot_action=off}.
-     */
+    /** Translates the fence agents' own {@code action=off} into {@code pcmk_reboot_action=off}. */
     private static SortedMap<String, String> withActions(SortedMap<String, String> parameters) {
         var all = new TreeMap<>(parameters);
         var action = all.getOrDefault("action", "").toLowerCase(Locale.ROOT);
@@ -47,7 +44,9 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
         return all;
     }
 
-    /** What cannot be said to an agent, which is told one line for each parameter. */
+    /**
+     * Describes the first parameter that cannot be passed, because the agent reads one line per parameter.
+     */
     public Optional<String> untellable() {
         return parameters.entrySet().stream()
                 .filter(entry -> !entry.getKey().startsWith("pcmk_") && isMoreThanALine(entry.getKey(),
@@ -146,7 +145,7 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
                 .orElseGet(() -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
     }
 
-    /** What stands for each node in a map such as {@code n1:1;n2:2,3}. */
+    /** Parses a map from node to value, such as {@code n1:1;n2:2,3}. */
     static SortedMap<String, String> pairs(String text) {
         var map = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         for (var pair : words(text, PAIRS)) {
@@ -158,7 +157,7 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
         return map;
     }
 
-    /** The first word of such a map that is no pair. */
+    /** The first word of such a map that is not a pair. */
     static Optional<String> unpaired(String text) {
         return words(text, PAIRS).stream().filter(pair -> {
             var sides = pair.split(SIDES, 2);

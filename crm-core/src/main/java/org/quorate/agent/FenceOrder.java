@@ -4,12 +4,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What several fence devices do to one node together; mostly it is one device. The node is fenced when each
- * has done its part.
+ * A request to fence one node, usually with one device. With several devices, all must succeed.
  *
  * @param devices in the order in which they act; at least one
- * @param timeout for what one device does, where its own parameters say nothing else
- * @param delay   before the first one acts, beside what each device waits by itself
+ * @param timeout per device, unless its parameters override it
+ * @param delay before the first device acts, in addition to each device's own delay
  */
 public record FenceOrder(List<FenceDevice> devices, FenceAction action, String target, Duration timeout,
         Duration delay) {
@@ -17,11 +16,11 @@ public record FenceOrder(List<FenceDevice> devices, FenceAction action, String t
     public FenceOrder {
         devices = List.copyOf(devices);
         if (devices.isEmpty()) {
-            throw new IllegalArgumentException("no device is to fence " + target);
+            throw new IllegalArgumentException("no device was given to fence " + target);
         }
     }
 
-    /** One device's part in it. */
+    /** The call to one of the devices. */
     public FenceCall call(FenceDevice device, FenceAction part) {
         return new FenceCall(device, part, target, timeout);
     }

@@ -17,7 +17,7 @@ public sealed interface FenceOutcome {
 
     record NotInstalled(String why) implements FenceOutcome {}
 
-    /** The same end in the words of resource agents. */
+    /** The equivalent outcome of a resource agent. */
     default AgentOutcome asOfAgent() {
         return switch (this) {
             case Done(var output) -> new AgentOutcome.Exited(ExitCode.OK, "", output);

@@ -6,12 +6,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What goes to a fence agent's stdin (agent API; which keys Pacemaker sends: its fenced, "stonith action
- * create").
+ * Builds a fence agent's stdin, as the fence agent API defines it. The keys are those that Pacemaker's fencer
+ * sends ("stonith action create").
  */
 public final class FenceRequest {
 
-    /** The agent's parameters that each call sets by itself, so that nobody need configure them. */
+    /** The parameters that the cluster sets in each call. Users need not configure them. */
     static final Set<String> SET_BY_CLUSTER = Set.of("action", "nodename", "plug", "port");
 
     private FenceRequest() {}
@@ -38,7 +38,7 @@ public final class FenceRequest {
         return text.toString();
     }
 
-    /** {@code pcmk_reboot_action=off} and the like replace the word. */
+    /** The action to send. {@code pcmk_reboot_action=off} and similar parameters override it. */
     private static String actionWord(FenceCall call) {
         var word = call.action().word();
         return call.device().parameter("pcmk_" + word.replace('-', '_') + "_action").orElse(word);

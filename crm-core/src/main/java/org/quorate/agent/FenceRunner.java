@@ -7,8 +7,8 @@ package org.quorate.agent;
 public interface FenceRunner {
 
     /**
-     * Starts the request; returns at once. A device does as many things at once as its {@code
-     * pcmk_action_limit} says, one unless it is set.
+     * Starts the request and returns at once. {@code pcmk_action_limit} (default 1) limits the concurrent
+     * actions of a device.
      */
     void fence(long ticket, FenceOrder order);
 

@@ -3,16 +3,16 @@ package org.quorate.agent;
 import java.time.Duration;
 
 /**
- * Repeats monitors. Each runs first one interval after it was given, at most 500 ms, then one interval after
- * it last ended. The first outcome is reported, then only a change: an outcome that
- * {@link AgentOutcome#repeats} the last one reported is not.
+ * Runs recurring monitors. The first run comes after one interval, but within 500 ms. Each later run comes
+ * one interval after the previous one ended. The first outcome is reported, and then only changes (see
+ * {@link AgentOutcome#repeats}).
  */
 public interface MonitorRunner {
 
     /**
-     * Begins to repeat a monitor; returns at once.
+     * Starts a recurring monitor and returns at once.
      *
-     * @param ticket   the caller's number for this monitor, carried by all its results; not one still open
+     * @param ticket the caller's id for this monitor, included in all its results; must not be in use
      * @param interval in [100 ms, 24 h]
      */
     void repeat(long ticket, AgentCall call, Duration interval);

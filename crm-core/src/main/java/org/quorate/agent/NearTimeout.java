@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Optional;
 import org.quorate.model.Durations;
 
-/** An operation that took most of its timeout fails on a busier day. */
+/** Warns of an operation that used most of its timeout, because it may time out under load. */
 public final class NearTimeout {
 
     private static final int PERCENT = 80;
 
     private NearTimeout() {}
 
-    /** What to tell the operator, with a timeout of twice what it took; empty where enough was left. */
+    /** A warning that suggests twice the measured time as timeout; empty if there was enough margin. */
     public static Optional<String> warning(String operation, Duration took, Duration timeout) {
         return took.toMillis() * 100 < timeout.toMillis() * PERCENT
                 ? Optional.empty()

@@ -1,11 +1,9 @@
 package org.quorate.agent;
 
-/**
- * When a resource is something that nothing but a reset of its machine ends for certain, if not its agent.
- */
+/** The role in which a resource can be stopped for certain only by its agent or by a machine reset. */
 public enum NeedsReset {
 
-    /** Killing ends it, or it may run elsewhere too. */
+    /** Killing its processes stops it, or it may run on several nodes. */
     NEVER,
     /** As soon as it is started. */
     STARTED,

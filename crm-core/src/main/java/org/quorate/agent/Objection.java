@@ -3,13 +3,13 @@ package org.quorate.agent;
 /** Why a node could not run a resource as it is defined. */
 public record Objection(String resource, Kind kind, String why) {
 
-    /** Who objects. */
+    /** The kind of problem. */
     public enum Kind {
-        /** The node: it has no such agent. */
+        /** The agent is not installed on the node. */
         NO_AGENT,
-        /** The agent, by its {@code validate-all}. */
+        /** The agent's {@code validate-all} failed. */
         INVALID,
-        /** Nobody: the agent did not answer. */
+        /** The agent did not answer. */
         UNANSWERED
     }
 }

@@ -15,16 +15,16 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.model.Secrets;
 import org.quorate.model.Suggestion;
 
-/** Compares a primitive with what its agent says about itself. */
+/** Validates a primitive against its agent's metadata. */
 public final class PrimitiveCheck {
 
     /** Actions that every agent has to know, listed or not (OCF 1.1, section 4). */
     private static final Set<String> ALWAYS = Set.of("start", "stop", "monitor");
 
-    /** By which agents built on ocf-shellfuncs write down what they do. */
+    /** The parameters that turn on tracing in agents built on ocf-shellfuncs. */
     private static final Set<String> TRACING = Set.of("trace_ra", "trace_dir");
 
-    /** Extra parameters of operations that are no parameters of the agent. */
+    /** Operation parameters that the agent does not declare. */
     private static final Set<String> OPERATION_EXTRAS = Set.of("OCF_CHECK_LEVEL", "depth");
 
     private final Primitive primitive;
@@ -33,7 +33,7 @@ public final class PrimitiveCheck {
     private final List<Problem> warnings = new ArrayList<>();
     private final Set<String> known = new TreeSet<>();
 
-    /** What was found: problems forbid the primitive, warnings do not. */
+    /** The result. Problems reject the primitive; warnings do not. */
     public record Findings(List<Problem> problems, List<Problem> warnings) {
 
         public Findings {
@@ -88,7 +88,9 @@ public final class PrimitiveCheck {
         }
     }
 
-    /** What the daemon will read by itself; what is missing was said already. */
+    /**
+     * Validates the parameters of a check, which the daemon reads itself. Missing ones are already reported.
+     */
     private void settings() {
         var given = new TreeMap<String, String>();
         primitive.params().forEach(set -> set.values().forEach(given::putIfAbsent));
@@ -107,7 +109,7 @@ public final class PrimitiveCheck {
         }
     }
 
-    /** Whether the agent is told the node by this name. */
+    /** Whether this parameter passes the target node to the fence agent. */
     private boolean isHostArgument(String parameter) {
         return primitive.isFenceDevice() && primitive.params().stream()
                 .anyMatch(set -> parameter.equals(set.values().get("pcmk_host_argument")));
@@ -131,7 +133,7 @@ public final class PrimitiveCheck {
         }
     }
 
-    /** What a plugin's help names need not be all that it takes; short options are not listed at all. */
+    /** Only warns for a Nagios plugin: its help may be incomplete, and short options are never listed. */
     private void unknown(String path, String name) {
         boolean isPlugin = primitive.agent().standard().equals("nagios");
         if (!isPlugin || name.length() > 1) {

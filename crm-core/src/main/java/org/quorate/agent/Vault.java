@@ -2,15 +2,15 @@ package org.quorate.agent;
 
 import java.util.Optional;
 
-/** Seals values that only the nodes of the cluster are to read. From any thread; returns at once. */
+/** Seals (encrypts) values that only the cluster's nodes may read. Thread-safe and non-blocking. */
 public interface Vault {
 
-    /** One that opens nothing, for an executor outside a cluster. */
+    /** A vault without a key, for an executor outside a cluster. */
     Vault NONE = new Vault() {
 
         @Override
         public String seal(String value) {
-            throw new IllegalStateException("there is no cluster that could open it again");
+            throw new IllegalStateException("cannot seal a value outside a cluster");
         }
 
         @Override
@@ -19,9 +19,9 @@ public interface Vault {
         }
     };
 
-    /** The value as it may stand in the configuration; another text each time, also of equal values. */
+    /** Encrypts a value for the configuration. Equal values give a different text each time. */
     String seal(String value);
 
-    /** What was sealed; empty when nothing was, or in another cluster, or when it was changed since. */
+    /** Decrypts a value. Empty if it is not sealed, was sealed in another cluster, or was altered. */
     Optional<String> open(String sealed);
 }

@@ -5,43 +5,42 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The watchdog of this machine, which resets it unless it is told in time that all is well: for what no kill
- * ends, such as a promoted device. All methods are safe on any thread and do not wait.
+ * This machine's watchdog, which resets the machine unless it is fed in time. It covers resources that
+ * killing does not stop, such as a promoted device. All methods are thread-safe and non-blocking.
  */
 public interface Watchdog {
 
-    /** What came of the wish to arm it. */
+    /** The result of arming. */
     sealed interface Arming {
 
-        /** It runs. */
+        /** The watchdog is armed. */
         record Armed() implements Arming {}
 
-        /** It does not, and nothing that relies on it may begin. */
+        /** The watchdog is not armed. Nothing that relies on it may start. */
         record Refused(String why) implements Arming {}
     }
 
     /**
-     * How long before the reset that {@link #resetBy} sets a later one must be set, at the least: twice the
-     * timeout that the driver reports, and what the reset takes. Empty where this machine has no watchdog to
-     * rely on.
+     * How long in advance a deadline must be extended to avoid the reset: twice the driver's timeout, plus
+     * the time that the reset takes. Empty if this machine has no usable watchdog.
      */
     Optional<Duration> notice();
 
     /**
-     * Whenever the lease is extended, and before {@link #arm}: while it is armed this machine will have been
-     * reset by then, unless a later time is set {@link #notice} before.
+     * Sets the deadline. While armed, the machine will have been reset by then, unless a later deadline is
+     * set at least {@link #notice} in advance. Call it before {@link #arm} and on every lease extension.
      *
-     * @param bootNanos the end of the lease and the isolation budget, in time since boot, suspend included
+     * @param bootNanos the end of the lease plus the isolation budget, in time since boot including suspend
      */
     void resetBy(long bootNanos);
 
     /**
-     * Arms it, before something begins that relies on it; it may be armed already.
+     * Arms the watchdog, if it is not armed yet. Call it before starting anything that relies on it.
      *
-     * @param told is told once, from any thread, within 5 s
+     * @param told receives the result once, on any thread, within 5 s
      */
     void arm(Consumer<Arming> told);
 
-    /** Nothing relies on it any more: all that did has been demoted or stopped, and said so. */
+    /** Disarms the watchdog. Every resource that relied on it must have confirmed its demotion or stop. */
     void disarm();
 }

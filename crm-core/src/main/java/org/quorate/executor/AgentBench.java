@@ -20,12 +20,12 @@ import org.quorate.executor.systemd.SystemdUnits;
 import org.quorate.model.Durations;
 
 /**
- * Runs agents of this machine for a person who waits for them, as a daemon would and without one: in a folder
- * of its own, where they find no cluster to call back. One thread, but for {@link #close}.
+ * Runs local agents interactively, as the daemon would but without one. They run in a temporary folder, where
+ * they find no cluster to call back. Single-threaded, except for {@link #close}.
  */
 public final class AgentBench implements AutoCloseable {
 
-    /** No process ends with it. */
+    /** Not a valid exit status. */
     private static final int NO_STATUS = -1;
     /** How agents log an error (ocf_log of resource-agents). */
     private static final Pattern ERROR = Pattern.compile("(?m)^.*\\bERROR: (.+)$");
@@ -44,7 +44,7 @@ public final class AgentBench implements AutoCloseable {
     private final SystemdUnits units = SystemdUnits.ofThisMachine();
     private final AgentRun run = new AgentRun();
 
-    /** @param described as agents are to describe themselves: their defaults may lie in its folders */
+    /** @param described the settings for meta-data calls, because defaults may refer to the real folders */
     private AgentBench(Path folder, ExecutorSettings settings, ExecutorSettings described)
             throws IOException {
         this.folder = folder;
@@ -77,7 +77,7 @@ public final class AgentBench implements AutoCloseable {
         return new ExecutorSettings(folders, folder.getFileName().toString(), 1, Tracking.CGROUPS);
     }
 
-    /** From now on agents find the daemon that listens there, and what they tell it counts. */
+    /** Connects agents to the daemon at this socket. Their calls then affect the cluster. */
     public void reach(Path socket) throws IOException {
         var link = folder.resolve("run/quorate.sock");
         Files.deleteIfExists(link);
@@ -88,7 +88,7 @@ public final class AgentBench implements AutoCloseable {
         return catalog;
     }
 
-    /** Runs it; an init script's answer is the very number that it ends with. */
+    /** Runs the call. For an init script, the answer has the raw exit status. */
     public TriedAgent.Answer ask(AgentCall call) {
         var status = new int[]{NO_STATUS};
         boolean isScript = Set.of("lsb", "service").contains(call.agent().standard());
@@ -106,7 +106,7 @@ public final class AgentBench implements AutoCloseable {
         };
     }
 
-    /** Its reason, and the errors that it logged before, which often tell more. */
+    /** The exit reason, preceded by the logged errors, which often say more. */
     private static String said(String reason, String output) {
         var said = new ArrayList<String>();
         ERROR.matcher(output).results().map(line -> line.group(1).strip()).distinct()
@@ -117,8 +117,8 @@ public final class AgentBench implements AutoCloseable {
     }
 
     /**
-     * SIGKILL to the processes of a resource; returns how many there were. Waits until they have been
-     * collected, up to 10 s: before, an agent that asks for them with {@code kill -0} finds them.
+     * Sends SIGKILL to a resource's processes and returns their number. Waits up to 10 s until they are
+     * reaped, because an agent's {@code kill -0} still finds zombies.
      */
     public int kill(String resource) {
         var pids = processes.find(resource);
@@ -126,12 +126,12 @@ public final class AgentBench implements AutoCloseable {
         long deadline = System.nanoTime() + COLLECTION.toNanos();
         while (pids.stream().anyMatch(pid -> ProcessTable.stat(pid).isPresent())
                 && System.nanoTime() < deadline && run.pause(LOOK)) {
-            // Whoever inherited them takes its time.
+            // Wait for their new parent to reap them.
         }
         return killed;
     }
 
-    /** The processes of a resource that do not end by themselves at once, each as {@code PID (NAME)}. */
+    /** The resource's processes that still run after a short wait, each as {@code PID (NAME)}. */
     public List<String> running(String resource) {
         var found = processes.find(resource);
         long deadline = System.nanoTime() + LAST_STEPS.toNanos();
@@ -152,7 +152,7 @@ public final class AgentBench implements AutoCloseable {
         try (var files = Files.walk(folder)) {
             files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
         } catch (IOException e) {
-            // What the last agent is still writing goes with the next start of the machine.
+            // Files that an agent is still writing disappear at the next boot.
         }
     }
 }

@@ -6,17 +6,17 @@ import org.quorate.agent.AgentCall;
 import org.quorate.model.AgentName;
 
 /**
- * The environment of an agent, all of it: nothing is inherited from the daemon (OCF 1.1 section 3, and what
- * Pacemaker's executor adds). No HA_LOGFACILITY, so that agents log to stderr and fork no logger for each
- * message.
+ * The complete environment of an agent: OCF 1.1 section 3, plus what Pacemaker's executor adds. Nothing is
+ * inherited from the daemon. HA_LOGFACILITY is unset, so agents log to stderr instead of forking a logger for
+ * each message.
  */
 final class AgentEnvironment {
 
     static final String RESOURCE_MARK = "QUORATE_RESOURCE";
     static final String NODE_MARK = "QUORATE_NODE";
-    /** The control group that the process enters before it becomes the agent. */
+    /** The control group that the process enters before it executes the agent. */
     static final String CGROUP = "QUORATE_CGROUP";
-    /** The soft limit of open files that the process takes before it becomes the agent. */
+    /** The soft limit of open files that the process sets before it executes the agent. */
     static final String OPEN_FILES = "QUORATE_OPEN_FILES";
     /** Promotion scores go through {@code crm_attribute -p} from 3.10.0 on. */
     private static final String FEATURE_SET = "3.19.0";

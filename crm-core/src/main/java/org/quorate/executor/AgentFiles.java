@@ -13,14 +13,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.model.AgentName;
 
-/** Which file an agent is. Provider {@code quorate} is looked for in our own folder only. */
+/** Finds the file of an agent. Provider {@code quorate} is searched only in our own folder. */
 final class AgentFiles {
 
     private static final String OURS = "quorate";
     private static final Path PACKAGED_UNITS = Path.of("/usr/lib/systemd/system");
     private static final String SERVICE = ".service";
 
-    /** Those that a node may run. */
+    /** The supported standards. */
     static final List<String> STANDARDS = List.of("heartbeat", "lsb", "nagios", "ocf", "service", "stonith",
             "systemd");
 
@@ -44,7 +44,7 @@ final class AgentFiles {
         };
     }
 
-    /** Whether systemd is asked to run it: a service that has an init script is run by that. */
+    /** Whether systemd runs it. For class service, an init script takes precedence. */
     boolean isUnit(AgentName name) {
         return name.standard().equals("systemd")
                 || (name.standard().equals("service") && path(name).isEmpty());
@@ -66,7 +66,7 @@ final class AgentFiles {
         return settings.folders().etc().resolve("init.d");
     }
 
-    /** Heartbeat took an init script where it had none of its own. */
+    /** Falls back to an init script, as Heartbeat did. */
     private Path heartbeatScript(String type) {
         var own = heartbeatScripts().resolve(type);
         var other = initScripts().resolve(type);

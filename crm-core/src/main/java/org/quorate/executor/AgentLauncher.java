@@ -19,7 +19,7 @@ import org.quorate.agent.Vault;
 import org.quorate.model.AgentName;
 import org.quorate.model.Durations;
 
-/** Runs an agent on the caller's thread, which waits for its end. */
+/** Runs an agent and blocks until it ends. */
 final class AgentLauncher {
 
     private static final String HEARTBEAT = "heartbeat";
@@ -50,7 +50,7 @@ final class AgentLauncher {
         return run(call, run, _ -> {});
     }
 
-    /** @param status told the very number that the agent ended with, where it did */
+    /** @param status receives the raw exit status, if the agent exited */
     AgentOutcome run(AgentCall call, AgentRun run, IntConsumer status) {
         return switch (call.agent().standard()) {
             case "ocf" -> run(call, run, List.of(call.action().word()), status);
@@ -99,7 +99,7 @@ final class AgentLauncher {
         };
     }
 
-    /** What a program of this node answers; nothing where it cannot be run. */
+    /** The output of a local command; empty if it cannot be run. */
     String ask(List<String> question, Duration timeout, AgentRun run) {
         return switch (command(question, timeout, run)) {
             case Ended.Ran(_, var out, var error) -> out + error;
@@ -119,14 +119,14 @@ final class AgentLauncher {
         return launch(new AgentProcess.Spawn(command, all, ""), timeout, run, AgentOutput.KEPT);
     }
 
-    /** What is left of a run. */
+    /** The result of a run. */
     sealed interface Ended {
 
         record Ran(AgentProcess.End end, String out, String error) implements Ended {}
 
         record NotStarted(String why) implements Ended {}
 
-        /** In words; empty where it ended with 0. */
+        /** Describes the failure; empty for exit status 0. */
         default Optional<String> failure(Duration timeout) {
             return switch (this) {
                 case Ran(AgentProcess.End.Exited(int status), var out, var error) -> {
@@ -141,7 +141,7 @@ final class AgentLauncher {
         }
     }
 
-    /** Runs any command in the way of agents; keeps {@code kept} bytes of its output. */
+    /** Runs any command like an agent, and keeps {@code kept} bytes of its output. */
     Ended launch(AgentProcess.Spawn spawn, Duration timeout, AgentRun run, int kept) {
         if (run.isCancelled()) {
             return new Ended.NotStarted("cancelled");
@@ -168,7 +168,7 @@ final class AgentLauncher {
         }
     }
 
-    /** What an OCF agent says about itself; it is no resource's, so it carries no resource's mark. */
+    /** Runs an OCF agent's meta-data action. The process carries no resource mark. */
     Ended metadata(AgentName agent, Path file, Duration timeout) {
         var variables = new TreeMap<>(environment.common());
         environment.ocf(variables, agent.type(), agent);
@@ -177,7 +177,7 @@ final class AgentLauncher {
                 AgentOutput.LONGEST);
     }
 
-    /** What a plugin says of itself. */
+    /** Runs a Nagios plugin with --help. */
     Ended help(Path file, Duration timeout) {
         return launch(new AgentProcess.Spawn(List.of(file.toString(), "--help"), environment.common(), ""),
                 timeout, new AgentRun(), AgentOutput.LONGEST);
@@ -208,7 +208,7 @@ final class AgentLauncher {
         return new AgentOutcome.Exited(meaning, reason(call, meaning, status, error), error + out);
     }
 
-    /** What it gave as its reason; else how it really ended, and the last that it said of it. */
+    /** The agent's exit reason. Without one, its raw status and the last line of its stderr. */
     private static String reason(AgentCall call, ExitCode meaning, int status, String error) {
         var reason = AgentOutput.exitReason(error);
         if (!reason.isEmpty()) {

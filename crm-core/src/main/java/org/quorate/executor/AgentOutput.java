@@ -11,23 +11,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one run writes to stdout or stderr: a file on tmpfs, so that a service which inherits it can neither
- * block nor die of SIGPIPE (docs/decisions/0021). Keeps the last bytes; used by one thread.
+ * Captures stdout or stderr of one run, and keeps the last bytes. It uses a file on tmpfs, so a service that
+ * inherits it can neither block nor die of SIGPIPE (docs/design/executor.md). Not thread-safe.
  */
 final class AgentOutput {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentOutput.class);
     static final String REASON_PREFIX = "ocf-exit-reason:";
-    /** What is kept of a stream of an operation, in bytes. */
+    /** The bytes kept of each output stream of an operation. */
     static final int KEPT = 64 * 1024;
-    /** A longer file is cut while its agent runs; in bytes. */
+    /** The size in bytes above which the file is truncated while its agent runs. */
     static final int LONGEST = 1024 * 1024;
 
     private final Path file;
     private final int kept;
     private byte[] earlier = {};
 
-    /** Of the stream, {@code kept} bytes are kept: at most {@link #LONGEST}. */
+    /** Keeps the last {@code kept} bytes, at most {@link #LONGEST}. */
     AgentOutput(Path file, int kept) {
         this.file = file;
         this.kept = kept;
@@ -37,13 +37,13 @@ final class AgentOutput {
         return file;
     }
 
-    /** Makes the file, which may come to hold secrets: nobody but its owner reads it, whatever the umask. */
+    /** Creates the file. It may hold secrets, so only its owner can read it, whatever the umask. */
     void create() throws IOException {
         Files.createFile(file,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    /** Cuts a file that grew too long; its writers append, so they go on at its new beginning. */
+    /** Truncates an oversized file. Its writers append, so they continue at the start. */
     void bound() {
         if (file.toFile().length() > LONGEST) {
             earlier = tail();
@@ -56,10 +56,7 @@ final class AgentOutput {
         return new String(tail(), StandardCharsets.UTF_8);
     }
 
-    /**
-     * Forgets the file, unless something that was started still writes to it: then {@link LeftOutput} looks
-     * after it.
-     */
+    /** Deletes the file. If a started service still writes to it, {@link LeftOutput} takes over. */
     void close() {
         if (!Posix.hasWriter(file)) {
             delete(file);

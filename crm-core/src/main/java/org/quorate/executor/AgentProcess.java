@@ -14,17 +14,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One process in a session, hence process group, of its own: {@code setsid} replaces itself, as the child of
- * a Java process leads no group, so pid, group and session are one number and {@link #kill} reaches all that
- * it started and did not detach. A few words of shell set the umask, write down who it is for {@link
- * OrphanAgents}, and replace themselves too.
+ * A process in its own session and process group. A child of the JVM is not a group leader, so {@code setsid}
+ * does not fork, and pid, group and session are equal. {@link #kill} therefore reaches every descendant that
+ * did not detach. A short shell prologue sets the umask, records the process for {@link OrphanAgents}, and
+ * executes the command.
  */
 final class AgentProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentProcess.class);
-    /** How long a killed process may take to go before we stop waiting for it. */
+    /** How long to wait for a killed process to exit. */
     private static final Duration DEATH = Duration.ofSeconds(5);
-    /** How often the output of a running process is kept short. */
+    /** How often the output size of a running process is checked. */
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final String PROLOGUE = "umask 026; read -r stat </proc/self/stat; "
             + "{ echo \"$stat\" >\"$0\"; "
@@ -32,7 +32,7 @@ final class AgentProcess {
             + "[ -z \"$QUORATE_OPEN_FILES\" ] || ulimit -S -n \"$QUORATE_OPEN_FILES\"; "
             + "unset stat QUORATE_OPEN_FILES; exec \"$@\"";
     private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
-    /** The variables that a shell would drop travel under names with this beginning, as NAME=VALUE. */
+    /** The prefix of variables that carry, as NAME=VALUE, the variables that a shell would drop. */
     private static final String PACKED = "QUORATE_VARIABLE_";
     private static final String UNPACK = "for (grep { /^" + PACKED + "/ } keys %ENV) "
             + "{ my ($name, $value) = split /=/, delete $ENV{$_}, 2; $ENV{$name} = $value } "
@@ -68,7 +68,7 @@ final class AgentProcess {
         this.outputs = outputs;
     }
 
-    /** Starts it; {@code record} is the file that names it for as long as it runs. */
+    /** Starts the process. The file {@code record} identifies it while it runs. */
     static AgentProcess start(Spawn spawn, Path record, Path folder, List<AgentOutput> outAndErr)
             throws IOException {
         for (var output : outAndErr) {
@@ -91,8 +91,8 @@ final class AgentProcess {
     }
 
     /**
-     * A shell drops variables that it could not name itself, such as {@code OCF_RESKEY_admin-password}; Perl
-     * gives them back. None of them is ever an argument: everybody can read those.
+     * A shell drops variables with invalid names, such as {@code OCF_RESKEY_admin-password}, so Perl restores
+     * them. They are never passed as arguments, which every user can read.
      */
     private static List<String> command(Spawn spawn, Path record, Map<String, String> environment) {
         var command = new ArrayList<>(List.of("setsid", "/bin/sh", "-c", PROLOGUE, record.toString()));
@@ -112,7 +112,7 @@ final class AgentProcess {
         return command;
     }
 
-    /** What fits into a pipe does not wait for its reader; a reader that ended at once is no error. */
+    /** Input that fits into the pipe does not block. A process that exits without reading is not an error. */
     private static void feed(Process process, String input) {
         try (var stdin = process.getOutputStream()) {
             stdin.write(input.getBytes(StandardCharsets.UTF_8));
@@ -136,7 +136,7 @@ final class AgentProcess {
                 if (left <= 0 || cancelled) {
                     kill();
                     if (!process.waitFor(DEATH)) {
-                        LOG.warn("killed, but will not die pid={}", process.pid());
+                        LOG.warn("a killed process does not exit pid={}", process.pid());
                     }
                     return cancelled ? new End.Cancelled() : new End.OutOfTime();
                 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One run from its place in the queue to its end, to hold on to for cancelling it. Safe on any thread. */
+/** A handle for cancelling a queued or running agent. Thread-safe. */
 final class AgentRun {
 
     private @Nullable AgentProcess process;
@@ -23,7 +23,7 @@ final class AgentRun {
         return cancelled;
     }
 
-    /** Waits before there is a process; false when it was cancelled meanwhile. */
+    /** Sleeps before the process starts. Returns false if the run was cancelled. */
     synchronized boolean pause(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         try {

@@ -14,15 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs alert agents, each for one event after the other. Nothing waits for them, and one that hangs holds up
- * no other. Safe on any thread.
+ * Runs alert agents in the background. Each gets its events in order, and one that hangs does not delay the
+ * others. Thread-safe.
  */
 public final class AlertRunner implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertRunner.class);
     private static final String PREFIX = "CRM_alert_";
     private static final int AT_ONCE = 16;
-    /** Agents run with this version of Pacemaker's variables, and refuse to without one. */
+    /** The Pacemaker version whose variables we provide. Agents refuse to run without a version. */
     private static final String VERSION = "2.1.5";
     /** The format of the time is that of date(1). */
     private static final String STAMPED = "CRM_alert_timestamp=$(date -d \"$1\" \"+$2\");"
@@ -52,7 +52,7 @@ public final class AlertRunner implements AutoCloseable {
         if (!turns.submit(Turns.Kind.OPERATION, alert.id() + " " + alert.recipient(),
                 () -> run(alert, variables, at, run))) {
             open.remove(run);
-            LOG.warn("alert {} is not told: {} events wait already", alert.id(), Turns.LONGEST);
+            LOG.warn("alert {} dropped an event: {} events are already queued", alert.id(), Turns.LONGEST);
         }
     }
 

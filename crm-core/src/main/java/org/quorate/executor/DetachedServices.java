@@ -13,14 +13,13 @@ import org.quorate.agent.AgentCall;
 import org.quorate.executor.ProcessTable.Stat;
 
 /**
- * Services that left the session, the marks and the control group of their agent, as those do that it starts
- * through su or runuser: known by its pid files. They are written down where the guardian looks, with their
- * start times, as a number may go to another process later. Safe on any thread, for one agent of a resource
- * at a time.
+ * Tracks services by their pid files. That is needed for those that leave their agent's session, marks and
+ * control group, as with su or runuser. The pids are recorded for the guardian with their start times,
+ * because pids are reused. Thread-safe, if each resource runs one agent at a time.
  */
 final class DetachedServices {
 
-    /** Of the start times in {@code /proc}: USER_HZ, the same on every processor that Java runs on. */
+    /** The unit of start times in {@code /proc}. USER_HZ is the same on every processor that Java runs on. */
     private static final int MS_PER_TICK = 10;
 
     private static final Pattern PID = Pattern.compile("\\d{1,9}");
@@ -44,14 +43,14 @@ final class DetachedServices {
         }
     }
 
-    /** Before an agent runs that may start one. */
+    /** Call before an action that may start a service. */
     void begins(AgentCall call) throws IOException {
         long now = Posix.bootTime().toMillis() / MS_PER_TICK;
         GuardianNotes.write(begun.resolve(call.resource()),
                 PidFiles.of(call, agentState).stream().map(file -> now + " " + file).toList());
     }
 
-    /** When that agent has ended, however it did. */
+    /** Call after that action, whatever its outcome. */
     void began(AgentCall call) throws IOException {
         end(call.resource());
     }
@@ -65,7 +64,7 @@ final class DetachedServices {
         }
     }
 
-    /** The resource is active, though this version has not started it. */
+    /** Records an active resource that this version did not start. */
     void found(AgentCall call) throws IOException {
         if (!Files.exists(notes.resolve(call.resource()))) {
             note(call.resource(), PidFiles.of(call, agentState).stream().flatMap(file -> service(file, 0)));
@@ -77,7 +76,7 @@ final class DetachedServices {
         Files.deleteIfExists(notes.resolve(resource));
     }
 
-    /** Those of these resources that still run. */
+    /** The pids of the detached services of these resources that still run. */
     Set<Long> running(Predicate<String> resources) {
         try {
             return GuardianNotes.list(notes).stream()
@@ -88,12 +87,12 @@ final class DetachedServices {
         }
     }
 
-    /** The same of one resource. */
+    /** The same for one resource. */
     Set<Long> running(String resource) {
         return read(notes.resolve(resource)).collect(Collectors.toSet());
     }
 
-    /** The service that a pid file names, when it began no earlier; pid files may be old. */
+    /** The process in a pid file, unless it started before {@code since}: the file may be stale. */
     private static Stream<Stat> service(Path file, long since) {
         try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
             return lines.findFirst().map(String::strip).filter(line -> PID.matcher(line).matches())

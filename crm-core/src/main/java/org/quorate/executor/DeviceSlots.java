@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.agent.FenceDevice;
 
 /**
- * How many things a fence device does at once: many allow one session only. {@code pcmk_action_limit} says
- * so; below 0 there is no limit. Who came first is first.
+ * Limits the concurrent actions of a fence device, because many allow only one session.
+ * {@code pcmk_action_limit} sets the limit; a negative value means none. Requests are served in order.
  */
 final class DeviceSlots {
 

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells when a DRBD resource of this node loses its disk or is taken down, by {@code drbdsetup events2}. */
+/** Reports when a local DRBD resource loses its disk or goes down. Uses {@code drbdsetup events2}. */
 final class DrbdEvents implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DrbdEvents.class);
-    /** It ends with the daemon, however that does. */
+    /** The process dies with the daemon, however the daemon ends. */
     static final List<String> COMMAND = List.of("/bin/sh", "-c",
             "PATH=$PATH:/usr/sbin:/sbin exec setpriv --pdeathsig KILL drbdsetup events2 all");
     private static final Pattern LOSS = Pattern
@@ -23,7 +23,7 @@ final class DrbdEvents implements AutoCloseable {
 
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    /** @param lost is told DRBD's name of the resource, on a thread of its own; must be brief */
+    /** @param lost receives DRBD's resource name, on a separate thread; must return quickly */
     DrbdEvents(List<String> command, Consumer<String> lost) {
         Thread.ofPlatform().name("drbd-events").daemon().start(() -> listen(command, lost));
     }
@@ -37,7 +37,7 @@ final class DrbdEvents implements AutoCloseable {
                         .forEach(loss -> lost.accept(loss.group(1)));
             }
         } catch (IOException | UncheckedIOException e) {
-            LOG.debug("DRBD tells of no events: {}", e.getMessage());
+            LOG.debug("cannot read DRBD events: {}", e.getMessage());
         }
     }
 

@@ -3,12 +3,12 @@ package org.quorate.executor;
 import java.nio.file.Path;
 
 /**
- * How the executor works on this node.
+ * The executor's settings on this node.
  *
- * @param nodeToken marks this node's processes (QUORATE_NODE): unlike any other node's on this machine
- * @param parallel  most operations, and most monitors, that run at once; at least 1
- * @param openFiles how many files an agent, and what it starts, may have open, in the words of
- *                  {@code ulimit}; empty for as many as this process may
+ * @param nodeToken marks this node's processes (QUORATE_NODE); unique on this machine
+ * @param parallel the limit of concurrent operations, and separately of monitors; at least 1
+ * @param openFiles the {@code ulimit} of open files for agents and their services; empty to inherit the
+ *     daemon's
  */
 public record ExecutorSettings(Folders folders, String nodeToken, int parallel, Tracking tracking,
         String openFiles) {
@@ -28,7 +28,7 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
     public record Folders(Path ocfRoot, Path ourAgents, Path helpers, Path fenceAgents, Path agentState,
             Path run, Path etc) {
 
-        /** With the scripts of this machine. */
+        /** Uses this machine's {@code /etc}. */
         public Folders(Path ocfRoot, Path ourAgents, Path helpers, Path fenceAgents, Path agentState,
                 Path run) {
             this(ocfRoot, ourAgents, helpers, fenceAgents, agentState, run, Path.of("/etc"));
@@ -49,7 +49,7 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
         }
     }
 
-    /** How processes of a resource are known. */
+    /** How the processes of a resource are identified. */
     public enum Tracking {
         /** By control group where the kernel lets us, and by the marks. */
         CGROUPS,
@@ -59,7 +59,7 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
 
     public ExecutorSettings {
         if (parallel < 1) {
-            throw new IllegalArgumentException("fewer than one agent at once: " + parallel);
+            throw new IllegalArgumentException("the limit of concurrent agents must be at least 1: " + parallel);
         }
         if (nodeToken.isEmpty() || nodeToken.indexOf('\0') >= 0 || nodeToken.indexOf('\n') >= 0) {
             throw new IllegalArgumentException("not a node token: '" + nodeToken + "'");
@@ -73,12 +73,12 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
         this(folders, nodeToken, parallel, tracking, "");
     }
 
-    /** Twice the number of processors, at least 4 (Pacemaker's node-action-limit, which has no least). */
+    /** Twice the number of processors, like Pacemaker's node-action-limit, but at least 4. */
     public static int defaultParallel() {
         return Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
     }
 
-    /** A record for each agent that runs now, by which a later life of the daemon can kill it. */
+    /** Holds a file for each running agent, so that a restarted daemon can kill it. */
     Path operations() {
         return folders.run().resolve("operations");
     }
@@ -87,7 +87,7 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
         return folders.run().resolve("output");
     }
 
-    /** A file for each fence device that this node looks after. */
+    /** Holds a file for each fence device that is started on this node. */
     Path devices() {
         return folders.run().resolve("devices");
     }

@@ -16,22 +16,21 @@ import org.quorate.agent.diagnosis.FilesystemFailures;
 import org.quorate.model.AgentName;
 
 /**
- * Operations whose failures are explained where their agents do not: what is wrong, on which node, and what
- * to type. A DRBD resource that runs, but does not replicate or has no good disk, is found degraded by its
- * monitor.
+ * Adds explanations to failures that agents do not explain: what is wrong, on which node, and what to type.
+ * The monitor of a running DRBD resource reports degraded if it does not replicate or has no good disk.
  */
 final class ExplainedOperations implements Operations {
 
     static final AgentName DRBD = AgentName.ocf("linbit", "drbd");
     private static final AgentName FILESYSTEM = AgentName.ocf("heartbeat", "Filesystem");
-    /** For one question to this node, of at most three. */
+    /** The timeout of one diagnostic command. At most three are run. */
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     private final AgentLauncher launcher;
-    /** By resource, while it is not as it should be. */
+    /** The resources that currently have a problem. */
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
-    /** What the last monitor found, whether it may still pass by itself, and else what is said of it. */
+    /** The last monitor's status, whether the problem may be transient, and otherwise its warning. */
     private record Seen(DrbdStatus status, boolean mayPass, String warning) {}
 
     ExplainedOperations(AgentLauncher launcher) {
@@ -69,8 +68,8 @@ final class ExplainedOperations implements Operations {
     }
 
     /**
-     * The kernel's log forgets why a connection ended: it is asked once, and what it said holds until
-     * something happens.
+     * Reads the kernel log once and keeps the diagnosis until the status changes, because the log loses the
+     * reason for a disconnect over time.
      */
     private AgentOutcome watched(AgentCall call, AgentRun run, AgentOutcome outcome) {
         var status = DrbdStatus.of(answer(run, "drbdsetup", "status", DrbdFacts.name(call), "--verbose"));

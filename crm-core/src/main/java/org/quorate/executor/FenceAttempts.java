@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a fence agent do one thing, on the caller's thread, once the device is free: tries again as {@code
- * pcmk_*_retries} says.
+ * Runs one fence action on the caller's thread, once the device is free. Retries according to
+ * {@code pcmk_*_retries}.
  */
 final class FenceAttempts {
 
     private static final Logger LOG = LoggerFactory.getLogger(FenceAttempts.class);
-    /** Tries again only while this part of the time is left (as Pacemaker's fencer does). */
+    /** A retry needs at least this fraction of the timeout left, as in Pacemaker's fencer. */
     private static final double LEAST_LEFT = 0.3;
     private static final int MOST_RETRIES = 100;
     private static final int DEFAULT_RETRIES = 2;
@@ -39,7 +39,7 @@ final class FenceAttempts {
         this.catalog = catalog;
     }
 
-    /** What the agent of a device says about itself. */
+    /** The metadata of a device's agent. */
     Lookup metadata(FenceDevice device) {
         return AgentName.parse("stonith:" + device.agent()).map(catalog::metadata)
                 .orElse(new Lookup.Unknown("not a fence agent: " + device.agent()));
@@ -97,7 +97,7 @@ final class FenceAttempts {
         return run.isCancelled() ? CANCELLED : outcome;
     }
 
-    /** For the log: on one line, and without the secrets that the device was told. */
+    /** Formats the outcome for the log: one line, with the device's secrets masked. */
     static String words(FenceOutcome outcome, FenceDevice device) {
         return Printable.line(Secrets.masked(outcome.toString(), device.parameters()));
     }

@@ -20,15 +20,15 @@ final class FenceTimes {
                 .map(text -> Math.min(most, Integer.parseInt(text))).orElse(usual);
     }
 
-    /** {@code pcmk_off_timeout} and the like, for all attempts; the call's where it is not set. */
+    /** The timeout for all attempts: {@code pcmk_off_timeout} or the like, otherwise the call's. */
     static Duration timeout(FenceCall call) {
         return time(call.device(), key(call, "timeout")).or(() -> time(call.device(), "stonith-timeout"))
                 .filter(Duration::isPositive).orElse(call.timeout());
     }
 
     /**
-     * How long the device waits before it turns a node off: {@code pcmk_delay_base}, and by chance up to
-     * {@code pcmk_delay_max}, which also bounds the first.
+     * The delay before fencing: a random time from {@code pcmk_delay_base} to {@code pcmk_delay_max}. The
+     * maximum also caps the base.
      */
     static Duration delay(FenceCall call, RandomGenerator random) {
         var most = time(call.device(), "pcmk_delay_max").filter(Duration::isPositive);

@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the neighbours who has an IPv4 address (RFC 5227), as often as the agent does by default. */
+/** Announces an IPv4 address by gratuitous ARP (RFC 5227), as often as the agent does by default. */
 final class GratuitousArp {
 
     private static final Logger LOG = LoggerFactory.getLogger(GratuitousArp.class);
@@ -24,7 +24,7 @@ final class GratuitousArp {
 
     private GratuitousArp() {}
 
-    /** Takes a second. It ends when the address has gone: else it would take it from its next owner. */
+    /** Takes a second. Stops if the address is removed, so as not to divert traffic from its next owner. */
     static void announce(NodeAddress address, int link, byte[] mac) {
         int socket = Sockets.open(AF_PACKET);
         try (var arena = Arena.ofConfined()) {

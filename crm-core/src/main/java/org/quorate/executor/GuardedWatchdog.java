@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watchdog in the hands of the guardian, which outlives the daemon: it opens and feeds the device as
- * files in the run folder say ({@code Watchdog.pm}).
+ * A watchdog that the guardian operates, because the guardian outlives the daemon. Files in the run folder
+ * tell it when to open and feed the device ({@code Watchdog.pm}).
  */
 public final class GuardedWatchdog implements Watchdog, AutoCloseable {
 
@@ -23,7 +23,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
     private static final Duration ANSWER = Duration.ofSeconds(5);
     private static final Duration LOOK = Duration.ofMillis(2);
     private static final Pattern WORKS = Pattern.compile("(?:ready|armed \\d+) (\\d+)");
-    /** Instead of a time: nothing relies on it. */
+    /** The deadline value for a disarmed watchdog. */
     private static final long NEVER = 0;
 
     private final Path says;
@@ -42,8 +42,8 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
     }
 
     /**
-     * Says what the guardian is to use; to be called before it is started. What an earlier life armed stays
-     * so.
+     * Tells the guardian which device to use. Call it before the guardian starts. A watchdog that an earlier
+     * life armed stays armed.
      *
      * @param wanted empty for none
      */
@@ -53,7 +53,8 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
         if (device.isPresent()) {
             GuardianNotes.write(file, List.of(device.get().seconds() + " " + device.get().path()));
         } else if (Files.exists(run.resolve("watchdog-on"))) {
-            LOG.warn("the watchdog that an earlier life of this daemon turned on is fed until it can be off");
+            LOG.warn("an earlier run of this daemon turned the watchdog on; it is fed until it can be "
+                    + "turned off");
         } else {
             Files.deleteIfExists(file);
         }
@@ -67,9 +68,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
         return watchdog;
     }
 
-    /**
-     * Waits until the guardian, which watches by now, has said what the driver's timeout is; 5 s at the most.
-     */
+    /** Waits up to 5 s for the running guardian to report the driver's timeout. */
     public void awaitNotice() throws IOException {
         if (!Files.exists(says.resolveSibling("watchdog"))) {
             return;
@@ -96,7 +95,8 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
             try {
                 write();
             } catch (IOException e) {
-                LOG.error("the watchdog will reset this machine, as no later time can be written: {}",
+                LOG.error("the watchdog will reset this machine, because its deadline cannot be extended:"
+                        + " {}",
                         e.getMessage());
             }
         }
@@ -133,7 +133,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
         return new Arming.Refused("the watchdog is not armed: " + said);
     }
 
-    /** What the guardian says once it is this, or in the end. */
+    /** Waits for a matching status from the guardian. Returns the last status on timeout. */
     private String await(Pattern wanted) {
         long deadline = System.nanoTime() + ANSWER.toNanos();
         var said = "the guardian says nothing";
@@ -165,7 +165,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
         record.write(isArmed ? resetByMs : NEVER, number);
     }
 
-    /** Leaves it to the guardian. */
+    /** Leaves the watchdog to the guardian. */
     @Override
     public void close() throws IOException {
         record.close();

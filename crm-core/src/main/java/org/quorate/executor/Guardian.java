@@ -20,23 +20,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The small process that ends this node's at-most-one resources when the daemon cannot (design.md, section
- * 6). It outlives the daemon; the next life starts its own, and only then ends the one before. Safe on any
- * thread.
+ * Controls the guardian: the small process that kills this node's at-most-one resources when the daemon
+ * cannot (docs/design/leases.md). It outlives the daemon. A restarted daemon starts a new guardian before it
+ * kills the old one. Thread-safe.
  */
 public final class Guardian implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Guardian.class);
     private static final Pattern WATCHING = Pattern.compile("watching (\\d{1,18})\n");
     private static final Duration READY = Duration.ofSeconds(30);
-    /** For killing what a life left that had no guardian. */
+    /** The timeout for killing resources that an earlier life left without a guardian. */
     private static final Duration GIVING_UP = Duration.ofSeconds(10);
-    /** Has the line of /proc about the process that watches. */
+    /** The file that holds the /proc stat line of the current guardian. */
     private static final String NOTED = "guardian.stat";
     private static final Duration NONE = Duration.ZERO;
     private static final Stat NOBODY = new Stat(0, 'X', 0, 0, 0, 0);
 
-    /** So often one that ended is started again until it is given up, and so long between two attempts. */
+    /** How often a restart of the guardian is attempted, and the pause between attempts. */
     private static final int ATTEMPTS = 20;
     private static final Duration BETWEEN = Duration.ofMillis(100);
 
@@ -58,12 +58,12 @@ public final class Guardian implements AutoCloseable {
     }
 
     /**
-     * Starts the guardian for this process, and waits until it watches. A deadline that an earlier life set
-     * stays in force until this life sets its own: when it passes, resources are ended but this process lives
-     * on. If it has passed already, they are ended first.
+     * Starts the guardian for this process and waits until it is ready. An earlier life's deadline stays in
+     * force until this life sets its own. When that deadline passes, the resources are killed but this
+     * process is not. If it has already passed, they are killed first.
      *
-     * @param script    the guardian, {@code lib/guardian/quorate-guardian} of the distribution
-     * @throws IOException when it cannot be started; this node then has no guardian
+     * @param script the guardian, {@code lib/guardian/quorate-guardian} of the distribution
+     * @throws IOException if it cannot be started; this node then has no guardian
      */
     public static Guardian start(ExecutorSettings settings, Path script) throws IOException {
         var run = Files.createDirectories(settings.folders().run());
@@ -71,7 +71,8 @@ public final class Guardian implements AutoCloseable {
                 .orElseThrow(() -> new IOException("/proc does not show this process"));
         var before = readDeadline(run);
         if (before.isPositive() && before.compareTo(Posix.bootTime()) <= 0) {
-            LOG.warn("an earlier life missed its deadline: ending what it may have left running");
+            LOG.warn("an earlier run of the daemon missed its deadline: killing the resources that it "
+                    + "left");
             giveUp(command(settings, script, "now"));
             before = NONE;
         }
@@ -86,17 +87,17 @@ public final class Guardian implements AutoCloseable {
         return guardian;
     }
 
-    /** Which process watches, for the next life. */
+    /** Records the guardian's process for the daemon's next life. */
     private void note() throws IOException {
         var stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), StandardCharsets.ISO_8859_1);
         GuardianNotes.write(runFolder.resolve(NOTED), List.of(stat.strip()));
     }
 
     /**
-     * From now on another one is started at once when it ends, as it may be killed: a takeover elsewhere
-     * counts on it. The deadline in force is that of the record, which it reads.
+     * Restarts the guardian at once whenever it exits or is killed, because takeovers rely on it. The new
+     * guardian reads the current deadline from the record.
      *
-     * @param lost told why when none can be started; then this node must give up what it runs
+     * @param lost receives the reason if the restart fails; this node must then give up its resources
      */
     public void keep(Consumer<String> lost) {
         var _ = process.onExit().thenAcceptAsync(ended -> replace(ended, lost),
@@ -109,7 +110,7 @@ public final class Guardian implements AutoCloseable {
             try {
                 process = launch(command, runFolder);
                 note();
-                LOG.warn("the guardian ended with {}; another one watches: pid={}", ended.exitValue(),
+                LOG.warn("the guardian exited with {} and was restarted: pid={}", ended.exitValue(),
                         process.pid());
                 keep(lost);
                 return;
@@ -123,7 +124,7 @@ public final class Guardian implements AutoCloseable {
         }
     }
 
-    /** Not where this life ends, or where the next one has replaced the guardian by its own. */
+    /** False if this daemon is shutting down, or its successor has replaced the guardian. */
     private boolean isOurs(Process guardian) {
         try {
             return !closed && readNoted(runFolder).filter(stat -> stat.pid() == guardian.pid()).isPresent();
@@ -132,10 +133,7 @@ public final class Guardian implements AutoCloseable {
         }
     }
 
-    /**
-     * The resources guarded must end when the clock that counts suspend reaches {@code bootTime}, unless
-     * told otherwise.
-     */
+    /** Sets the deadline, on CLOCK_BOOTTIME. The guarded resources are killed then, unless it is extended. */
     public synchronized void until(Duration bootTime) throws IOException {
         if (!bootTime.isPositive()) {
             throw new IllegalArgumentException("not a time since boot: " + bootTime);
@@ -144,7 +142,7 @@ public final class Guardian implements AutoCloseable {
         deadline = bootTime;
     }
 
-    /** Nothing is to be guarded: no at-most-one resource runs here. */
+    /** Clears the deadline, because no at-most-one resource runs here. */
     public synchronized void none() throws IOException {
         write(record, NONE, self);
         deadline = NONE;
@@ -160,7 +158,7 @@ public final class Guardian implements AutoCloseable {
         GuardianNotes.write(runFolder.resolve("exempt"), List.copyOf(resources));
     }
 
-    /** Whether it watches. Where it does not, a takeover may not count on it. */
+    /** Whether the guardian runs. If not, a takeover must not rely on it. */
     public boolean isRunning() {
         return process.isAlive();
     }
@@ -170,7 +168,7 @@ public final class Guardian implements AutoCloseable {
         return process.pid();
     }
 
-    /** Leaves the guardian to watch its deadline; where there is none it ends after this process. */
+    /** Leaves the guardian running. If it has no deadline, it exits after this process. */
     @Override
     public synchronized void close() throws IOException {
         closed = true;
@@ -196,7 +194,7 @@ public final class Guardian implements AutoCloseable {
         return builder;
     }
 
-    /** It says one line when it watches, with the time on its clock; its errors go to its log. */
+    /** When ready, the guardian prints one line with its clock's time. Its errors go to its log. */
     private static Process launch(List<String> command, Path run) throws IOException {
         var ready = run.resolve("guardian.ready");
         Files.deleteIfExists(ready);
@@ -231,7 +229,7 @@ public final class Guardian implements AutoCloseable {
         return process;
     }
 
-    /** A deadline means nothing to a guardian whose clock is another one. */
+    /** Checks that the guardian and the daemon share a clock. Deadlines would be meaningless otherwise. */
     private static void checkClock(String said, Duration before, Duration after) throws IOException {
         var time = WATCHING.matcher(said);
         if (!time.matches()) {
@@ -250,7 +248,8 @@ public final class Guardian implements AutoCloseable {
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         try {
             if (!process.waitFor(GIVING_UP) || process.exitValue() != 0) {
-                throw new IOException("cannot end what an earlier life left running past its deadline");
+                throw new IOException("cannot kill the resources that an earlier run of the daemon left past its "
+                        + "deadline");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -7,13 +7,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Files that the guardian reads at any time: it sees the whole of one or nothing. */
+/** Writes files atomically, because the guardian may read them at any time. */
 final class GuardianNotes {
 
     private GuardianNotes() {}
 
     static void write(Path file, List<String> lines) throws IOException {
-        // It does not look at hidden files.
+        // The guardian ignores hidden files.
         var next = file.resolveSibling("." + file.getFileName());
         Files.write(next, lines);
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

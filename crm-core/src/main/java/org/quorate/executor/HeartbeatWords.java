@@ -8,17 +8,17 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
 
 /**
- * Scripts of Heartbeat 1 get their parameters before the word, and say in words whether something runs: what
- * their {@code status} ends with means nothing.
+ * The calling convention of Heartbeat 1 scripts. Parameters come before the action. The text printed by
+ * {@code status} says whether the resource runs; its exit code means nothing.
  */
 final class HeartbeatWords {
 
-    /** Parameters have numbers for names, from 1: their places. */
+    /** Parameters are named by their position, from 1. */
     static final int MOST_PARAMETERS = 20;
 
     private HeartbeatWords() {}
 
-    /** What comes before the word. A place that is left out, before one that is not, is empty. */
+    /** The arguments before the action. Gaps become empty arguments. */
     static List<String> places(Map<String, String> parameters) {
         var places = new ArrayList<String>();
         for (int place = 1; place <= MOST_PARAMETERS; place++) {

@@ -17,7 +17,7 @@ import org.quorate.agent.FenceOutcome;
 /** Asks fence devices whether they can fence a node, where that is not configured. */
 final class HostChecks {
 
-    /** How long a list that a device gave is believed. */
+    /** How long a device's host list is cached. */
     private static final Duration FRESH = Duration.ofSeconds(60);
 
     private record Listed(FenceDevice by, Set<String> hosts, long atNanos) {}
@@ -50,7 +50,9 @@ final class HostChecks {
                                 : ""));
     }
 
-    /** A list that was given earlier counts when there is no other; without any, the status tells. */
+    /**
+     * If the list action fails, uses the previous list. Without any list, falls back to the status action.
+     */
     private boolean isListed(FenceCall call, AgentMetadata metadata, AgentRun run) {
         var known = lists.get(call.device().id());
         if (known != null && !known.by().equals(call.device())) {
@@ -81,7 +83,9 @@ final class HostChecks {
                 call.timeout());
     }
 
-    /** One node a line, by its name at the device and often by another one: {@code 3,web-1}. */
+    /**
+     * Parses one node per line: its name at the device, often followed by an alias, as in {@code 3,web-1}.
+     */
     private static Set<String> hosts(String output) {
         var hosts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         Arrays.stream(output.split("[\\s,;]+|\\\\n")).filter(word -> !word.isEmpty()).forEach(hosts::add);

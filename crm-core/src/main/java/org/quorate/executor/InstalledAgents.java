@@ -28,7 +28,7 @@ final class InstalledAgents implements AgentCatalog {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** How many agents are asked for their metadata at once. */
     private static final int PARALLEL = 4;
-    /** Heartbeat's scripts know their parameters by their places. */
+    /** Heartbeat scripts have positional parameters. */
     private static final List<AgentMetadata.Parameter> PLACES = IntStream
             .rangeClosed(1, HeartbeatWords.MOST_PARAMETERS)
             .mapToObj(
@@ -69,7 +69,7 @@ final class InstalledAgents implements AgentCatalog {
             return launcher.files().hasUnit(name.type())
                     ? new Lookup.Found(new AgentMetadata(name, "1.0", name.type(), "a unit of systemd",
                             List.of(), UNIT_ACTIONS))
-                    // Systemd makes some by itself, as for a mount of fstab.
+                    // Systemd generates some units, such as mounts from fstab.
                     : new Lookup.Unreadable(absent(name));
         }
         var file = launcher.files().path(name).orElseThrow();

@@ -16,20 +16,20 @@ import org.quorate.agent.check.CheckSettings;
 import org.quorate.agent.diagnosis.DrbdFacts;
 
 /**
- * Has monitors run out of turn when the kernel tells of what they watch: an address, a link, a DRBD disk. It
- * listens from the first such monitor on. Safe on any thread.
+ * Runs monitors early when the kernel reports a change of an address, a link or a DRBD disk. Listening starts
+ * with the first such monitor. Thread-safe.
  */
 final class KernelEvents implements AutoCloseable {
 
     private final Consumer<Predicate<AgentCall>> hurry;
     private @Nullable NetworkEvents network;
-    /** A process, which ends with the last of {@link #disks}. */
+    /** Runs while {@link #disks} is not empty. */
     private @Nullable DrbdEvents drbd;
     private final Set<String> disks = new HashSet<>();
-    /** Whether each link was up when the kernel last told; of the listening thread. */
+    /** Whether each link was up at the last event. Only the listening thread uses it. */
     private final Map<String, Boolean> links = new HashMap<>();
 
-    /** @param hurry runs the monitors that it is told; must be brief */
+    /** @param hurry runs the matching monitors; must return quickly */
     KernelEvents(Consumer<Predicate<AgentCall>> hurry) {
         this.hurry = hurry;
     }
@@ -65,7 +65,7 @@ final class KernelEvents implements AutoCloseable {
                 : ResourceAddresses.address(call).isPresent() && !addresses.has(call));
     }
 
-    /** Looks in a row are counted, so news of another interface must bring none. */
+    /** Checks count consecutive results, so an event of another interface must not trigger one. */
     private boolean hasLinkChanged(AgentCall check) {
         boolean isUp;
         try {

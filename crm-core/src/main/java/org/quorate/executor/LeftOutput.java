@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder of output files. Files that services still write to after their agent ended are kept short, and
- * removed when nobody writes any more: also those of an earlier life of the daemon.
+ * Manages the folder of output files. A service may keep writing to one after its agent has exited. Such
+ * files are truncated, and removed once they have no writer, even if an earlier life created them.
  */
 final class LeftOutput {
 
@@ -51,7 +51,7 @@ final class LeftOutput {
                 }
             }
         } catch (IOException e) {
-            LOG.warn("cannot look after output folder={}: {}", folder, e.getMessage());
+            LOG.warn("cannot clean up output folder={}: {}", folder, e.getMessage());
         }
     }
 }

@@ -23,13 +23,13 @@ import org.quorate.executor.check.Looks;
 import org.quorate.model.Problem;
 
 /**
- * Runs resources of {@link CheckSettings#AGENT} in this very process. One of them runs while it has its state
- * file; each recurring monitor looks once, and the node attribute follows. A check that fails is a resource
- * that runs, and says degraded.
+ * Runs resources of {@link CheckSettings#AGENT} inside the daemon. Such a resource is running while its state
+ * file exists. Each recurring monitor makes one attempt and updates the node attribute. A failing check is
+ * reported as running but degraded.
  */
 final class LocalChecks implements Operations {
 
-    /** Runs the command of a script, whose output nobody reads. */
+    /** Runs the command of a script check. Its output is not evaluated. */
     @FunctionalInterface
     interface Commands {
 
@@ -43,7 +43,7 @@ final class LocalChecks implements Operations {
     private final Commands commands;
     private final Bulletin bulletin;
     private final Looks looks = new Looks();
-    /** As the state files have them. */
+    /** A cache of the state files. */
     private final Map<String, CheckState> standings = new ConcurrentHashMap<>();
     private final Map<String, Shown> shown = new ConcurrentHashMap<>();
 
@@ -116,10 +116,10 @@ final class LocalChecks implements Operations {
     }
 
     /**
-     * What the cluster is told of a check that has changed comes a little later than its attribute: the entry
-     * in the log would void what is being decided because of that.
+     * The outcome reported to the cluster. A change is reported a little later than the attribute, because
+     * its log entry would invalidate the decision that the attribute triggered.
      *
-     * @param since when the check was last found as it is shown
+     * @param since when the check last matched the reported outcome
      */
     private record Shown(AgentOutcome outcome, long since) {
 
@@ -164,7 +164,7 @@ final class LocalChecks implements Operations {
         return folder.resolve("quorate-Check-" + call.resource() + ".state");
     }
 
-    /** What an earlier life of the daemon has found. */
+    /** The state saved by an earlier life of the daemon. */
     private Optional<CheckState> kept(AgentCall call) {
         try {
             return CheckState.parse(Files.readString(file(call), StandardCharsets.UTF_8));
@@ -173,10 +173,7 @@ final class LocalChecks implements Operations {
         }
     }
 
-    /**
-     * Scripts as agents: in a session of their own, which is killed when time is over. What they print is
-     * kept short meanwhile.
-     */
+    /** Runs scripts like agents: in their own session, killed on timeout, and with limited output. */
     static Commands commands(AgentLauncher launcher) {
         return (script, timeout, run) -> {
             var command = script.user().isEmpty()

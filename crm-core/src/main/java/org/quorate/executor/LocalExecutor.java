@@ -27,14 +27,17 @@ import org.quorate.executor.systemd.SystemdUnits;
 import org.quorate.model.Configuration;
 
 /**
- * Everything that runs agents on this node, wired. One per run folder at a time: whoever opens it must hold a
- * lock on that folder.
+ * Wires together everything that runs agents on this node. The caller must hold a lock on the run folder,
+ * which only one executor may use.
  */
 public final class LocalExecutor implements AutoCloseable {
 
     private static final int SWEEP_SECONDS = 10;
 
-    /** Where results go: called on threads of the executor, briefly; must not wait for this executor. */
+    /**
+     * The receivers of results. They run on executor threads, must be quick, and must not wait for the
+     * executor.
+     */
     public record Reports(Consumer<AgentResult> operations, Consumer<AgentResult> monitors,
             BiConsumer<Long, FenceOutcome> fencing) {}
 
@@ -86,11 +89,11 @@ public final class LocalExecutor implements AutoCloseable {
     }
 
     /**
-     * Makes the folders, and kills what agents an earlier life of this node left running (their services live
-     * on).
+     * Creates the folders and kills the agents that an earlier life left running. Their services keep
+     * running.
      *
-     * @param vault opens what agents are told of sealed values
-     * @throws IOException when a folder cannot be made
+     * @param vault decrypts sealed parameters for agents
+     * @throws IOException if a folder cannot be created
      */
     public static LocalExecutor open(ExecutorSettings settings, Vault vault, Reports reports)
             throws IOException {
@@ -104,7 +107,7 @@ public final class LocalExecutor implements AutoCloseable {
         return new LocalExecutor(settings, vault, reports);
     }
 
-    /** From now on as many operations run at once as this configuration allows, and as many monitors. */
+    /** Applies the configuration's limit on concurrent operations and monitors. */
     public void follow(Configuration configuration) {
         throttle.follow(configuration);
     }
@@ -133,7 +136,7 @@ public final class LocalExecutor implements AutoCloseable {
         return fencing;
     }
 
-    /** From now on checks say there what they find. */
+    /** Sets where checks publish their attributes. */
     public void tell(Bulletin readers) {
         bulletin.set(readers);
     }
@@ -144,16 +147,16 @@ public final class LocalExecutor implements AutoCloseable {
     }
 
     /**
-     * From now on the watchdog is armed before something begins that only a reset would end for certain, and
-     * until all of that has ended.
+     * Enables the watchdog. It is armed before a resource starts that only a reset stops for certain, and
+     * stays armed until all such resources have stopped.
      *
-     * @param needs whether a resource is such; asked with each action, and brief
+     * @param needs says whether a resource needs it; called for each action, so it must be quick
      */
     public void relyOn(Watchdog watchdog, Function<String, NeedsReset> needs) throws IOException {
         traces.unkillables().relyOn(new Unkillables.Reliance(watchdog, needs));
     }
 
-    /** The configuration has changed: what needs a reset is asked anew of all that is up. */
+    /** Re-evaluates which active resources need the watchdog, after a configuration change. */
     public void reviewNeeds() throws IOException {
         traces.unkillables().review();
     }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
 
-/** Init scripts speak of other words and numbers than OCF agents (LSB core 5.0, "Init Script Actions"). */
+/** Maps OCF actions and exit codes to those of init scripts (LSB core 5.0, "Init Script Actions"). */
 final class LsbWords {
 
     private LsbWords() {}

@@ -7,14 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The processes that carry the mark which every agent's environment has, and which they hand down. Safe on
- * any thread.
- */
+/** Finds processes by the environment mark that every agent has and its children inherit. Thread-safe. */
 final class MarkedProcesses {
 
     private static final String RESOURCE = AgentEnvironment.RESOURCE_MARK + "=";
-    /** All of {@code /proc} is read for one resource as for a thousand: what was found serves so long. */
+    /** How long a scan of {@code /proc} is reused. One scan serves any number of resources. */
     private static final Duration GOOD_FOR = Duration.ofMillis(250);
 
     private final String node;
@@ -34,7 +31,7 @@ final class MarkedProcesses {
                 : Optional.empty();
     }
 
-    /** Those of a resource, as of a moment ago. */
+    /** The pids of a resource, from a recent scan. */
     synchronized Set<Long> of(String resource) {
         if (System.nanoTime() - foundAt >= GOOD_FOR.toNanos()) {
             var all = new HashMap<String, Set<Long>>();

@@ -24,7 +24,7 @@ import org.quorate.model.AgentName;
 final class MetadataReader {
 
     private static final Pattern TIME = Pattern.compile("(\\d{1,9})\\s*([a-zA-Z]*)");
-    /** Parameters that hold secrets where an agent marks none. */
+    /** The parameters treated as secret if the agent marks none as private. */
     private static final Set<String> SECRETS = Set.of("password", "passwd", "user");
 
     private final XMLStreamReader xml;
@@ -38,7 +38,7 @@ final class MetadataReader {
         this.xml = xml;
     }
 
-    /** Fails with a text that says where. */
+    /** Parses metadata. An exception names the position of the error. */
     static AgentMetadata read(AgentName name, String text) throws XMLStreamException {
         var factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);

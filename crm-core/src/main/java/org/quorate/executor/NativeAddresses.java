@@ -15,15 +15,16 @@ import org.quorate.agent.ExitCode;
 import org.quorate.model.AgentName;
 
 /**
- * Does in this process what {@code ocf:quorate:IPaddr} does for an IPv4 address in a network of the node, and
- * its recurring monitor for any address. All else, and all that fails, goes to the agent, which says why.
+ * Implements the common cases of {@code ocf:quorate:IPaddr} inside the daemon: an IPv4 address in one of the
+ * node's networks, and the recurring monitor of any address. All other cases and all failures go to the
+ * agent, which reports the reason.
  */
 record NativeAddresses(Operations agents) implements Operations {
 
     private static final AgentName AGENT = AgentName.ocf("quorate", "IPaddr");
     private static final Set<String> KNOWN = Set.of("ip", "nic", "cidr_netmask");
     private static final int ETHERNET_BYTES = 6;
-    /** Of networks that have a broadcast address. */
+    /** The prefix lengths of networks that have a broadcast address. */
     private static final Pattern PREFIX = Pattern.compile("[1-9]|[12]\\d|30");
 
     @Override
@@ -66,7 +67,7 @@ record NativeAddresses(Operations agents) implements Operations {
             return false;
         }
         var address = new NodeAddress(ip, Integer.parseInt(prefix), link.getName());
-        // Whoever has cancelled the start finds the address there, or it never comes.
+        // The lock ensures that after a cancel the address is either already there or never added.
         synchronized (run) {
             if (run.isCancelled() || !Rtnetlink.add(address, link.getIndex())) {
                 return false;

@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells when an address or a link of this node changes, by the kernel's word (rtnetlink(7)). */
+/** Reports changes of this node's addresses and links, using rtnetlink(7). */
 final class NetworkEvents implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkEvents.class);
@@ -17,7 +17,7 @@ final class NetworkEvents implements AutoCloseable {
     private static final short POLLIN = 1;
     /** How long the thread may go on after {@link #close}. */
     private static final int LONGEST_WAIT_MS = 5000;
-    /** What happens within this time after a change is told as one. */
+    /** Changes within this time after an event are merged into one. */
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MOST_AT_ONCE = 4096;
     private static final MethodHandle POLL = Posix.find("poll", FunctionDescriptor.of(ValueLayout.JAVA_INT,
@@ -25,7 +25,7 @@ final class NetworkEvents implements AutoCloseable {
 
     private volatile boolean isClosed;
 
-    /** @param changed called on a thread of its own, first when it listens; must be brief */
+    /** @param changed called on a separate thread, first when listening starts; must return quickly */
     NetworkEvents(Runnable changed) {
         Thread.ofPlatform().name("network-events").daemon().start(() -> listen(changed));
     }
@@ -37,7 +37,8 @@ final class NetworkEvents implements AutoCloseable {
             address.set(ValueLayout.JAVA_SHORT, 0, (short) Rtnetlink.AF_NETLINK);
             address.set(ValueLayout.JAVA_INT, 8, GROUPS);
             if (!Sockets.bind(socket, address)) {
-                LOG.warn("the kernel tells of no changes of addresses; monitors find them when they are due");
+                LOG.warn("cannot subscribe to address changes; monitors detect them at their normal "
+                        + "interval");
                 return;
             }
             var wanted = arena.allocate(8, Integer.BYTES);
@@ -48,14 +49,14 @@ final class NetworkEvents implements AutoCloseable {
             while (!isClosed) {
                 if ((int) POLL.invokeExact(wanted, 1L, LONGEST_WAIT_MS) > 0) {
                     for (int i = 0; i < MOST_AT_ONCE && Sockets.receive(socket, ignored) > 0; i++) {
-                        // Who is told looks at how things are now.
+                        // Discard the messages: the listener reads the current state itself.
                     }
                     changed.run();
                     Thread.sleep(PAUSE);
                 }
             }
         } catch (Throwable e) {
-            LOG.error("changes of addresses are not told any more", e);
+            LOG.error("address changes are no longer watched", e);
         } finally {
             Posix.close(socket);
         }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** An address on an interface of this node; as text {@code ADDRESS/PREFIX INTERFACE}. */
 record NodeAddress(InetAddress address, int prefix, String nic) {
 
-    /** Empty when the line is none. */
+    /** Empty if the line is malformed. */
     static Optional<NodeAddress> parse(String line) {
         int slash = line.indexOf('/');
         int blank = line.indexOf(' ');
@@ -21,7 +21,7 @@ record NodeAddress(InetAddress address, int prefix, String nic) {
         }
     }
 
-    /** Whether the kernel gives it to interfaces by itself. */
+    /** Whether the kernel assigns it automatically. */
     boolean isAutomatic() {
         return address.isLinkLocalAddress() || address.isLoopbackAddress();
     }

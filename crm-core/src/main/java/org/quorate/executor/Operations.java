@@ -6,14 +6,14 @@ import org.quorate.agent.ExitCode;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.executor.systemd.SystemdUnits;
 
-/** Runs one operation of a resource on the caller's thread, which waits for its end. */
+/** Runs one operation of a resource and blocks until it ends. */
 interface Operations {
 
     AgentOutcome run(AgentCall call, AgentRun run);
 
     /**
-     * A fence device is registered; anything else is a unit of systemd, a check, or has an agent that is run,
-     * where the node is let in.
+     * Dispatches by kind: fence device, systemd unit, check or agent. For all but fence devices, the node is
+     * unfenced first if needed.
      */
     static Operations of(AgentLauncher launcher, RegisteredDevices devices, Unfencing unfencing,
             SystemdUnits units, LocalChecks checks) {

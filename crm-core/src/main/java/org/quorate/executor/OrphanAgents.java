@@ -13,19 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Agents that an earlier life of this daemon left running: their results could reach nobody, and they could
- * act after this life has probed. Each agent writes its own line of {@code /proc/PID/stat} to a file before
- * it begins.
+ * Kills the agents that an earlier life of this daemon left running. Their results would reach nobody, and
+ * they could act after this life's probes. Each agent records its {@code /proc/PID/stat} line in a file
+ * before it starts.
  */
 final class OrphanAgents {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrphanAgents.class);
-    /** How long to wait until the killed are gone. */
+    /** How long to wait for killed processes to exit. */
     private static final Duration DEATH = Duration.ofSeconds(2);
 
     private OrphanAgents() {}
 
-    /** Kills them with all they started and did not detach; returns how many there were. */
+    /** Kills the agents and their process groups. Returns the number of agents. */
     static int kill(Path operations) {
         var killed = new ArrayList<Stat>();
         try (var records = Files.newDirectoryStream(operations)) {
@@ -43,7 +43,7 @@ final class OrphanAgents {
         }
         awaitEnd(killed);
         if (!killed.isEmpty()) {
-            LOG.info("killed agents that an earlier life left running count={}", killed.size());
+            LOG.info("killed agents left by an earlier run of the daemon count={}", killed.size());
         }
         return killed.size();
     }
@@ -53,7 +53,7 @@ final class OrphanAgents {
                 .filter(now -> !now.isZombie()).isPresent();
     }
 
-    /** Waits until none is there any more, or for {@link #DEATH}. */
+    /** Waits until all have exited, at most for {@link #DEATH}. */
     static void awaitEnd(List<Stat> killed) {
         long deadline = System.nanoTime() + DEATH.toNanos();
         try {

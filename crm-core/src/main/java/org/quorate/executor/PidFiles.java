@@ -13,12 +13,12 @@ import org.quorate.agent.AgentCall;
 /** Where agents keep the process ids of their services. */
 final class PidFiles {
 
-    /** Where it is when no parameter says; {@code {id}}, {@code {state}} and parameters are filled in. */
+    /** The default pid file of each agent. {@code {id}}, {@code {state}} and parameters are substituted. */
     private static final Map<String, String> USUAL = Map.of("ocf:heartbeat:anything",
             "/var/run/anything_{id}.pid", "ocf:heartbeat:ClusterMon", "{state}/ClusterMon_{id}.pid",
             "ocf:heartbeat:tomcat", "{state}/{tomcat_name}_tomcatstate/catalina.pid", "ocf:heartbeat:nginx",
             "/run/nginx.pid", "ocf:heartbeat:pgsql", "{pgdata}/postmaster.pid");
-    /** What agents take for parameters that are not set. */
+    /** The agents' default values of parameters. */
     private static final Map<String, String> DEFAULTS = Map.of("tomcat_name", "tomcat", "pgdata",
             "/var/lib/pgsql/data", "configfile", "/etc/nginx/nginx.conf");
     private static final Pattern BLANK = Pattern.compile("\\{(\\w+)}");
@@ -27,7 +27,7 @@ final class PidFiles {
     private PidFiles() {}
 
     /**
-     * The files that may name a service of this call; whether they are there is not looked at.
+     * The possible pid files of this call's service. They need not exist.
      *
      * @param state where agents keep their state files (HA_RSCTMP)
      */

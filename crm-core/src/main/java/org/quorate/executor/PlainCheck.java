@@ -21,20 +21,20 @@ import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.model.Printable;
 
 /**
- * One action of a check for whoever calls its agent as a program: the same as in the daemon, with its state
- * in the same file. The attribute is written by {@code attrd_updater}.
+ * Runs one action of a check when its agent is called as a program. It uses the same code and state file as
+ * the daemon, and sets the attribute with {@code attrd_updater}.
  */
 public final class PlainCheck {
 
     private static final String PARAMETER = "OCF_RESKEY_";
     private static final String META = PARAMETER + "CRM_meta_";
     private static final Duration LONGEST = Duration.ofHours(1);
-    /** For the command that writes the attribute. */
+    /** The timeout of attrd_updater. */
     private static final Duration TELLING = Duration.ofSeconds(15);
 
     private PlainCheck() {}
 
-    /** The exit status; parameters and the rest come as OCF 1.1 has them. */
+    /** Returns the exit status. Arguments and environment follow OCF 1.1. */
     public static int run(List<String> arguments, Map<String, String> environment, PrintStream err) {
         var action = arguments.size() == 1 ? AgentAction.of(arguments.getFirst()) : AgentAction.of("");
         if (action.isEmpty()) {
@@ -88,8 +88,8 @@ public final class PlainCheck {
     }
 
     /**
-     * In the environment of the caller, which says where the daemon is. Without a cluster there is nobody to
-     * tell; the check itself has worked.
+     * Runs attrd_updater in the caller's environment, which locates the daemon. Without a cluster that fails,
+     * but the check itself still succeeds.
      */
     private static void tell(Path helpers, String attribute, String value, PrintStream err) {
         var found = helpers.resolve("attrd_updater");
@@ -113,7 +113,7 @@ public final class PlainCheck {
             Thread.currentThread().interrupt();
         }
         if (!why.isEmpty()) {
-            err.println("the attribute " + Printable.line(attribute + "=" + value) + " is told to nobody: "
+            err.println("the attribute " + Printable.line(attribute + "=" + value) + " was not set: "
                     + why);
         }
     }

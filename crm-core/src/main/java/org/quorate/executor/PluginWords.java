@@ -12,7 +12,7 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.AgentName;
 
-/** Plugins of Nagios and its kin (Monitoring Plugins Development Guidelines). */
+/** The calling convention of Nagios-compatible plugins (Monitoring Plugins Development Guidelines). */
 final class PluginWords {
 
     private static final Pattern OPTION = Pattern
@@ -25,7 +25,7 @@ final class PluginWords {
 
     private PluginWords() {}
 
-    /** A name of one letter is a short option, with its value beside it. What has no value is a switch. */
+    /** A one-letter name becomes a short option followed by its value. An empty value makes a flag. */
     static List<String> arguments(Map<String, String> parameters) {
         var arguments = new ArrayList<String>();
         parameters.forEach((name, value) -> {
@@ -41,7 +41,7 @@ final class PluginWords {
         return arguments;
     }
 
-    /** Ok, warning, critical, unknown: a warning is for people, and moves nothing. */
+    /** Maps ok, warning, critical and unknown. A warning is shown, but moves no resource. */
     static ExitCode meaning(int status) {
         return switch (status) {
             case 0 -> ExitCode.OK;
@@ -50,14 +50,14 @@ final class PluginWords {
         };
     }
 
-    /** The first line, without the figures after the bar; what went wrong earlier stands on stderr. */
+    /** The first line without the performance data after the bar. Early failures appear on stderr. */
     static String text(String out, String error) {
         var line = out.isBlank() ? AgentOutput.lastLine(error) : out.strip().lines().findFirst().orElse("");
         int bar = line.indexOf('|');
         return (bar < 0 ? line : line.substring(0, bar)).strip();
     }
 
-    /** From what it prints for {@code --help}, as far as that is written as usual. */
+    /** Derives metadata from the {@code --help} output, as far as it has the usual layout. */
     static AgentMetadata metadata(AgentName name, String help) {
         var parameters = new ArrayList<AgentMetadata.Parameter>();
         var lines = help.lines().toList();
@@ -79,7 +79,7 @@ final class PluginWords {
         return value != null && value.toLowerCase(Locale.ROOT).equals("integer") ? "integer" : "string";
     }
 
-    /** The paragraph after those of name and authors. */
+    /** The paragraph after the name and authors. */
     private static String about(List<String> lines) {
         return String.join(" ", lines.stream().dropWhile(line -> !line.isBlank()).dropWhile(String::isBlank)
                 .takeWhile(line -> !line.isBlank() && !line.startsWith("Usage")).map(String::strip).toList());

@@ -9,7 +9,7 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The few calls of libc that Java has no words for. All are safe on any thread and do not wait. */
+/** The libc calls that Java lacks. All are thread-safe and non-blocking. */
 final class Posix {
 
     private static final int CLOCK_BOOTTIME = 7;
@@ -48,12 +48,12 @@ final class Posix {
         }
     }
 
-    /** Sends SIGKILL to one process; whether there was one. */
+    /** Sends SIGKILL to a process. Returns whether it existed. */
     static boolean kill(long pid) {
         return pid > 1 && send((int) pid);
     }
 
-    /** Sends SIGKILL to a process group; whether there was one. */
+    /** Sends SIGKILL to a process group. Returns whether it existed. */
     static boolean killGroup(long group) {
         return group > 1 && send((int) -group);
     }

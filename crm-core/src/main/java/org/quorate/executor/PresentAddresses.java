@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agent.AgentCall;
 
-/** The addresses that this node has at one moment, for monitors that need no process to see theirs. */
+/** A snapshot of this node's addresses. It lets address monitors run without a process. */
 record PresentAddresses(List<NodeAddress> all) {
 
-    /** None where the kernel does not say: then the agents look. */
+    /** Empty if the kernel cannot be queried. The agents then check for themselves. */
     static PresentAddresses now() {
         try {
             return new PresentAddresses(Rtnetlink.addresses().stream().map(Rtnetlink.Told::address).toList());
@@ -32,7 +32,7 @@ record PresentAddresses(List<NodeAddress> all) {
                 .collect(Collectors.toSet());
     }
 
-    /** Those on the interface that the resource names; all where it names none. */
+    /** The addresses on the resource's interface, or all if it names none. */
     Stream<NodeAddress> onInterface(AgentCall call) {
         var nic = call.parameters().getOrDefault("nic", "");
         return all.stream().filter(one -> nic.isEmpty() || nic.equals(one.nic()));

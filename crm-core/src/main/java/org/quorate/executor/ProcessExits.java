@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of the end of processes that are not this one's children, at once: by pidfd_open(2), of Linux 5.3 and
- * later, and epoll(7). Safe on any thread.
+ * Reports at once when a process exits, even if it is not our child. Uses pidfd_open(2) (Linux 5.3 or later)
+ * and epoll(7). Thread-safe.
  */
 final class ProcessExits implements AutoCloseable {
 
@@ -56,9 +56,9 @@ final class ProcessExits implements AutoCloseable {
     }
 
     /**
-     * Empty where the kernel cannot do it.
+     * Empty if the kernel lacks support.
      *
-     * @param ended is told the pid, on a thread of its own for all; must be brief
+     * @param ended receives the pid, always on the same separate thread; must return quickly
      */
     static Optional<ProcessExits> open(LongConsumer ended) {
         try {
@@ -74,7 +74,7 @@ final class ProcessExits implements AutoCloseable {
         }
     }
 
-    /** Whether its end will be told; false when it has ended, or the kernel has no word for it. */
+    /** Starts watching. Returns false if the process has exited or the kernel lacks support. */
     boolean watch(long pid) {
         if (watched.containsKey(pid)) {
             return true;
@@ -98,11 +98,11 @@ final class ProcessExits implements AutoCloseable {
         }
     }
 
-    /** Its end is no news any more. */
+    /** Stops watching the process. */
     void forget(long pid) {
         var descriptor = watched.remove(pid);
         if (descriptor != null) {
-            // With its only descriptor it leaves epoll.
+            // Closing its only descriptor removes it from epoll.
             Posix.close(descriptor);
         }
     }
@@ -117,7 +117,7 @@ final class ProcessExits implements AutoCloseable {
                 }
             }
         } catch (Throwable e) {
-            LOG.error("ends of processes are not told any more", e);
+            LOG.error("process exits are no longer watched", e);
         } finally {
             watched.keySet().forEach(this::forget);
             Posix.close(epoll);

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class ProcessFenceRunner implements FenceRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessFenceRunner.class);
-    /** The most requests that are open. */
+    /** The limit of pending requests. */
     private static final int MOST = 1000;
 
     private final FenceAttempts attempts;
@@ -78,18 +78,18 @@ final class ProcessFenceRunner implements FenceRunner {
         report.accept(ticket, outcome);
     }
 
-    /** A device with what its agent says of itself. */
+    /** A device with its agent's metadata. */
     private record Part(FenceDevice device, AgentMetadata metadata) {
 
-        /** What {@code pcmk_reboot_action} names instead, the agent is taken to know. */
+        /** The agent is assumed to support any action that {@code pcmk_reboot_action} names. */
         boolean canReboot() {
             return metadata.supports(FenceAction.REBOOT)
                     || device.parameter("pcmk_reboot_action").isPresent();
         }
 
         /**
-         * Whether the device turns a node on again that it has turned off. Where nodes are let in as they
-         * join, that would give back to a node that still runs what it was just cut off from.
+         * Whether the device turns a node back on after turning it off. An unfencing device must not: it
+         * would restore access to a node that is still running.
          */
         boolean turnsOnAgain() {
             return metadata.supports(FenceAction.ON) && !metadata.isUnfencing()
@@ -99,9 +99,8 @@ final class ProcessFenceRunner implements FenceRunner {
     }
 
     /**
-     * Several devices turn a node off one after the other, as the two power supplies of one machine; only
-     * when all have done so they turn it on again. So does one that cannot reboot (Pacemaker Explained,
-     * "Fencing").
+     * With several devices, such as two power supplies, a reboot first turns all of them off in order, and
+     * then all on. The same applies to a single device that cannot reboot (Pacemaker Explained, "Fencing").
      */
     private FenceOutcome perform(FenceOrder order, AgentRun run) {
         var parts = new ArrayList<Part>();
@@ -156,7 +155,7 @@ final class ProcessFenceRunner implements FenceRunner {
         return outcome;
     }
 
-    /** Off is what counts: a node that stays off is fenced. */
+    /** A failure here is only logged: a node that stays off is fenced. */
     private void turnOnAgain(FenceOrder order, List<Part> parts, AgentRun run) {
         for (var part : parts) {
             if (part.turnsOnAgain()) {

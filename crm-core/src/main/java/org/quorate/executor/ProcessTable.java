@@ -16,9 +16,10 @@ final class ProcessTable {
     private ProcessTable() {}
 
     /**
-     * What {@code /proc/PID/stat} says (proc(5)).
+     * The fields of {@code /proc/PID/stat} (proc(5)).
      *
-     * @param startTicks when it started, in clock ticks since boot: with the pid names a process for certain
+     * @param startTicks the start time in clock ticks since boot; with the pid it identifies a process
+     *     uniquely
      */
     record Stat(long pid, char state, long parent, long group, long session, long startTicks) {
 

@@ -18,14 +18,14 @@ import org.quorate.agent.AgentResult;
 import org.quorate.agent.MonitorRunner;
 
 /**
- * Monitors that repeat. Each is in turn: waiting for its time, queued for its turn, running; and ended, from
- * any of them, for good.
+ * Runs recurring monitors. Each cycles through waiting, queued and running. It can be ended in any of these
+ * states, and that is final.
  */
 final class RecurringMonitors implements MonitorRunner {
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofHours(24);
-    /** The first look comes soon, but not while the rest of what has just been started still starts. */
+    /** The first run comes soon, but leaves time for other resources that are still starting. */
     private static final Duration FIRST = Duration.ofMillis(500);
 
     private final TimedOperations operations;
@@ -45,7 +45,7 @@ final class RecurringMonitors implements MonitorRunner {
         exits = new ServiceExits(processes, resource -> lookNow(call -> call.resource().equals(resource)));
     }
 
-    /** Something has happened to what these monitors watch: they do not wait until they are due. */
+    /** Runs the matching monitors now, because their resources may have changed. */
     private void lookNow(Predicate<AgentCall> which) {
         monitors.values().stream().filter(monitor -> which.test(monitor.call))
                 .forEach(Monitor::hurry);
@@ -104,7 +104,7 @@ final class RecurringMonitors implements MonitorRunner {
         private AgentRun run = new AgentRun();
         private @Nullable AgentOutcome reported;
         private boolean ended;
-        /** Until it is due. */
+        /** The timer of the next run. */
         private @Nullable Future<?> pause;
 
         Monitor(long ticket, AgentCall call, Duration interval) {
@@ -125,7 +125,7 @@ final class RecurringMonitors implements MonitorRunner {
             }
         }
 
-        /** Where it is queued already its turn comes soon. */
+        /** Runs the monitor now. Does nothing if it is already queued. */
         synchronized void hurry() {
             if (pause != null && pause.cancel(false)) {
                 scheduleNext(Duration.ZERO);
@@ -150,7 +150,7 @@ final class RecurringMonitors implements MonitorRunner {
             var outcome = operations.run(call, current);
             var now = Posix.bootTime();
             if (ResourceTraces.isActive(outcome.code())) {
-                // Before it is told: whoever knows that it runs can rely on hearing of its end.
+                // Watch before reporting, so that no exit is missed once the resource is known to run.
                 exits.runs(call);
                 events.runs(call);
             }

@@ -14,15 +14,15 @@ import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceOutcome;
 
 /**
- * Fence devices as resources. A device that is started is one that this node looks after: start makes sure
- * that its agent answers, a recurring monitor asks again, stop forgets it and a probe tells whether it is
- * looked after. None of them acts on a node, which {@link ProcessFenceRunner} alone does.
+ * Implements fence devices as resources. Start checks that the agent answers and registers the device on this
+ * node. A recurring monitor checks again, stop unregisters the device, and a probe reports whether it is
+ * registered. None of these fences a node; only {@link ProcessFenceRunner} does.
  *
- * <p>What is looked after stands in the run folder, so that it outlives the daemon and ends with the boot.
+ * <p>Registrations are files in the run folder, so they survive a daemon restart but not a reboot.
  */
 final class RegisteredDevices {
 
-    /** Parameters of operations that are none of a fence agent. */
+    /** An operation parameter that is not passed to the fence agent. */
     private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
 
     /** From this level on a monitor asks for the status of every node. */
@@ -90,8 +90,8 @@ final class RegisteredDevices {
     }
 
     /**
-     * A device that answers may yet know a node by another name, or may not switch it. It has to say of each
-     * one whether that is on; and the node that asks is.
+     * Requests the status of every target. A device that answers may still use another name for a node, or be
+     * unable to switch it. The node that asks must be reported as on.
      */
     private AgentOutcome askOfNodes(AgentCall call, FenceDevice device, AgentRun run) {
         for (var node : device.staticHosts()) {

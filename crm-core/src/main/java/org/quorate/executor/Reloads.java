@@ -16,10 +16,10 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.model.AgentName;
 
-/** Operations with what agents say about taking changed parameters while their services go on. */
+/** Adds reload support to operations, based on the agents' metadata. */
 final class Reloads implements Operations {
 
-    /** For so long the end of a start waits for what its agent says. */
+    /** How long a finished start waits for the metadata. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Operations operations;
@@ -33,8 +33,8 @@ final class Reloads implements Operations {
     }
 
     /**
-     * Asks, while an agent runs, which parameters it takes so. After a start that is waited for; a probe
-     * comes before it, so that mostly all has been said by then.
+     * Fetches the reloadable parameters while the agent runs. A start waits for them. The preceding probe has
+     * usually fetched them already.
      */
     Supplier<SortedSet<String>> ask(AgentCall call) {
         boolean isStarted = switch (call.action()) {
@@ -53,7 +53,7 @@ final class Reloads implements Operations {
                         .join().map(AgentMetadata::reloadable).orElse(Collections.emptySortedSet());
     }
 
-    /** A reload in the word that the agent knows. */
+    /** Runs the call. A reload uses the action name that the agent supports. */
     @Override
     public AgentOutcome run(AgentCall call, AgentRun run) {
         return operations.run(call.action() == AgentAction.RELOAD_AGENT
@@ -61,7 +61,7 @@ final class Reloads implements Operations {
                 : call, run);
     }
 
-    /** Each agent is asked once at a time, however many are about to start. */
+    /** Concurrent requests for one agent share a single meta-data call. */
     private CompletableFuture<Optional<AgentMetadata>> metadata(AgentName agent) {
         return asked.computeIfAbsent(agent, _ -> {
             var answer = new CompletableFuture<Optional<AgentMetadata>>();

@@ -15,29 +15,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The addresses that resources brought up, whoever's agents did it: what this node has after a start and had
- * not before. They are written down where the guardian looks, and removed without asking the agents. Safe on
- * any thread, for one agent of a resource at a time.
+ * Tracks the addresses that resources add, with any agent, by comparing the node's addresses before and after
+ * a start. They are recorded for the guardian and can be removed without the agents. Thread-safe, if each
+ * resource runs one agent at a time.
  */
 final class ResourceAddresses {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceAddresses.class);
 
-    /** Agents whose address is theirs also when it was there before they looked, and its parameter. */
+    /** The address parameter of known agents. Such a resource owns its address even if it existed before. */
     private static final Map<String, String> PARAMETERS = Map.of("ocf:quorate:IPaddr", "ip",
             "ocf:heartbeat:IPaddr", "ip", "ocf:heartbeat:IPaddr2", "ip", "ocf:heartbeat:IPv6addr",
             "ipv6addr");
 
     private final Path notes;
     private final Path earlier;
-    /** What {@link #notes} says. */
+    /** A cache of {@link #notes}. */
     private final Map<String, Set<NodeAddress>> brought = new ConcurrentHashMap<>();
     /** The address that a resource's parameters name. */
     private final Map<String, InetAddress> named = new ConcurrentHashMap<>();
 
     /**
-     * @param notes   has a file for each resource: the addresses that it brought up
-     * @param earlier has a file for each agent that may be bringing some up: the addresses there were before
+     * @param notes has a file for each resource, with the addresses that it added
+     * @param earlier has a file for each agent that may be adding some, with the addresses present before
      */
     ResourceAddresses(Path notes, Path earlier) throws IOException {
         this.notes = notes;
@@ -50,7 +50,7 @@ final class ResourceAddresses {
         }
     }
 
-    /** Before an agent runs that may bring some up. */
+    /** Call before an action that may add addresses. */
     void begins(AgentCall call) throws IOException {
         address(call).ifPresent(address -> named.put(call.resource(), address));
         var there = Rtnetlink.addresses().stream().map(Rtnetlink.Told::address)
@@ -58,7 +58,7 @@ final class ResourceAddresses {
         write(earlier.resolve(call.resource()), there);
     }
 
-    /** When that agent has ended, however it did. */
+    /** Call after that action, whatever its outcome. */
     void began(AgentCall call) throws IOException {
         end(call.resource());
     }
@@ -68,7 +68,7 @@ final class ResourceAddresses {
         Files.deleteIfExists(earlier.resolve(resource));
     }
 
-    /** The resource is active, though this version, or this life of the daemon, has not started it. */
+    /** Records an active resource that this version, or this life of the daemon, did not start. */
     void found(AgentCall call) throws IOException {
         var address = address(call);
         if (address.isPresent() && !brought.containsKey(call.resource())) {
@@ -102,7 +102,7 @@ final class ResourceAddresses {
         }
     }
 
-    /** The address that the parameters name, where the agent is one of addresses. */
+    /** The configured address, if the agent is a known address agent. */
     static Optional<InetAddress> address(AgentCall call) {
         var value = call.parameters().get(PARAMETERS.getOrDefault(call.agent().toString(), ""));
         try {
@@ -113,7 +113,7 @@ final class ResourceAddresses {
         }
     }
 
-    /** What came since the resource's agent began; nothing where none runs. */
+    /** The addresses added since the resource's agent started; empty if none is running. */
     private Set<NodeAddress> sinceBegun(String resource) throws IOException {
         var file = earlier.resolve(resource);
         if (!Files.exists(file)) {

@@ -14,16 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A control group for each resource ({@code quorate/TOKEN/RESOURCE} in cgroup v2), which no process can leave
- * by detaching. Where it cannot be made (no cgroup v2, no right to write) there are none, and marks in the
- * environment must do.
+ * One control group per resource ({@code quorate/TOKEN/RESOURCE} in cgroup v2). A process cannot leave it by
+ * detaching. Without cgroup v2 or write permission there are no groups, and only environment marks are used.
  */
 final class ResourceCgroups {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceCgroups.class);
     private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
-    /** A process may fork while we kill: look again, this often at most. */
+    /** The most kill rounds. Several are needed, because a process may fork meanwhile. */
     private static final int ROUNDS = 20;
 
     private final @Nullable Path folder;
@@ -36,7 +35,7 @@ final class ResourceCgroups {
         return new ResourceCgroups(null);
     }
 
-    /** Groups in a folder of cgroup v2 that is there. */
+    /** Uses an existing cgroup v2 folder. */
     static ResourceCgroups in(Path folder) {
         return new ResourceCgroups(folder);
     }
@@ -135,7 +134,7 @@ final class ResourceCgroups {
         return killed.size();
     }
 
-    /** Whole, with what is just being forked; kernels before 5.14 cannot. */
+    /** Kills the whole group, including processes being forked. Needs Linux 5.14 or later. */
     private static void killAtOnce(Path group) {
         var kill = group.resolve("cgroup.kill");
         if (Files.exists(kill)) {
@@ -147,7 +146,7 @@ final class ResourceCgroups {
         }
     }
 
-    /** With those of the groups that services made in it. */
+    /** The pids in the group and in any subgroups that services created. */
     private static Set<Long> members(Path group) {
         var pids = new HashSet<Long>();
         try (var within = Files.walk(group)) {

@@ -10,14 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The processes of resources on this node: those of their control groups, those that carry the mark which
- * every agent's environment has, the services that their pid files name, and all that descend from these or
- * share a session that one of them leads. For isolation, when stopping did not finish (docs/decisions/0022).
+ * Finds and kills the processes of resources, for isolation when a stop did not finish
+ * (docs/design/executor.md). A process belongs to a resource by control group, environment mark or pid file.
+ * So do its descendants and the members of a session that it leads.
  */
 public final class ResourceProcesses {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceProcesses.class);
-    /** A process may fork while we look: look again, this often at most. */
+    /** The most kill rounds. Several are needed, because a process may fork meanwhile. */
     private static final int ROUNDS = 20;
 
     private final MarkedProcesses marked;
@@ -50,7 +50,7 @@ public final class ResourceProcesses {
         return found.stream().sorted().toList();
     }
 
-    /** Of a resource's processes those that none of the others has started. */
+    /** The resource's top-level processes: those whose parent does not belong to it. */
     List<Long> leaders(String resource) {
         var all = cgroups.folder().isPresent() ? cgroups.processes(resource) : marked.of(resource);
         var pids = new HashSet<>(all);
@@ -76,7 +76,7 @@ public final class ResourceProcesses {
         return killed.size();
     }
 
-    /** @param killed a moment ago: what one of them has started in between is known by it still */
+    /** @param killed the pids just killed, which still identify the children that they started meanwhile */
     private List<Stat> members(Predicate<String> resources, Set<Long> killed) {
         var all = ProcessTable.all();
         var pids = new HashSet<>(killed);

@@ -15,9 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What resources bring up on this node and nothing but their agents would take away again: written down while
- * the agents run, so that the daemon or the guardian can. Safe on any thread, for one agent of a resource at
- * a time.
+ * Records what resources set up on this node while their agents run, so that the daemon or the guardian can
+ * remove it without the agents. Thread-safe, if each resource runs one agent at a time.
  */
 final class ResourceTraces {
 
@@ -33,7 +32,7 @@ final class ResourceTraces {
         this.unkillables = unkillables;
     }
 
-    /** With what an earlier life wrote down; its agents have ended. */
+    /** Loads the records of an earlier life. Its agents must have exited. */
     static ResourceTraces open(ExecutorSettings settings) throws IOException {
         var run = settings.folders().run();
         return new ResourceTraces(
@@ -49,7 +48,7 @@ final class ResourceTraces {
         return folder;
     }
 
-    /** Runs an agent, and writes down what it does; it is not run when that is impossible. */
+    /** Runs an agent and records its effects. The agent is not run if recording is impossible. */
     AgentOutcome watch(AgentCall call, Supplier<AgentOutcome> agent) {
         boolean mayBringUp = mayBringUp(call);
         if (mayBringUp) {
@@ -80,7 +79,7 @@ final class ResourceTraces {
                 services.forget(call.resource());
             }
         } catch (IOException e) {
-            LOG.error("not written down what is up resource={} why=\"{}\"", call.resource(), e.getMessage());
+            LOG.error("cannot record addresses and services resource={} why=\"{}\"", call.resource(), e.getMessage());
         }
         return outcome;
     }
@@ -93,7 +92,7 @@ final class ResourceTraces {
         };
     }
 
-    /** Whether the resource runs, in any role and however well. */
+    /** Whether the resource is active, in any role, even if degraded or failed while promoted. */
     static boolean isActive(ExitCode code) {
         return code.isWell() || code == ExitCode.FAILED_PROMOTED;
     }
@@ -112,7 +111,7 @@ final class ResourceTraces {
         return services.running(resources);
     }
 
-    /** The same of one resource. */
+    /** The same for one resource. */
     Set<Long> detached(String resource) {
         return services.running(resource);
     }

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The addresses of this node, asked of the kernel (rtnetlink(7)) and not of a command: to start a process may
- * take longer than the isolation budget lasts. Safe on any thread; does not wait.
+ * Manages this node's addresses through rtnetlink(7), because starting a command may take longer than the
+ * isolation budget. Thread-safe and non-blocking.
  */
 final class Rtnetlink {
 
@@ -41,7 +41,7 @@ final class Rtnetlink {
     private static final byte AF_INET = 2;
     private static final int IFA_F_PERMANENT = 0x80;
     private static final int HEADER = 16;
-    /** No longer than the kernel's own pieces of an answer. */
+    /** The size of the buffer for one part of the kernel's answer, in bytes. */
     private static final int LONGEST = 64 * 1024;
     private static final int LONGEST_NAME = 16;
 
@@ -51,10 +51,10 @@ final class Rtnetlink {
     private Rtnetlink() {}
 
     /**
-     * An address as the kernel tells it.
+     * An address reported by the kernel.
      *
-     * @param isLasting whether it has no time to live, as those of DHCP and autoconfiguration have
-     * @param told      the body of the kernel's message, which also names the address in a request
+     * @param isLasting whether it is permanent; DHCP and autoconfigured addresses have a lifetime
+     * @param told the body of the kernel's message, which also identifies the address in a request
      */
     record Told(NodeAddress address, boolean isLasting, ByteBuffer told) {}
 
@@ -79,7 +79,7 @@ final class Rtnetlink {
         }
     }
 
-    /** Else the kernel would remove with an address the others of its network. */
+    /** Without this, removing an address would also remove the others in its network. */
     private static void keepSecondaries(String nic) {
         try {
             Files.writeString(Path.of("/proc/sys/net/ipv4/conf", nic, "promote_secondaries"), "1");
@@ -149,7 +149,7 @@ final class Rtnetlink {
             for (int at = 8; at + 4 <= body.length;) {
                 int length = Math.max(fields.getShort(at), 4);
                 short type = fields.getShort(at + 2);
-                // Of a link between two peers the other one's is told as the address, ours as the local one.
+                // On a point-to-point link, IFA_ADDRESS is the peer's address and IFA_LOCAL is ours.
                 if (type == IFA_LOCAL || (type == IFA_ADDRESS && address.length == 0)) {
                     address = new byte[length - 4];
                     fields.get(at + 4, address);

@@ -12,15 +12,14 @@ import java.util.function.Function;
 import org.quorate.agent.AgentCall;
 
 /**
- * Notices that the processes of a resource end, so that its agent is asked at once and not when its monitor
- * is due. Of a service with many processes those count that none of the others has started. Safe on any
- * thread.
+ * Runs a resource's monitor at once when one of its processes exits. Only the top-level processes of a
+ * service are watched. Thread-safe.
  */
 final class ServiceExits implements AutoCloseable {
 
-    /** A service may end and begin processes all the time: no more often than this is its agent asked. */
+    /** The minimum time between extra monitors, because a service may replace processes constantly. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** A dead process is there until its parent has taken note; agents may take it for alive. */
+    /** How long to wait for a zombie to be reaped. Agents may mistake it for a live process. */
     private static final Duration BURIAL = Duration.ofMillis(100);
     private static final int MOST_OF_ONE = 8;
     private static final int MOST = 4096;
@@ -28,19 +27,19 @@ final class ServiceExits implements AutoCloseable {
     private final Function<AgentCall, List<Long>> processes;
     private final Consumer<String> ended;
     private final Optional<ProcessExits> exits = ProcessExits.open(this::processEnded);
-    /** What is watched of each; nothing of one that has no processes. */
+    /** The watched pids of each resource; empty if it has no processes. */
     private final Map<String, Set<Long>> resources = new ConcurrentHashMap<>();
     private final Map<Long, String> owners = new ConcurrentHashMap<>();
-    /** When an agent was asked out of turn, by {@link System#nanoTime}. */
+    /** When each resource's last extra monitor was triggered, by {@link System#nanoTime}. */
     private final Map<String, Long> asked = new ConcurrentHashMap<>();
 
-    /** @param ended is told the resource; must be brief */
+    /** @param ended receives the resource id; must return quickly */
     ServiceExits(Function<AgentCall, List<Long>> processes, Consumer<String> ended) {
         this.processes = processes;
         this.ended = ended;
     }
 
-    /** Its agent says that it runs. Called while no agent of it does. */
+    /** Starts watching a resource that its monitor found running. None of its agents may be running. */
     void runs(AgentCall monitor) {
         var resource = monitor.resource();
         if (exits.isEmpty() || resources.containsKey(resource) || owners.size() >= MOST) {
@@ -58,7 +57,7 @@ final class ServiceExits implements AutoCloseable {
         resources.put(resource, Set.copyOf(pids));
     }
 
-    /** It is being stopped: that its processes end is no news. */
+    /** Stops watching a resource that is being stopped. */
     void stops(String resource) {
         forget(resource);
         asked.remove(resource);

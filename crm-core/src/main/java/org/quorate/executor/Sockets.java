@@ -5,7 +5,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/** Sockets of families that Java has none of: to the kernel, and of raw frames. Nothing here waits. */
+/** Netlink and packet sockets, which Java lacks. All calls are non-blocking. */
 final class Sockets {
 
     private static final int SOCK_RAW_CLOEXEC = 3 | 0x80000;
@@ -21,7 +21,7 @@ final class Sockets {
 
     private Sockets() {}
 
-    /** Below 0 where there is none. */
+    /** Returns the descriptor, or a negative number on failure. */
     static int open(int family) {
         try {
             return (int) SOCKET.invokeExact(family, SOCK_RAW_CLOEXEC, 0);
@@ -30,7 +30,7 @@ final class Sockets {
         }
     }
 
-    /** Whether it has that address now. */
+    /** Returns whether it succeeded. */
     static boolean bind(int socket, MemorySegment address) {
         try {
             return (int) BIND.invokeExact(socket, address, (int) address.byteSize()) == 0;
@@ -39,12 +39,14 @@ final class Sockets {
         }
     }
 
-    /** Whether all of it was taken. */
+    /** Returns whether the whole message was sent. */
     static boolean send(int socket, MemorySegment message) {
         return transfer(SEND, socket, message) == message.byteSize();
     }
 
-    /** Takes one message, as much of it as fits; its length, or below 0 where none waits. */
+    /**
+     * Reads one message, truncated to the buffer. Returns its length, or a negative number if there is none.
+     */
     static long receive(int socket, MemorySegment buffer) {
         return transfer(RECEIVE, socket, buffer);
     }

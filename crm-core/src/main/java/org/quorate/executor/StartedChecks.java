@@ -10,13 +10,12 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 
 /**
- * A plugin starts nothing. As a resource it is a check that runs from its start, which waits until what it
- * looks at is well, to its stop; a file for each that runs tells it to probes, also in the daemon's next
- * life.
+ * Implements start and stop for Nagios plugins, which can only check. Start waits until the plugin succeeds.
+ * A file marks the resource as running until its stop, so probes work even after a daemon restart.
  */
 final class StartedChecks {
 
-    /** Between two looks of a start. */
+    /** The pause between two attempts of a start. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Path folder;
@@ -48,7 +47,7 @@ final class StartedChecks {
         }
     }
 
-    /** Fails when the time is up, with what the plugin said last. */
+    /** On timeout, fails with the plugin's last result. */
     private static AgentOutcome start(AgentCall call, AgentRun run, Function<AgentCall, AgentOutcome> plugin,
             Path mark) throws IOException {
         long end = System.nanoTime() + call.timeout().toNanos();

@@ -17,7 +17,7 @@ final class Throttle {
     private int limit;
     private int thresholdPercent;
 
-    /** @param load processes that run or want to, for each core */
+    /** @param load the number of runnable processes per core */
     Throttle(int usual, DoubleSupplier load, IntConsumer allow) {
         this.usual = usual;
         this.load = load;
@@ -47,7 +47,7 @@ final class Throttle {
         }
     }
 
-    /** The load may have changed. */
+    /** Re-evaluates the limit for the current load. */
     synchronized void look() {
         boolean isOverloaded = thresholdPercent > 0 && load.getAsDouble() * 100 > thresholdPercent;
         allow.accept(isOverloaded ? Math.max(1, limit / 2) : limit);

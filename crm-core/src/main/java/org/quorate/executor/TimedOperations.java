@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Operations that keep their {@link OperationTimes}. Until the first run of a monitor is due, the start or
- * promotion before it answers for it: no transition waits for that run. Safe on any thread.
+ * Applies {@link OperationTimes} to operations. Until a monitor's first run is due, it reports the result of
+ * the preceding start or promotion, so no transition waits for that run. Thread-safe.
  */
 final class TimedOperations implements Operations {
 
@@ -27,7 +27,7 @@ final class TimedOperations implements Operations {
     private final Operations operations;
     private final Map<String, BroughtUp> broughtUp = new ConcurrentHashMap<>();
 
-    /** The last action of a resource has ended well at that time, and a monitor would say this. */
+    /** When a resource's last action succeeded, and the code that a monitor would return. */
     private record BroughtUp(Instant at, Duration bootTime, ExitCode state) {}
 
     TimedOperations(InstantSource clock, Operations operations) {
@@ -53,13 +53,13 @@ final class TimedOperations implements Operations {
             case PROMOTE -> note(call, outcome, ExitCode.PROMOTED);
             case STOP, MIGRATE_TO, MONITOR -> broughtUp.remove(call.resource());
             case NOTIFY, RELOAD, RELOAD_AGENT, META_DATA, VALIDATE_ALL -> {
-                // It is as it was.
+                // These do not change the state.
             }
         }
         return outcome;
     }
 
-    /** Warns of each run near its timeout that is longer than all before it. */
+    /** Warns if a run comes close to its timeout and is the longest so far. */
     private AgentOutcome measured(AgentCall call, AgentRun run) {
         long began = System.nanoTime();
         var outcome = operations.run(call, run);

@@ -10,25 +10,25 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.check.CheckSettings;
 
 /**
- * Who may run now: one job at a time for a resource, in the order given, and up to a limit of each kind for
- * the node, in the order given. Monitors have a limit of their own, so that monitors that hang delay no
- * start; so have checks. Each job runs on a virtual thread. Safe on any thread.
+ * The queue of agent jobs. Jobs start in order, one at a time per resource, up to a node-wide limit per kind.
+ * Monitors and checks have their own limits, so they delay no start if they hang. Each job runs on a virtual
+ * thread. Thread-safe.
  */
 final class Turns {
 
-    /** The most jobs that wait. */
+    /** The capacity of the queue. */
     static final int LONGEST = 4096;
 
-    /** So many checks may look at once: each waits for no more than an answer. */
+    /** The limit of concurrent checks. It is high because a check only waits for an answer. */
     private static final int MOST_CHECKS = 1024;
 
     enum Kind {
 
         OPERATION, MONITOR,
-        /** Whatever a check does: in this process, and never for long. */
+        /** Any action of a check. It runs inside the daemon and is short. */
         CHECK;
 
-        /** That of a call, where it is none of a check. */
+        /** CHECK if the call belongs to a check, otherwise this kind. */
         Kind of(AgentCall call) {
             return call.agent().equals(CheckSettings.AGENT) ? CHECK : this;
         }
@@ -45,7 +45,7 @@ final class Turns {
         this.parallel = parallel;
     }
 
-    /** From now on so many of each kind may run at once; what runs already goes on. */
+    /** Sets the limit per kind. Running jobs continue. */
     synchronized void allow(int atOnce) {
         if (atOnce != parallel) {
             parallel = atOnce;

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * A few numbers that the guardian reads at any time: one write of two equal lines. A reader that sees them
- * differ knows that it looked during the write.
+ * A few numbers that the guardian may read at any time. They are written as two equal lines in one write. If
+ * the lines differ, the reader knows that it saw a partial write.
  */
 final class TwinRecord implements AutoCloseable {
 
@@ -25,13 +25,13 @@ final class TwinRecord implements AutoCloseable {
         this.file = file;
     }
 
-    /** What it says stays until something is written. */
+    /** Opens the file and keeps its content. */
     static TwinRecord open(Path file) throws IOException {
         return new TwinRecord(
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     }
 
-    /** Overwrites in place, so each number always takes the same room. */
+    /** Overwrites in place, so the numbers have a fixed width. */
     void write(long... numbers) throws IOException {
         var line = LongStream.of(numbers).mapToObj(number -> String.format(Locale.ROOT, "%019d", number))
                 .collect(Collectors.joining(" ", "", "\n"));

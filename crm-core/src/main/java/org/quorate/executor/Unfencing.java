@@ -17,12 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has this node let in by the fence devices that ask for it, before the first resource starts that needs
- * them, and again when a device is defined anew. What let it in stands in the run folder until the machine
- * is started anew.
+ * Unfences this node with the devices that require it. That happens before the first resource that needs them
+ * starts, and again when a device's definition changes. A file in the run folder records it until the next
+ * boot.
  *
- * <p>A node that was cut off since may still hold data that it never wrote, or write late: only a new start
- * of the machine ends that, and until then it is not let in again.
+ * <p>A node that was fenced since then is not unfenced until it reboots. It may still hold unwritten data, or
+ * write late.
  */
 final class Unfencing {
 
@@ -54,7 +54,7 @@ final class Unfencing {
         return Optional.empty();
     }
 
-    /** An agent that cannot tell is asked again after a while, not for every resource that starts. */
+    /** Caches the answer for a while, so an agent with unreadable metadata is not run for every start. */
     private boolean isNeeded(FenceDevice device) {
         if (device.parameter("provides").isPresent()) {
             return true;
@@ -68,7 +68,7 @@ final class Unfencing {
         return known.isUnfencing();
     }
 
-    /** One at a time asks the devices: most starts find that another one has. */
+    /** Synchronized, so that one start unfences and the others find it done. */
     private synchronized Optional<String> letIn(AgentCall call, FenceDevice device, AgentRun run) {
         var mark = folder.resolve(device.id() + ".on");
         try {
@@ -86,7 +86,7 @@ final class Unfencing {
             if (!(outcome instanceof FenceOutcome.Done)) {
                 return Optional.of("fence device " + device.id() + " does not let this node in: " + outcome);
             }
-            LOG.info("let in by a fence device device={} node={}", device.id(), node);
+            LOG.info("unfenced device={} node={}", device.id(), node);
             Files.createDirectories(folder);
             Files.writeString(mark, definition(device));
             return Optional.empty();

@@ -17,15 +17,15 @@ import org.quorate.agent.Watchdog;
 import org.quorate.agent.Watchdog.Arming;
 
 /**
- * What is up on this node and ends for certain by a reset of the machine only, should its agent not end it.
- * The watchdog is armed before any of it begins, and until the last of it has ended. Safe on any thread.
+ * Tracks the active resources that only their agent or a machine reset stops for certain. The watchdog is
+ * armed before the first one starts, and until the last one has stopped. Thread-safe.
  */
 final class Unkillables {
 
     /**
-     * Who resets this machine, and for which resources.
+     * The watchdog, and the resources that need it.
      *
-     * @param needs asked of a resource's id with each action; brief
+     * @param needs called with the resource id for each action; must be quick
      */
     record Reliance(Watchdog watchdog, Function<String, NeedsReset> needs) {}
 
@@ -47,9 +47,9 @@ final class Unkillables {
     }
 
     /**
-     * Before an agent runs; returns when the watchdog is armed, if what the agent does needs one.
+     * Call before an action. If the action needs the watchdog, blocks until it is armed.
      *
-     * @throws IOException when it cannot be armed
+     * @throws IOException if it cannot be armed
      */
     void begins(AgentCall call) throws IOException {
         if (makes(call.action(), need(call.resource()))) {
@@ -65,7 +65,7 @@ final class Unkillables {
         };
     }
 
-    /** After an agent has ended; as {@link #begins} when it has found something that is up. */
+    /** Call after an action. Arms like {@link #begins} if a monitor found such a resource active. */
     void ended(AgentCall call, ExitCode code) throws IOException {
         var need = need(call.resource());
         if (call.action() == AgentAction.MONITOR && isUp(code, need)) {
@@ -99,7 +99,7 @@ final class Unkillables {
         return code == ExitCode.OK || code == ExitCode.DEGRADED;
     }
 
-    /** The configuration may have changed: of what needs no reset any more the watchdog knows nothing. */
+    /** Drops the resources that no longer need a reset, after a configuration change. */
     synchronized void review() throws IOException {
         for (var resource : List.copyOf(up)) {
             if (need(resource) == NeedsReset.NEVER) {

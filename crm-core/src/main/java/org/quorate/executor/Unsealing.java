@@ -10,8 +10,8 @@ import org.quorate.executor.AgentProcess.Spawn;
 import org.quorate.model.Secrets;
 
 /**
- * Opens the sealed values that an agent is told, just before it runs, and blots them out of what it prints:
- * nothing else of the daemon ever holds them.
+ * Decrypts sealed parameters just before an agent runs, and masks them in its output. No other part of the
+ * daemon holds them in clear.
  */
 final class Unsealing {
 
@@ -24,7 +24,7 @@ final class Unsealing {
         this.vault = vault;
     }
 
-    /** What is to be run, and what of it nobody but the agent may read. */
+    /** The command to run, and the decrypted secrets in it. */
     record Told(Spawn spawn, List<String> secrets) {
 
         Told {
@@ -48,8 +48,8 @@ final class Unsealing {
     }
 
     /**
-     * Throws where a value was sealed in another cluster: no agent is run with half of what it needs. A stop
-     * is: mostly it needs no password, and what it cannot end is better tried than left.
+     * Throws if a value was sealed in another cluster, so that no agent runs with incomplete parameters. A
+     * stop runs anyway: it rarely needs a password, and trying is better than leaving the resource active.
      */
     Told of(Spawn spawn) throws SealedElsewhere {
         boolean isStop = spawn.command().getLast().equals(AgentAction.STOP.word());

@@ -34,7 +34,7 @@ public final class Validations {
         this.catalog = catalog;
     }
 
-    /** Waits for the agents: 10 s, and the timeout of the last call. */
+    /** Blocks for at most 10 s plus the timeout of the last call. */
     public List<Objection> of(List<AgentCall> calls) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var answers = calls.stream()
@@ -58,7 +58,7 @@ public final class Validations {
         return objection(call, Objection.Kind.UNANSWERED, "other agents took all the time");
     }
 
-    /** The parameters of a check were judged where it was typed. */
+    /** Skips checks: their parameters were validated when they were entered. */
     private Optional<Objection> validated(AgentCall call) {
         return switch (catalog.metadata(call.agent())) {
             case AgentCatalog.Lookup.Unknown(var why) -> objection(call, Objection.Kind.NO_AGENT, why);

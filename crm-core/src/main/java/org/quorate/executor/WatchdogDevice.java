@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a watchdog is (Linux, Documentation/watchdog).
+ * A watchdog device (Linux, Documentation/watchdog).
  *
- * @param seconds the timeout to ask its driver for; at least 1
+ * @param seconds the timeout to request from its driver; at least 1
  */
 public record WatchdogDevice(Path path, int seconds) {
 
@@ -23,16 +23,16 @@ public record WatchdogDevice(Path path, int seconds) {
     private static final int LOADING_SECONDS = 10;
     private static final Pattern WORDS = Pattern.compile("(auto|/\\S+)(?:\\s+([1-9]\\d{0,2})s)?");
 
-    /** Stands for the one that {@link #found} finds. */
+    /** Lets {@link #found} choose the device. */
     private static final Path ANY = Path.of("auto");
 
     public WatchdogDevice {
         if (seconds < 1) {
-            throw new IllegalArgumentException("a watchdog's timeout of " + seconds + " s");
+            throw new IllegalArgumentException("a watchdog's timeout must be at least 1 s, not " + seconds + " s");
         }
     }
 
-    /** Reads {@code auto} or a path, each with a timeout such as {@code 2s} or without one: 1 s. */
+    /** Parses {@code auto} or a path, with an optional timeout such as {@code 2s}. The default is 1 s. */
     public static Optional<WatchdogDevice> parse(String text) {
         var words = WORDS.matcher(text);
         return words.matches()
@@ -42,8 +42,8 @@ public record WatchdogDevice(Path path, int seconds) {
     }
 
     /**
-     * The device itself; where any is wanted the first that nobody uses, hardware before software, and the
-     * kernel's own software where there is no other. Empty when there is none.
+     * Resolves the device; empty if there is none. For {@code auto} it picks the first unused one, hardware
+     * before software, and loads softdog as a last resort.
      */
     Optional<WatchdogDevice> found() {
         if (!path.equals(ANY)) {

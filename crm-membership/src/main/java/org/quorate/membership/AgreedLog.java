@@ -5,16 +5,15 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The one log on which a majority of voters agrees: opaque commands in, an agreed order out. Every method
- * may be called from any thread and returns at once.
+ * The replicated log: a majority of voters agrees on the order of opaque commands. Every method may be called
+ * from any thread and returns at once.
  */
 public interface AgreedLog extends AutoCloseable {
 
     /**
-     * Offers a command; forwards it to the leader when this node is not it. The stage completes within
-     * {@code limit} (in (0 s, 60 s]) and never exceptionally; it may complete on a thread of the log, so
-     * what depends on it must be short. A command is at most 1 MiB. A retried command is a new command:
-     * that it changes nothing the second time is the business of its {@link AgreedState}.
+     * Submits a command of at most 1 MiB. A follower forwards it to the leader. The stage completes within
+     * {@code limit}, in (0 s, 60 s], and never exceptionally. It may complete on a log thread, so callbacks
+     * must be short. A retried command is a new command: the {@link AgreedState} must make it idempotent.
      */
     CompletionStage<Submission> submit(byte[] command, Duration limit);
 
@@ -24,29 +23,26 @@ public interface AgreedLog extends AutoCloseable {
     /** The index of the newest entry this node has applied, of any kind; -1 when there is none. */
     long appliedIndex();
 
-    /**
-     * Between which replicas the log is kept, as far as this node knows; empty while that is being changed,
-     * and while nothing is known of it.
-     */
+    /** The replicas of the log, as this node knows them. Empty while they are changing or unknown. */
     SortedSet<LogPeer> peers();
 
     /**
-     * Changes the replicas by one that comes or goes; only on the leader, and only while they are
-     * {@code from}. One that comes must run already, and is brought up to date first. The stage completes
-     * within {@code limit} (in (0 s, 60 s]) and never exceptionally.
+     * Adds or removes one replica. Works only on the leader, and only if the current replicas are
+     * {@code from}. A new replica must already be running; it catches up first. The stage completes within
+     * {@code limit}, in (0 s, 60 s], and never exceptionally.
      */
     CompletionStage<PeerChange> changePeers(SortedSet<LogPeer> from, SortedSet<LogPeer> to, Duration limit);
 
-    /** What became of a change of the replicas. */
+    /** The result of a change of replicas. */
     sealed interface PeerChange {
 
         record Changed() implements PeerChange {}
 
-        /** Not as far as this node knows; {@link #peers} will tell. */
+        /** This node saw no change. It may still have happened: check {@link #peers}. */
         record NotChanged(String why) implements PeerChange {}
     }
 
-    /** Closes this node's part in the log; bounded, about 1 s. Does not throw. */
+    /** Closes this node's replica, in about 1 s at most. Does not throw. */
     @Override
     void close();
 }

@@ -4,8 +4,8 @@ import java.util.Iterator;
 import java.util.function.Consumer;
 
 /**
- * What the log's commands are applied to; implemented by the user of the log. All methods are called in log
- * order, one at a time. They must not block: nothing else is applied meanwhile.
+ * The state machine that the log's commands are applied to. The user of the log implements it. Methods are
+ * called one at a time, in log order. They must not block, because nothing else is applied meanwhile.
  */
 public interface AgreedState {
 
@@ -16,25 +16,27 @@ public interface AgreedState {
     byte[] apply(long index, byte[] command);
 
     /**
-     * The whole state as it is now, after the last apply. It is written later, by another thread and while
-     * more is applied, so it must be a value.
+     * The whole state after the last apply. It must be immutable: another thread writes it later, while more
+     * commands are applied.
      */
     Image snapshot();
 
-    /** A state as bytes, as large as it may be. */
+    /** A serializable state of any size. */
     @FunctionalInterface
     interface Image {
 
-        /** Hands out the bytes in order, in parts that fit into a small heap; each belongs to the taker. */
+        /**
+         * Passes the bytes in order, in parts that fit into a small heap. The consumer may keep each part.
+         */
         void writeTo(Consumer<byte[]> taker);
     }
 
     /**
-     * Replaces the whole state by a snapshot taken when everything up to {@code index} was applied.
+     * Replaces the whole state with a snapshot that covers the log up to {@code index}.
      *
      * @param parts the bytes in order
-     * @return the index of the newest command in it; at most {@code index}, for the entries after it were the
-     *         log's own
+     * @return the index of the last command in the snapshot; less than {@code index} if the log's internal
+     *     entries followed that command
      */
     long restore(long index, Iterator<byte[]> parts);
 }

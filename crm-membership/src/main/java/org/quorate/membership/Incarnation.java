@@ -3,8 +3,8 @@ package org.quorate.membership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One membership of a node: a new one for every life of its daemon, and after being declared lost.
- * Larger is later; 0 means that the node has never been a member.
+ * One period of a node's membership. A node takes a new incarnation for every life (run) of its daemon, and
+ * after it was declared lost. Larger is later; 0 means that the node has never been a member.
  */
 public record Incarnation(long value) implements Comparable<Incarnation> {
 
@@ -12,11 +12,11 @@ public record Incarnation(long value) implements Comparable<Incarnation> {
 
     public Incarnation {
         if (value < 0) {
-            throw new IllegalArgumentException("an incarnation is not negative: " + value);
+            throw new IllegalArgumentException("an incarnation must not be negative: " + value);
         }
     }
 
-    // Written out: what a record makes of itself is slow under the compiler that the daemon runs with.
+    // Explicit, because a record's generated method is slow under the daemon's JIT compiler.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Incarnation same && value == same.value;

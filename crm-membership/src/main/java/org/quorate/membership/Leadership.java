@@ -1,7 +1,7 @@
 package org.quorate.membership;
 
 /**
- * Who leads the log, as one node knows it. Never a ground for safety: a leader may be deposed and not know.
+ * One node's view of who leads the log. Never rely on it for safety: a deposed leader may not know it yet.
  */
 public sealed interface Leadership {
 

@@ -1,12 +1,12 @@
 package org.quorate.membership;
 
-/** The lease of this node, timed by itself. May be read from any thread. */
+/** This node's lease, timed by its own clock. May be read from any thread. */
 public interface Lease {
 
     /** No lease is held. */
     long NONE = Long.MIN_VALUE;
 
-    /** Until when this node may keep its resources, in {@link BootClock} nanoseconds; {@link #NONE}. */
+    /** Until when this node may keep its resources, in {@link BootClock} nanoseconds, or {@link #NONE}. */
     long untilBoottimeNanos();
 
     default boolean isHeld(long nowBoottimeNanos) {

@@ -5,15 +5,15 @@ import java.util.Comparator;
 /**
  * One replica of the log.
  *
- * @param number 1 at set-up, one more each time the node comes back as a new voter
- * @param address where it takes the log's traffic
+ * @param number 1 at set-up; incremented each time the node returns as a new voter
+ * @param address where it receives log traffic
  */
 public record LogPeer(NodeName node, int number, HostPort address) implements Comparable<LogPeer> {
 
     private static final Comparator<LogPeer> ORDER = Comparator.comparing(LogPeer::node)
             .thenComparingInt(LogPeer::number);
 
-    /** By node and number alone: an address is never changed under one number. */
+    /** Compares node and number only, because a new address always gets a new number. */
     @Override
     public int compareTo(LogPeer other) {
         return ORDER.compare(this, other);

@@ -6,38 +6,40 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * This node's place in the cluster: its lease, what it knows of the others, and the agreed log. Every method
- * may be called from any thread and returns at once; what happens is told by {@link MembershipEvent}.
+ * This node's access to the cluster: its lease, its view of other nodes, and the agreed log. Every method may
+ * be called from any thread and returns at once. Changes are reported as {@link MembershipEvent}s.
+ * {@link Timings} defines the times D, L and B.
  */
 public interface Membership extends AutoCloseable {
 
     AgreedLog log();
 
-    /** The incarnation under which this node asks for its lease from now on; the old lease is gone. */
+    /** Sets the incarnation for which this node requests its lease. The previous lease ends. */
     void incarnation(Incarnation mine);
 
-    /** To be called after every apply and restore: what the replicated state says now. */
+    /** Passes on the membership part of the replicated state. Call it after every apply and restore. */
     void standings(Standings standings);
 
     /**
-     * Where the other nodes take heartbeats from now on, one address per link; of others nothing is heard any
-     * more. This node's own entry is ignored: its links are those it was started with.
+     * Sets the heartbeat addresses of the other nodes, one per link. Datagrams from unlisted nodes are
+     * dropped. This node's own entry is ignored: it keeps the links that it was started with.
      */
     void heartbeatPeers(SortedMap<NodeName, List<HostPort>> peers);
 
     /**
-     * The newest version of the voter list of which this node knows that nobody can still hold anything by
-     * a list before the former one: majorities of both have applied it, and it has waited since. -1: none.
+     * The newest voter list version that this node knows to be settled, or -1. A version is settled when
+     * majorities of it and of the previous list have applied it and the settle wait has passed. No node can
+     * then hold anything under a list older than the previous one.
      */
     long votersSettled();
 
-    /** The voters, this node among them, that have answered what it asked them within the last D. */
+    /** The voters, including this node, that have answered a request sent within the last D. */
     SortedSet<NodeName> votersAnswering();
 
     /** Whether another node has said that it has applied the log up to this entry. */
     boolean hasApplied(NodeName node, long index);
 
-    /** Whom to look after while this node leads: the members, as the replicated state has them. */
+    /** Sets the members that this node watches while it leads. They come from the replicated state. */
     void watch(Collection<Owner> members);
 
     /**
@@ -48,9 +50,8 @@ public interface Membership extends AutoCloseable {
     void withdraw(long questionId);
 
     /**
-     * Asks that {@code to} should lead instead of this node. Does nothing when this node does not lead, or
-     * hears a node that {@code to} does not; whether it worked is told by
-     * {@link MembershipEvent.LeadershipChanged}.
+     * Requests a transfer of leadership to {@code to}. Does nothing if this node does not lead, or if it
+     * hears a node that {@code to} does not hear. {@link MembershipEvent.LeadershipChanged} reports success.
      */
     void handOver(NodeName to);
 
@@ -58,7 +59,7 @@ public interface Membership extends AutoCloseable {
 
     MembershipView view();
 
-    /** How well this node keeps time, for display and measurement. */
+    /** This node's heartbeat timing statistics, for display and measurement. */
     Vitals vitals();
 
     /** The clock of leases and deadlines. */

@@ -5,17 +5,17 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What membership tells its user. Told one at a time, in order; the listener must not block. */
+/** An event of the membership layer. Events arrive one at a time, in order. The listener must not block. */
 public sealed interface MembershipEvent {
 
     /**
-     * The lease of this node's incarnation was taken or extended (about every D/5 while all is well).
+     * The lease of this node's incarnation was granted or extended. Normally sent about every D/5.
      *
-     * @param lease L, by which its end was reckoned from the time at which this node asked
+     * @param lease the L that was added to the request's send time to get the end of the lease
      */
     record LeaseHeld(Incarnation mine, long untilBoottimeNanos, Duration lease) implements MembershipEvent {}
 
-    /** The lease has ended: what this node runs must become harmless within B. */
+    /** The lease has ended. This node must isolate its resources within B. */
     record LeaseEnded(Incarnation mine, String why) implements MembershipEvent {}
 
     /** A voter says that this incarnation is lost. It never becomes a member again. */
@@ -23,7 +23,7 @@ public sealed interface MembershipEvent {
 
     record LeadershipChanged(Leadership leadership) implements MembershipEvent {}
 
-    /** Only on the leader: a majority of voters, asked then, has heard nothing of this node for D. */
+    /** Leader only: a majority of voters has just confirmed that it has not heard the node for D. */
     record NodeSilent(NodeName node, Incarnation incarnation,
             SortedMap<NodeName, Duration> silentForByVoter) implements MembershipEvent {
 
@@ -33,8 +33,8 @@ public sealed interface MembershipEvent {
     }
 
     /**
-     * Only on the leader: this node is heard, but its applied index has stood still for {@code stoodStillFor}
-     * while the log was ahead of it: it is cut off from the log and cannot stay a member.
+     * Leader only: the node sends heartbeats, but it lags behind the log and its applied index has not
+     * advanced for {@code stoodStillFor}. It is cut off from the log and cannot stay a member.
      */
     record NodeStalled(NodeName node, Incarnation incarnation, long appliedIndex,
             Duration stoodStillFor) implements MembershipEvent {}
@@ -42,10 +42,10 @@ public sealed interface MembershipEvent {
     /** Only on the leader: too few voters have answered for L; it submits nothing and resigns. */
     record ContactLost(Duration since) implements MembershipEvent {}
 
-    /** A majority of voters has said that no possible owner of the question can be active any more. */
+    /** A majority of voters has confirmed that none of the question's possible owners can still be active. */
     record TakeoverCleared(long questionId) implements MembershipEvent {}
 
-    /** A line for the operator: wrong key, clocks apart, two nodes with one name, ... Rate limited. */
+    /** A rate-limited message for the operator, such as a wrong key, clock skew or a duplicate node name. */
     record Notice(String text) implements MembershipEvent {}
 
     /** The log of this node cannot be written or has closed itself: give up the resources and exit. */

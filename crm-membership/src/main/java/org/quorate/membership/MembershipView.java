@@ -9,11 +9,10 @@ import java.util.TreeMap;
 /**
  * Who hears whom, for display only.
  *
- * @param heard how long ago this node heard each other node; nodes never heard are not in it
- * @param hears which nodes each voter said it hears, by its newest answer
- * @param contactAge how long ago a majority of voters could be asked and answered; at least the age of the
- *        question
- * @param counts whether this node's own voter counts yet (it has applied an entry of this life)
+ * @param heard how long ago this node last heard each other node; omits nodes that it never heard
+ * @param hears the nodes that each voter hears, according to its latest answer
+ * @param contactAge the time since the last contact with a majority, counted from when the request was sent
+ * @param counts whether this node counts as a voter yet, that is, has applied an entry of this life
  */
 public record MembershipView(SortedMap<NodeName, Duration> heard,
         SortedMap<NodeName, SortedSet<NodeName>> hears, Duration contactAge, boolean counts) {

@@ -27,12 +27,12 @@ public record NodeName(String value) implements Comparable<NodeName> {
         return true;
     }
 
-    /** Of ASCII; called for every name in every datagram. */
+    /** ASCII only. Called for every name in every datagram. */
     private static boolean isLetterOrDigit(char each) {
         return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z') || (each >= '0' && each <= '9');
     }
 
-    // Written out: what a record makes of itself is slow under the compiler that the daemon runs with.
+    // Explicit, because a record's generated method is slow under the daemon's JIT compiler.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof NodeName same && value.equals(same.value);

@@ -1,4 +1,4 @@
 package org.quorate.membership;
 
-/** What the replicated state says of a node: its newest incarnation, and what became of that one. */
+/** A node's newest incarnation and its standing, according to the replicated state. */
 public record NodeStanding(Incarnation incarnation, Standing standing) {}

@@ -1,6 +1,6 @@
 package org.quorate.membership;
 
-/** A node in one of its memberships: the only thing that can own a resource. */
+/** One incarnation of a node. Resources are owned by incarnations, not by nodes. */
 public record Owner(NodeName node, Incarnation incarnation) implements Comparable<Owner> {
 
     @Override

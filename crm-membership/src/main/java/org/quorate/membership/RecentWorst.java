@@ -1,21 +1,21 @@
 package org.quorate.membership;
 
 /**
- * The highest value of the last minute, to ten seconds. Values must not go back in time. One writer and many
- * readers, who may miss what is being written.
+ * The maximum over the last minute, in buckets of ten seconds. Timestamps must not decrease. Allows one
+ * writer and many readers; a reader may miss a concurrent write.
  */
 public final class RecentWorst {
 
     private static final long BUCKET_NANOS = 10_000_000_000L;
     private static final int BUCKETS = 7;
 
-    /** Fits into one reference, so that a reader sees a whole one. */
-    @SuppressWarnings("ArrayRecordComponent") // written once, compared by nobody
+    /** Published through one reference, so that a reader sees a consistent value. */
+    @SuppressWarnings("ArrayRecordComponent") // written once, never compared
     private record Worst(long[] values, long newest) {}
 
     private volatile Worst worst;
 
-    /** @param now nanoseconds of any clock that does not go back */
+    /** @param now nanoseconds of any monotonic clock */
     public RecentWorst(long now) {
         worst = new Worst(new long[BUCKETS], now / BUCKET_NANOS);
     }

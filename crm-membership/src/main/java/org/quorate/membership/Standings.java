@@ -6,18 +6,18 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * What the replicated state says of membership after one of its entries.
+ * The membership part of the replicated state at one log index.
  *
- * @param appliedIndex the index given to the last {@link AgreedState#apply} or {@link AgreedState#restore}
- *     whose effect is in here; -1 before the first
- * @param nodes what became of every node that ever joined
- * @param list whose word counts
- * @param timings the times in force as of this state
+ * @param appliedIndex the index of the last {@link AgreedState#apply} or {@link AgreedState#restore} that
+ *     this value reflects; -1 before the first
+ * @param nodes the standing of every node that ever joined
+ * @param list the voters
+ * @param timings the timings in force in this state
  */
 public record Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nodes, VoterList list,
         Timings timings) {
 
-    /** With the default times, and a list that has settled. */
+    /** Uses the default timings and a settled voter list. */
     public Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nodes, long votersVersion,
             SortedSet<NodeName> voters) {
         this(appliedIndex, nodes, VoterList.settled(votersVersion, voters), Timings.DEFAULT);

@@ -1,15 +1,15 @@
 package org.quorate.membership;
 
-/** How an offer to the {@link AgreedLog} ended. */
+/** The result of submitting a command to the {@link AgreedLog}. */
 public sealed interface Submission {
 
     /** The command is in the log at {@code index} and was applied; {@code reply} is what apply returned. */
-    @SuppressWarnings("ArrayRecordComponent") // opaque bytes, compared by nobody
+    @SuppressWarnings("ArrayRecordComponent") // opaque bytes, never compared
     record Agreed(long index, byte[] reply) implements Submission {}
 
-    /** The command is certainly not in the log, and will not come into it. */
+    /** The command is not in the log and never will be. */
     record Refused(String why) implements Submission {}
 
-    /** Nobody can say: the command may be in the log, or may yet come into it. */
+    /** The outcome is unknown: the command may be in the log, or may still be added. */
     record Unknown(String why) implements Submission {}
 }

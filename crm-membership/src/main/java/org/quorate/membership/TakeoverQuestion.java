@@ -4,14 +4,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * May this node start a role that others may own? Put to the voters until they have said yes.
+ * Asks whether this node may start a role that other nodes may still own. The voters are asked until they
+ * confirm.
  *
- * @param id chosen by the asker, never used twice in one life
+ * @param id chosen by the caller; unique within one life
  * @param requiredIndex the index at which the last of the owners was declared lost
- * @param owners every possible owner of the role but the asker; at most 16, so that a question is one
+ * @param owners all other possible owners of the role; at most 16, so that the question fits into one
  *     datagram
- * @param leastAge how old the last "member" answer to each of them must be: (L + B) x 1.03 in force at
- *        adoption
+ * @param leastAge the minimum age of the last "member" answer to each owner: (L + B) x 1.03, with the timings
+ *     in force at adoption
  */
 public record TakeoverQuestion(long id, long requiredIndex, List<Owner> owners, Duration leastAge) {
 
@@ -23,7 +24,7 @@ public record TakeoverQuestion(long id, long requiredIndex, List<Owner> owners, 
             throw new IllegalArgumentException("more than " + MOST_OWNERS + " possible owners");
         }
         if (leastAge.isNegative()) {
-            throw new IllegalArgumentException("the wait of a takeover is not negative: " + leastAge);
+            throw new IllegalArgumentException("the takeover wait must not be negative: " + leastAge);
         }
     }
 }

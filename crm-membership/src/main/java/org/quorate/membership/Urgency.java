@@ -1,11 +1,13 @@
 package org.quorate.membership;
 
-/** How a thread stands with the kernel's scheduler beside all else that wants the processor. */
+/** The scheduling priority that the kernel has granted a thread. */
 public enum Urgency {
-    /** Real-time: it runs before everything that is not. */
+    /** Real-time priority: the thread runs before all ordinary threads. */
     REAL_TIME,
-    /** Real-time priority was refused; it has the lowest niceness instead, and waits seldom and shortly. */
+    /**
+     * Real-time priority was refused. The thread has the lowest niceness, so its waits are rare and short.
+     */
     FAVOURED,
-    /** Like every other process: on a machine that is busy it waits its turn. */
+    /** Ordinary priority: on a busy machine the thread waits its turn. */
     NONE
 }

@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who votes, as of one version of the list. Versions follow each other by exactly one voter that came or
- * went, so that every majority of one shares a voter with every majority of the next.
+ * One version of the list of voters. Consecutive versions differ by exactly one voter, so their majorities
+ * always overlap.
  *
- * @param version grows with every change; 0 before the log has said anything
- * @param since for each voter the version with which it came. A node that returns after it was wiped is
- *        another voter, although it has the same name: what its predecessor says is not its word
- * @param former the voters before the last change; empty when that change has settled
- * @param settleWait how long after majorities of both lists have applied the last change nobody can still
- *        hold anything by a list before that
+ * @param version grows with every change; 0 until the log provides a list
+ * @param since the version that added each voter. A wiped node returns as a different voter with the same
+ *     name; its predecessor's answers do not count for it
+ * @param former the voters before the last change; empty once that change has settled
+ * @param settleWait the wait after majorities of both lists have applied the last change; after it no node
+ *     can hold anything under an older list
  */
 public record VoterList(long version, NavigableMap<NodeName, Long> since, SortedSet<NodeName> former,
         Duration settleWait) {
@@ -30,7 +30,7 @@ public record VoterList(long version, NavigableMap<NodeName, Long> since, Sorted
         }
     }
 
-    /** A list of which all voters were there from the start, and nothing has to settle. */
+    /** A settled list whose voters were all there from the start. */
     public static VoterList settled(long version, SortedSet<NodeName> voters) {
         var since = new TreeMap<NodeName, Long>();
         voters.forEach(voter -> since.put(voter, 0L));
@@ -47,20 +47,22 @@ public record VoterList(long version, NavigableMap<NodeName, Long> since, Sorted
     }
 
     /**
-     * Whether what a voter said while it had applied {@code itsVersion} counts by this list: not if its list
-     * is newer, and not if it spoke before it became this voter.
+     * Whether an answer counts that a voter gave under list version {@code itsVersion}. It does not count if
+     * that version is newer than this list, or older than the version that added the voter.
      */
     public boolean counts(NodeName voter, long itsVersion) {
         var came = since.get(voter);
         return came != null && came <= itsVersion && itsVersion <= version;
     }
 
-    /** Whether every voter of that list is one of this, and not another under the same name. */
+    /**
+     * Whether this list has all voters of {@code before}. A replacement with the same name does not count.
+     */
     public boolean hasAllOf(VoterList before) {
         return since.entrySet().containsAll(before.since.entrySet());
     }
 
-    /** What was noted of the voters that this list has too, and that are not others under the same name. */
+    /** Keeps the entries of voters that are in both lists and were not replaced under the same name. */
     public <V> SortedMap<NodeName, V> kept(VoterList before, SortedMap<NodeName, V> noted) {
         if (version == before.version) {
             return noted;

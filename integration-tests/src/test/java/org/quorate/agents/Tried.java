@@ -50,7 +50,7 @@ record Tried(Map<String, String> steps, String refusal) {
         if (!steps.containsKey(DEATH.getFirst())) {
             return "no process";
         }
-        if (steps.get(DEATH.getFirst()).contains("is no process")) {
+        if (steps.get(DEATH.getFirst()).contains("not a process")) {
             return "still there";
         }
         return DEATH.stream().filter(step -> !steps.getOrDefault(step, "was not reached").isEmpty())

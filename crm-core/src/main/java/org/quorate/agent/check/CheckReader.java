@@ -19,7 +19,7 @@ import org.quorate.model.Durations;
 import org.quorate.model.Problem;
 import org.quorate.model.Suggestion;
 
-/** Reads the parameters of a check; finds all that is wrong with them. */
+/** Parses the parameters of a check and collects all problems. */
 final class CheckReader {
 
     private static final Duration SHORTEST = Duration.ofMillis(10);
@@ -34,10 +34,10 @@ final class CheckReader {
     private static final Pattern ATTRIBUTE = Pattern.compile("[A-Za-z0-9_.-]{1,128}");
     private static final Pattern HOST = Pattern.compile("[^\\s/]{1,253}");
     private static final Pattern COMMA = Pattern.compile("[\\s,]+");
-    /** Of labels of up to 63 characters; a dot alone is the root. */
+    /** A DNS name, with labels of up to 63 characters. A single dot is the root. */
     private static final Pattern NAME = Pattern.compile("(?=.{1,253}$)(\\.|([A-Za-z0-9_-]{1,63}(\\.|$))+)");
 
-    /** A kind of check, with the parameters that it has beside those of all. */
+    /** A kind of check, with its specific parameters. */
     private record Kind(String word, Set<String> own, BiFunction<CheckReader, String, Subject> subject) {}
 
     private static final List<Kind> KINDS = List.of(
@@ -156,7 +156,7 @@ final class CheckReader {
         return new Subject.Ping(target);
     }
 
-    /** @param usual the port where none is given; 0 where one has to be */
+    /** @param usual the default port; 0 if a port is required */
     private HostPort server(String target, int usual) {
         boolean hasPort = target.matches("(\\[[^\\]]*]|[^:]*):[^:]*");
         var whole = hasPort || usual == 0
@@ -170,7 +170,7 @@ final class CheckReader {
                 return server;
             }
         } catch (IllegalArgumentException e) {
-            // said below, with what would be right
+            // Reported below.
         }
         if (!target.isEmpty()) {
             wrong("target", "'" + target + "' is not a host" + (usual == 0 ? " and port" : "")
@@ -200,7 +200,7 @@ final class CheckReader {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // said below, with what would be right
+            // Reported below.
         }
         wrong(name, "'" + text + "' is not a number from " + least + " to " + most);
         return usual;

@@ -7,37 +7,37 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Problem;
 
 /**
- * How a resource of {@link #AGENT} is to look, and what it makes of what it sees.
+ * The settings of a resource of {@link #AGENT}: what it tests, and how it evaluates the results.
  *
  * @param attribute the node attribute that it writes
- * @param timeout   after which a look has failed; in [10 ms, 1 h]
- * @param rise      as many good looks in a row make it pass; in [1, 1000]
- * @param fall      as many failed looks in a row make it fail; in [1, 1000]
- * @param weight    0: the attribute is 1 or 0; see {@link CheckState#value}
+ * @param timeout of one attempt; in [10 ms, 1 h]
+ * @param rise the consecutive successes needed to pass; in [1, 1000]
+ * @param fall the consecutive failures needed to fail; in [1, 1000]
+ * @param weight if 0, the attribute is 1 or 0; see {@link CheckState#value}
  */
 public record CheckSettings(Subject subject, String attribute, Duration timeout, int rise, int fall,
         int weight, Beginning beginning) {
 
-    /** What a check is before its first look. */
+    /** The state of a check before its first attempt. */
     public enum Beginning {
-        /** Nothing: that look decides. */
+        /** The first attempt decides. */
         UNDECIDED,
-        /** Failed, so that it takes {@code rise} good looks to pass for the first time too. */
+        /** It starts as failed, so even its first pass needs {@code rise} successes. */
         FAILED
     }
 
-    /** The agent whose resources the daemon runs by itself. */
+    /** The agent that the daemon implements in its own process. */
     public static final AgentName AGENT = AgentName.ocf("quorate", "Check");
 
     /** The largest weight, and the largest number that a weight is multiplied with. */
     static final int MOST = 1_000_000;
 
-    /** What the parameters of a resource come to. */
+    /** The result of parsing the parameters. */
     public sealed interface Read {
 
         record Settings(CheckSettings settings) implements Read {}
 
-        /** All that is wrong with them. */
+        /** All problems of the parameters. */
         record Wrong(List<Problem> problems) implements Read {
 
             public Wrong {
@@ -47,15 +47,15 @@ public record CheckSettings(Subject subject, String attribute, Duration timeout,
     }
 
     /**
-     * What these parameters mean.
+     * Parses the parameters.
      *
-     * @param resource gives the attribute its name, unless a parameter does
+     * @param resource the default name of the attribute
      */
     public static Read read(String resource, Map<String, String> parameters) {
         return new CheckReader(resource, parameters).read();
     }
 
-    /** Without a weight a number is a verdict too: anything but 0 is a failure. */
+    /** Without a weight, turns a number into a verdict: anything but 0 is a failure. */
     Finding judged(Finding finding) {
         if (weight != 0 || !(finding instanceof Finding.Counted(var number))) {
             return finding;

@@ -5,13 +5,13 @@ import java.util.regex.Pattern;
 import org.quorate.model.Printable;
 
 /**
- * What a check has come to. It begins with the first look; after that it fails with as many failed looks in a
- * row as {@code fall} says, and passes again with as many good ones as {@code rise} says.
+ * The state of a check. The first attempt sets it. Then the check fails after {@code fall} consecutive
+ * failures, and passes again after {@code rise} consecutive successes.
  *
- * @param verdict what counts now
- * @param against how many looks in a row have said otherwise since
- * @param number  what was counted last; 0 where nothing is counted
- * @param why     why it failed; empty while it passes
+ * @param verdict the current verdict
+ * @param against how many consecutive attempts have contradicted the verdict
+ * @param number the last number read; 0 if the check reads none
+ * @param why why it failed; empty while it passes
  */
 public record CheckState(Verdict verdict, int against, long number, String why) {
 
@@ -38,7 +38,7 @@ public record CheckState(Verdict verdict, int against, long number, String why) 
         };
     }
 
-    /** After one more look. A number that is a weight counts at once. */
+    /** The state after one more attempt. A weighted number takes effect at once. */
     public CheckState after(Finding finding, CheckSettings settings) {
         var judged = settings.judged(finding);
         return switch (judged) {
@@ -59,8 +59,9 @@ public record CheckState(Verdict verdict, int against, long number, String why) 
     }
 
     /**
-     * What the node attribute says. Without a weight 1 or 0; else as keepalived counts: a positive weight
-     * while the check passes, a negative one while it fails, and a number times its weight.
+     * The value of the node attribute. Without a weight it is 1 or 0. Weights work as in keepalived: a
+     * positive one applies while the check passes, a negative one while it fails, and a number is multiplied
+     * by the weight.
      */
     public String value(CheckSettings settings) {
         long weight = settings.weight();

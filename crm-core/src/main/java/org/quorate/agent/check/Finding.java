@@ -1,14 +1,14 @@
 package org.quorate.agent.check;
 
-/** What one look at a {@link Subject} found. */
+/** The result of one attempt to check a {@link Subject}. */
 public sealed interface Finding {
 
     record Passed() implements Finding {}
 
     /**
-     * It is not as it should be.
+     * The attempt failed.
      *
-     * @param why for an operator: no capital at the start, no full stop at the end
+     * @param why for an operator; without initial capital or final full stop
      */
     record Failed(String why) implements Finding {}
 

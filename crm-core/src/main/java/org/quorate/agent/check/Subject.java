@@ -3,18 +3,18 @@ package org.quorate.agent.check;
 import java.util.List;
 import org.quorate.membership.HostPort;
 
-/** What a check looks at. */
+/** The target of a check. */
 public sealed interface Subject {
 
     /** Passes when a connection is made. */
     record Tcp(HostPort server) implements Subject {}
 
     /**
-     * Passes when a web server answers as expected.
+     * Passes if a web server answers as expected.
      *
-     * @param secure     whether it is asked over TLS; its certificate is not examined
-     * @param serverName the host that is asked for: in the request, and as SNI where that is a name
-     * @param digest     of the body, MD5 or SHA-256 in lower-case hexadecimal digits; empty for any
+     * @param secure whether to use TLS; the certificate is not verified
+     * @param serverName the Host header, and also the SNI if it is a name
+     * @param digest the expected MD5 or SHA-256 of the body, in lower-case hexadecimal; empty for any
      */
     record Http(Transport secure, HostPort server, String path, String serverName, List<Range> status,
             String digest) implements Subject {
@@ -24,7 +24,7 @@ public sealed interface Subject {
         }
     }
 
-    /** How a web server is asked. */
+    /** The transport of an HTTP check. */
     enum Transport {
         PLAIN, TLS
     }
@@ -37,7 +37,7 @@ public sealed interface Subject {
         }
     }
 
-    /** Passes when a mail server greets, and answers to this name. */
+    /** Passes if a mail server greets and accepts HELO with this name. */
     record Smtp(HostPort server, String helo) implements Subject {}
 
     /** Passes when a name server answers that there is such a name. */
@@ -60,9 +60,9 @@ public sealed interface Subject {
     }
 
     /**
-     * Passes when nothing tells that nobody is there; where a reply is needed, when one comes.
+     * Passes unless the port is reported unreachable. If a reply is required, passes when one arrives.
      *
-     * @param payload in hexadecimal digits
+     * @param payload in hexadecimal
      */
     record Udp(HostPort server, String payload, Reply reply) implements Subject {}
 
@@ -74,10 +74,10 @@ public sealed interface Subject {
     /** Passes when the host answers to an echo request. */
     record Ping(String host) implements Subject {}
 
-    /** Passes when the shell command ends with 0; an empty user is the daemon's own. */
+    /** Passes if the shell command exits with 0. An empty user means the daemon's user. */
     record Script(String command, String user) implements Subject {}
 
-    /** Passes while so many processes run it; one is known by its name, or with a slash by its path. */
+    /** Passes while at least {@code least} processes run the program. A name with a slash is a path. */
     record Program(String name, int least) implements Subject {}
 
     /** Gives the number in a file; 0 where there is no file. */

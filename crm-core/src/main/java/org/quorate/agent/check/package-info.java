@@ -1,5 +1,5 @@
 /**
- * What a check looks at, and what it comes to after several looks.
+ * The targets and settings of checks, and their state over several attempts.
  *
  * <p>Kind: pure.
  */

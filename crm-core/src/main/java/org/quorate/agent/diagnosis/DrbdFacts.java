@@ -5,13 +5,13 @@ import java.util.regex.Pattern;
 import org.quorate.agent.AgentCall;
 
 /**
- * What a machine tells of a DRBD resource when something is wrong with it.
+ * The facts collected on a node to diagnose a DRBD resource.
  *
- * @param node       as the cluster calls it, and {@code uname -n}
- * @param resource   of the cluster
- * @param name       of the resource in DRBD's files
- * @param definition what {@code drbdadm dump} writes to stdout and stderr
- * @param kernel     the last lines of the kernel's log
+ * @param node the node's name in the cluster and in {@code uname -n}
+ * @param resource the id of the cluster resource
+ * @param name the resource's name in DRBD's files
+ * @param definition the stdout and stderr of {@code drbdadm dump}
+ * @param kernel the last lines of the kernel log
  */
 public record DrbdFacts(String node, String resource, String name, String definition, String kernel) {
 
@@ -23,7 +23,7 @@ public record DrbdFacts(String node, String resource, String name, String defini
         return call.parameters().getOrDefault("drbd_resource", "");
     }
 
-    /** The facts that come with a call, and those that were asked for. */
+    /** Combines the facts in a call with the collected output. */
     public static DrbdFacts of(AgentCall call, String definition, String kernel) {
         return new DrbdFacts(call.meta().getOrDefault("on_node", "this node"), call.resource(), name(call),
                 definition, kernel);
@@ -35,7 +35,7 @@ public record DrbdFacts(String node, String resource, String name, String defini
                 .filter(other -> !other.equals(node)).distinct().toList();
     }
 
-    /** What the kernel has said of it since two machines last met. */
+    /** The kernel log of this resource since the last successful handshake. */
     String sinceTheyMet(List<DrbdStatus.Disk> disks) {
         var lines = kernel.lines().filter(line -> line.contains("drbd " + name + ":")
                 || line.contains("drbd " + name + " ") || line.contains("drbd " + name + "/")
@@ -47,7 +47,7 @@ public record DrbdFacts(String node, String resource, String name, String defini
         return String.join("\n", lines.subList(from, lines.size()));
     }
 
-    /** For a disk that has not all data: where they come from, and what to do when they are nowhere else. */
+    /** Advice for a disk that is not up to date: where to get the data, and what to do if no peer has it. */
     String withoutTheOthers() {
         var there = others().isEmpty() ? "the machine that has them" : String.join(" or ", others());
         return "start " + there
@@ -56,7 +56,7 @@ public record DrbdFacts(String node, String resource, String name, String defini
                 + " secondary " + name + "'";
     }
 
-    /** What makes the cluster try again. */
+    /** The command that makes the cluster retry. */
     String again() {
         return "'crm resource cleanup " + resource + " " + node + "'";
     }

@@ -6,13 +6,13 @@ import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Why an operation of {@code ocf:linbit:drbd} failed, from what the agent and DRBD's programs wrote. */
+/** Explains a failed operation of {@code ocf:linbit:drbd} from the output of the agent and DRBD's tools. */
 public final class DrbdFailures {
 
     private static final Pattern UNREADABLE = Pattern
             .compile("(\\S+:\\d+): (Parse error: [^\\n]*)(?:\\n\\s*([^\\n]*))?");
 
-    /** What is written, and what it means; the first that is found counts. */
+    /** An output pattern and its explanation. The first match wins. */
     private record Sign(Pattern written, BiFunction<DrbdFacts, Matcher, String> means) {}
 
     private static final List<Sign> SIGNS = List.of(
@@ -35,7 +35,7 @@ public final class DrbdFailures {
         return new Sign(Pattern.compile(written), means);
     }
 
-    /** What is wrong, on which node, and what to type; nothing when the output has no known sign. */
+    /** What is wrong, on which node, and what to type. Empty if the output matches no known pattern. */
     public static Optional<String> of(String output, DrbdFacts facts) {
         for (var sign : SIGNS) {
             var found = sign.written().matcher(output);

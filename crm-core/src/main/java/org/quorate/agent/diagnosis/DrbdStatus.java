@@ -8,18 +8,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What {@code drbdsetup status RESOURCE --verbose} tells of a resource on this machine, in the same words for
- * DRBD 8.4 and 9. How far a copy has come is left out: two statuses are equal while nothing has happened.
+ * The parsed output of {@code drbdsetup status RESOURCE --verbose}, for both DRBD 8.4 and 9. It omits resync
+ * progress, so two statuses are equal until a state changes.
  *
- * @param role  {@code Primary} or {@code Secondary}; empty when nothing was told
- * @param disks one for each volume that is to have a disk here
- * @param links to the other machines; one that 8.4 has given up is not listed
+ * @param role {@code Primary} or {@code Secondary}; empty if not reported
+ * @param disks one for each volume that should have a local disk
+ * @param links the connections to peers; DRBD 8.4 does not list one that it has given up
  */
 public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
 
     private static final Set<String> STALE = Set.of("Inconsistent", "Outdated");
     private static final Set<String> GONE = Set.of("Diskless", "Failed");
-    /** The ends of replication states in which this machine's disk gets data, or is about to. */
+    /** The replication states in which the local disk receives data, or is about to. */
     private static final List<String> COPYING = List.of("SyncTarget", "PausedSyncT", "WFBitMapT",
             "WFSyncUUID");
 
@@ -49,7 +49,7 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
         }
     }
 
-    /** Whether two machines are connected; DRBD ends some for good, and goes through many states else. */
+    /** The connection state. DRBD's many intermediate states all count as TRYING. */
     enum Connection {
 
         UP, TRYING, GIVEN_UP;
@@ -80,7 +80,7 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
             }
             isCopying |= COPYING.contains(fields.getOrDefault("replication", ""));
         }
-        // The disk that is copied to is as it should be, and will be told of when the copy has stopped.
+        // A resync target is expected to be Inconsistent. It is reported only if the resync stops.
         var known = isCopying
                 ? disks.stream().map(disk -> disk.state().equals("Inconsistent")
                         ? new Disk(disk.minor(), "copying")
@@ -104,7 +104,7 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
         return role.equals("Primary");
     }
 
-    /** One that cannot be read, or not relied on. */
+    /** The first disk that is unreadable or stale. */
     Optional<Disk> bad() {
         return disks.stream().filter(Disk::isBad).findFirst();
     }
@@ -114,7 +114,7 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
         return role.isEmpty() || (bad().isEmpty() && !links.isEmpty() && links.stream().allMatch(Link::isUp));
     }
 
-    /** Whether what is wrong may pass by itself: another machine that does not answer yet, but will. */
+    /** Whether the problem may be transient: a peer that has not answered yet. */
     public boolean mayPass() {
         return disks.stream().noneMatch(Disk::isGone) && !links.isEmpty()
                 && links.stream().noneMatch(link -> link.connection() == Connection.GIVEN_UP);

@@ -6,8 +6,8 @@ import org.quorate.agent.diagnosis.DrbdStatus.Disk;
 import org.quorate.agent.diagnosis.DrbdStatus.Link;
 
 /**
- * What is wrong with a DRBD resource that runs, and what an operator types: nothing here is done by itself,
- * for most of it gives up data.
+ * Describes the problems of a running DRBD resource and the commands that fix them. They are never run
+ * automatically, because most of them discard data.
  */
 public final class DrbdWarnings {
 
@@ -24,7 +24,7 @@ public final class DrbdWarnings {
         this.facts = facts;
     }
 
-    /** The worst of it, in one line; nothing when all is well, or where it has no other machine. */
+    /** The worst problem, in one line. Empty if all is well or the resource has no peer. */
     public static String of(DrbdStatus status, DrbdFacts facts) {
         return status.isSound() ? "" : new DrbdWarnings(status, facts).text();
     }
@@ -48,7 +48,7 @@ public final class DrbdWarnings {
         return status.mayPass() ? unanswered() : disconnected();
     }
 
-    /** The machine that is missing: 9 says which, 8.4 knows but one. */
+    /** The missing peer. DRBD 9 names it; 8.4 has only one. */
     private String other() {
         return status.links().stream().filter(link -> !link.isUp() && !link.peer().equals("peer"))
                 .map(Link::peer).findFirst()
@@ -59,7 +59,7 @@ public final class DrbdWarnings {
         return status.links().stream().anyMatch(link -> !link.peer().equals("peer"));
     }
 
-    /** Whoever is promoted serves, so the other one is to give up what it has. Both say the same. */
+    /** The promoted node is serving, so the other should discard its changes. Both give the same advice. */
     private String splitBrain() {
         var loses = status.isPrimary() ? other() : facts.node();
         var keeps = status.isPrimary() ? facts.node() : other();
@@ -70,7 +70,7 @@ public final class DrbdWarnings {
                 + "'; then on " + keeps + ": '" + connect(loses) + "'";
     }
 
-    /** 8.4 refuses to connect what waits for a connection already; to adjust does for both. */
+    /** DRBD 8.4 refuses "connect" while it waits for a connection. "adjust" works in either state. */
     private String connect(String to) {
         return isNine() ? "drbdadm connect " + facts.name() + ":" + to : "drbdadm adjust " + facts.name();
     }

@@ -8,7 +8,7 @@ public final class FilesystemFailures {
 
     private FilesystemFailures() {}
 
-    /** What is wrong, on which node, and what to type; nothing when the output has no known sign. */
+    /** What is wrong, on which node, and what to type. Empty if the output matches no known pattern. */
     public static Optional<String> of(String output, AgentCall call) {
         var node = call.meta().getOrDefault("on_node", "this node");
         var device = call.parameters().getOrDefault("device", "?");

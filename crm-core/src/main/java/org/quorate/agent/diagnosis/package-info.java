@@ -1,5 +1,5 @@
 /**
- * What is wrong when an operation fails in a known way, on which node, and what an operator types to mend it.
+ * Explains known failures of operations: what is wrong, on which node, and which commands fix it.
  *
  * <p>Kind: pure.
  */

@@ -1,11 +1,11 @@
 package org.quorate.agent.trial;
 
-/** What the numbers mean with which an agent ends. */
+/** The exit code convention of an agent. */
 public enum Contract {
 
     /** OCF 1.1, section 4.5; 190 is Pacemaker's. */
     OCF("monitor", 7),
-    /** LSB core 5.0, "Init Script Actions": 1 and 2 are for what died and left a file. */
+    /** LSB core 5.0, "Init Script Actions". 1 and 2 mean that the service died and left a file behind. */
     LSB("status", 3);
 
     private final String look;
@@ -16,12 +16,12 @@ public enum Contract {
         this.stopped = stopped;
     }
 
-    /** The word that asks whether it runs. */
+    /** The action that reports whether the resource runs. */
     String look() {
         return look;
     }
 
-    /** What tells that it was stopped in good order. */
+    /** The exit code for a cleanly stopped resource. */
     int stopped() {
         return stopped;
     }

@@ -7,8 +7,8 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.trial.TriedAgent.Answer;
 
 /**
- * Starts, watches, kills and stops what an agent runs, each as a cluster would, and each answer is compared
- * with the one that the cluster needs. What runs before the trial is left alone. At the end nothing runs.
+ * Tests an agent. It starts, monitors, kills and stops the resource as a cluster would, and checks each exit
+ * code. A resource that already runs is left alone. Otherwise nothing runs at the end.
  */
 public final class Trial {
 
@@ -24,20 +24,20 @@ public final class Trial {
         this.findings = findings;
     }
 
-    /** Which roles it is led through. */
+    /** The highest role to test. */
     public enum Roles {
         STARTED, PROMOTED
     }
 
-    /** What is done where it seems to run before the trial. */
+    /** What to do if the resource seems to run before the trial. */
     public enum Manners {
         LEAVE_ALONE, STOP_FIRST
     }
 
     /**
-     * Tries it from beginning to end.
+     * Runs the whole trial.
      *
-     * @param findings gets each step's as soon as it is known
+     * @param findings receives the result of each step as soon as it is known
      */
     public static void run(Contract contract, Roles roles, Manners manners, TriedAgent subject,
             Consumer<TrialFinding> findings) {
@@ -78,7 +78,7 @@ public final class Trial {
         return true;
     }
 
-    /** Whether it tells of the actions that every agent has (OCF 1.1, section 4). */
+    /** Checks that the metadata lists the mandatory actions (OCF 1.1, section 4). */
     public static TrialFinding described(AgentMetadata metadata) {
         var step = AgentAction.META_DATA.word();
         var missing = Stream.of(AgentAction.START, AgentAction.STOP, AgentAction.MONITOR,
@@ -90,16 +90,16 @@ public final class Trial {
                         + " among its actions, which every agent has to have");
     }
 
-    /** Whether it takes its parameters. */
+    /** Checks that the agent accepts its parameters. */
     public static TrialFinding validated(TriedAgent subject) {
         var step = AgentAction.VALIDATE_ALL.word();
         var answer = subject.ask(AgentAction.VALIDATE_ALL);
         return switch (answer) {
             case Answer.Ended(int status, _) when status == 0 -> TrialFinding.right(step);
             case Answer.Ended(int status, _) when status == 3 -> TrialFinding.odd(step,
-                    "it has no such action, so that wrong parameters are found by a failed start only");
+                    "it has no such action, so wrong parameters show only when a start fails");
             case Answer.Ended _,Answer.None _ -> TrialFinding.wrong(step, of(answer) + ". "
-                    + right("with 0 where its parameters are right: give others, or mend what it names"));
+                    + right("with 0 if its parameters are valid: change them, or fix what it reports"));
         };
     }
 
@@ -130,21 +130,20 @@ public final class Trial {
                         : TrialFinding.right(step));
         mustEnd("stop when killed", AgentAction.STOP, STOP_NEEDED);
         if (mustEnd("start when killed", AgentAction.START,
-                "with 0 once it runs; what the dead one left must not"
-                        + " be in its way")) {
+                "with 0 once it runs, even if the killed process left files behind")) {
             seesItRun(contract.look() + " when recovered");
         }
     }
 
-    /** An agent may keep what is no process, and have processes beside it; an init script has a service. */
+    /** An OCF resource need not be a process, so this is only a warning. An init script runs a service. */
     private TrialFinding missed(String step, String answer) {
         var killed = answer + ", though its processes were killed";
         return contract == Contract.LSB
                 ? TrialFinding.wrong(step, killed + ": the cluster would never notice that it is down. "
                         + right("with 3 where nothing runs; look for the process, not for a file"))
                 : TrialFinding.odd(step,
-                        killed + ". That is right for what is no process, such as an address; the"
-                                + " death of a service would never be noticed");
+                        killed + ". That is right for a resource that is not a process, such as an "
+                                + "address. For a service, a crash would never be noticed");
     }
 
     private void stopped() {
@@ -156,12 +155,13 @@ public final class Trial {
         var left = subject.running();
         if (!left.isEmpty()) {
             findings.accept(TrialFinding.wrong("nothing left", "stop left running: " + String.join(", ", left)
-                    + "; they were killed. It has to end when they have ended: else two nodes run it"));
+                    + "; they were killed. Stop must wait until they have exited, or two nodes "
+                            + "may run the service"));
             subject.kill();
         }
     }
 
-    /** Whether it ended with 0, the only right end of all but a look. */
+    /** Runs an action and checks for exit code 0, the only correct one for all actions but monitor. */
     private boolean mustEnd(String step, AgentAction action, String right) {
         var answer = subject.ask(action);
         boolean isRight = answer instanceof Answer.Ended(int status, _) && status == 0;
@@ -186,7 +186,7 @@ public final class Trial {
         findings.accept(switch (answer) {
             case Answer.Ended(int status, _) when status == contract.stopped() -> TrialFinding.right(step);
             case Answer.Ended(int status, var said) when contract.isDown(status) -> TrialFinding.odd(step,
-                    ended(status, said) + ", which is for what died and left a file behind. " + right);
+                    ended(status, said) + ", which means that it died and left a file behind. " + right);
             case Answer.Ended(int status, _) when contract.isUp(status) -> TrialFinding.wrong(step, of(answer)
                     + ", though it is stopped: its " + contract.look() + " cannot fail, and the cluster would"
                     + " never notice that it is down. " + right);

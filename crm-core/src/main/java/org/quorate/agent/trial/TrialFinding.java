@@ -1,17 +1,17 @@
 package org.quorate.agent.trial;
 
 /**
- * What one step of a trial came to.
+ * The result of one step of a trial.
  *
- * @param step what was tried, as in {@code start again}
- * @param says what is wrong and what would be right; empty where nothing is
+ * @param step what was tried, such as {@code start again}
+ * @param says what is wrong and what would be right; empty if the step passed
  */
 public record TrialFinding(String step, Mark mark, String says) {
 
-    /** How grave it is. */
+    /** The severity. */
     public enum Mark {
         RIGHT,
-        /** The cluster gets on with it, though it should be otherwise. */
+        /** Not as it should be, but the cluster can work with it. */
         ODD, WRONG
     }
 

@@ -1,5 +1,5 @@
 /**
- * Leads an agent through the life of a resource, and tells what it gets wrong.
+ * Tests an agent through the life cycle of a resource, and reports its mistakes.
  *
  * <p>Kind: pure.
  */

@@ -14,7 +14,7 @@ import java.util.List;
 import org.quorate.agent.check.Finding;
 import org.quorate.membership.HostPort;
 
-/** One look under way. What it has open is closed when its time is over, which ends it. */
+/** One running attempt of a check. On timeout its sockets and files are closed, which ends it. */
 final class Look implements Closeable {
 
     private final Duration timeout;
@@ -25,12 +25,12 @@ final class Look implements Closeable {
         this.timeout = timeout;
     }
 
-    /** In milliseconds, for what wants a limit of its own. */
+    /** The timeout in milliseconds, for calls that take their own. */
     int limit() {
         return (int) Math.max(1, timeout.toMillis());
     }
 
-    /** From now on it is closed with the look. */
+    /** Registers something to be closed with this attempt. */
     synchronized <T extends Closeable> T opened(T one) throws IOException {
         open.add(one);
         if (isOver) {
@@ -56,7 +56,7 @@ final class Look implements Closeable {
         return address;
     }
 
-    /** In the words of an operator. */
+    /** Describes the exception for an operator. */
     static Finding.Failed failed(HostPort server, IOException e) {
         return new Finding.Failed(switch (e) {
             case UnknownHostException _ -> "there is no host '" + server.host() + "'";
@@ -75,7 +75,7 @@ final class Look implements Closeable {
             try {
                 one.close();
             } catch (IOException e) {
-                // it is of no use any more
+                // It is no longer needed.
             }
         }
         open.clear();

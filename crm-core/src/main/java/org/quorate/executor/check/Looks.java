@@ -14,25 +14,22 @@ import org.quorate.agent.check.Finding;
 import org.quorate.agent.check.Subject;
 import org.quorate.model.Durations;
 
-/**
- * Looks at subjects, each on a thread of its own, and waits for none longer than it may take. Safe on any
- * thread.
- */
+/** Runs check attempts, each on its own thread and with a timeout. Thread-safe. */
 public final class Looks {
 
-    /** How soon it is noticed that nobody waits for a look any more. */
+    /** How often cancellation is polled. */
     private static final Duration HEED = Duration.ofMillis(20);
 
     private final Processes processes = new Processes();
-    /** The look that each began last, until it has ended; nobody may wait for it any more. */
+    /** The unfinished attempt of each check. It may already have been abandoned. */
     private final Map<String, FutureTask<Finding>> open = new ConcurrentHashMap<>();
 
     /**
-     * Returns within the timeout, also where the look itself cannot be ended.
+     * Returns within the timeout, even if the attempt cannot be aborted.
      *
-     * @param who       looks: one at a time
-     * @param subject   anything but a script
-     * @param cancelled whether nobody waits for it any more
+     * @param who identifies the check, which has one attempt at a time
+     * @param subject anything but a script
+     * @param cancelled whether the caller has cancelled
      */
     public Finding look(String who, Subject subject, Duration timeout, BooleanSupplier cancelled) {
         long end = System.nanoTime() + timeout.toNanos();
@@ -53,14 +50,14 @@ public final class Looks {
         }
     }
 
-    /** What it has found, if it ends before that time. */
+    /** The result, if the attempt ends before the deadline. */
     private static Optional<Finding> await(FutureTask<Finding> task, long end, BooleanSupplier cancelled) {
         for (long left = end - System.nanoTime(); left > 0 && !cancelled.getAsBoolean(); left = end
                 - System.nanoTime()) {
             try {
                 return Optional.of(task.get(Math.min(left, HEED.toNanos()), TimeUnit.NANOSECONDS));
             } catch (TimeoutException e) {
-                // asked again, while there is time
+                // Keep waiting until the deadline.
             } catch (ExecutionException e) {
                 return Optional.of(new Finding.Failed("the look failed: " + e.getCause()));
             } catch (InterruptedException e) {
@@ -72,8 +69,8 @@ public final class Looks {
     }
 
     /**
-     * Names are looked up, hosts pinged and files read by calls that nothing interrupts, and a virtual thread
-     * would keep the others from running meanwhile.
+     * Name lookups, pings and file reads cannot be interrupted. On a virtual thread they would block other
+     * virtual threads.
      */
     private static boolean maySleepInKernel(Subject subject) {
         return switch (subject) {
@@ -87,7 +84,7 @@ public final class Looks {
         };
     }
 
-    /** Whether it has to be looked up: it is no address. */
+    /** Whether the host is a name rather than an address. */
     static boolean isName(String host) {
         return !host.contains(":") && !host.matches("[0-9.]+");
     }
@@ -103,7 +100,7 @@ public final class Looks {
             case Subject.Program program -> processes.look(program);
             case Subject.File(var path) -> LocalThings.file(path, look);
             case Subject.Interface(var name) -> LocalThings.networkInterface(name);
-            case Subject.Script _ -> throw new IllegalArgumentException("a script is run, not looked at");
+            case Subject.Script _ -> throw new IllegalArgumentException("a script check must be run as a command");
         };
     }
 }

@@ -24,7 +24,7 @@ final class NameServer {
 
     private NameServer() {}
 
-    /** An answer without such a record is one; that there is no such name is none. */
+    /** Passes even if the name has no such record. Fails if the name does not exist. */
     static Finding look(Subject.Dns dns, Look look) {
         var server = dns.server();
         int id = ThreadLocalRandom.current().nextInt(1 << 16);
@@ -34,7 +34,7 @@ final class NameServer {
             socket.connect(Look.address(server));
             socket.send(new DatagramPacket(question, question.length));
             var answer = new DatagramPacket(new byte[LONGEST], LONGEST);
-            while (true) { // ends with the look, whatever else arrives
+            while (true) { // The timeout closes the socket and ends this loop.
                 answer.setLength(LONGEST);
                 socket.receive(answer);
                 var words = ByteBuffer.wrap(answer.getData(), 0, answer.getLength());

@@ -10,11 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.agent.check.Finding;
 import org.quorate.agent.check.Subject;
 
-/** Counts the processes of a program. Those that it knows are looked at first; mostly they are enough. */
+/** Counts the processes of a program. It checks the known pids first, which usually suffices. */
 final class Processes {
 
     private static final Path PROC = Path.of("/proc");
-    /** The kernel keeps so many bytes of a name. */
+    /** The kernel truncates process names to this many bytes. */
     private static final int LONGEST_NAME = 15;
 
     private final Map<Subject.Program, List<Path>> known = new ConcurrentHashMap<>();
@@ -46,7 +46,7 @@ final class Processes {
         }
     }
 
-    /** What has ended while it is looked at does not run. */
+    /** A process that exits during the check counts as not running. */
     private static boolean runs(Path process, Subject.Program wanted) {
         try {
             var stat = read(process.resolve("stat"));

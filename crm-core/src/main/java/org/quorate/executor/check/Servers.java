@@ -15,10 +15,10 @@ import org.quorate.agent.check.Finding;
 import org.quorate.agent.check.Subject;
 import org.quorate.membership.HostPort;
 
-/** Servers that are asked in few words. */
+/** The TCP, SMTP, UDP and ping checks. */
 final class Servers {
 
-    /** A server that says more lines than this in one reply is none of mail. */
+    /** A reply with more lines is not treated as SMTP. */
     private static final int MOST_LINES = 100;
     private static final int LONGEST_LINE = 4096;
     private static final int LONGEST_DATAGRAM = 65_507;
@@ -90,7 +90,7 @@ final class Servers {
         }
     }
 
-    /** For so long the message is awaited that nobody is there, and the look ends before its time is over. */
+    /** How long to wait for "port unreachable", in ms. It is shorter than the attempt's timeout. */
     private static int silence(Look look) {
         return Math.max(1, Math.min(look.limit() / 2, 200));
     }

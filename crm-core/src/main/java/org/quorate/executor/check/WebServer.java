@@ -21,18 +21,18 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.quorate.agent.check.Finding;
 import org.quorate.agent.check.Subject;
 
-/** Asks a web server for one page, as HTTP/1.0: so the answer ends with the connection. */
+/** Requests one page from a web server. It uses HTTP/1.0, so the response ends with the connection. */
 final class WebServer {
 
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.\\d (\\d{3})(?: .*)?");
     private static final int LONGEST_HEAD = 64 * 1024;
-    /** A longer page has no digest, in bytes. */
+    /** The largest page whose digest is computed, in bytes. */
     private static final int LONGEST_PAGE = 16 * 1024 * 1024;
 
     private WebServer() {}
 
     static Finding look(Subject.Http http, Look look) {
-        // Closing the plain one is enough; a socket of TLS would wait for the server to agree.
+        // Close only the plain socket: closing the TLS socket would wait for the server.
         try (var plain = look.connect(http.server())) {
             var socket = http.secure() == Subject.Transport.TLS ? secured(plain, http) : plain;
             socket.getOutputStream().write(("GET " + http.path() + " HTTP/1.0\r\nHost: " + host(http)
@@ -68,7 +68,7 @@ final class WebServer {
         return socket;
     }
 
-    /** An address is no name (RFC 6066, section 3). */
+    /** SNI must not be an address (RFC 6066, section 3). */
     private static List<javax.net.ssl.SNIServerName> serverNames(String host) {
         try {
             return Looks.isName(host) ? List.of(new SNIHostName(host)) : List.of();
@@ -77,7 +77,7 @@ final class WebServer {
         }
     }
 
-    /** The first line; reads to the end of the head. */
+    /** Reads the headers and returns the status line. */
     private static String head(InputStream in) throws IOException {
         var head = new ByteArrayOutputStream();
         int lineLength = 0;
@@ -113,7 +113,7 @@ final class WebServer {
         }
     }
 
-    /** Whether a server works is asked here, not who it is. Made when it is needed first. */
+    /** Accepts any certificate: a check tests health, not identity. Initialized on first use. */
     private static final class AnyCertificate extends X509ExtendedTrustManager {
 
         static final SSLContext CONTEXT = context();

@@ -1,5 +1,5 @@
 /**
- * Looks at what checks are about: servers, hosts, processes, files, interfaces.
+ * Performs checks of servers, hosts, processes, files and interfaces.
  *
  * <p>Kind: edge.
  */

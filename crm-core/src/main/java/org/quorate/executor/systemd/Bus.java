@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One connection to systemd, with the jobs that have ended since. Safe on any thread. */
+/** One connection to systemd, and the results of the jobs that ended since it opened. Thread-safe. */
 final class Bus implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Bus.class);
     private static final String SYSTEMD = "org.freedesktop.systemd1";
     private static final String OBJECT = "/org/freedesktop/systemd1";
     private static final String UNIT = SYSTEMD + ".Unit";
-    /** So many results of jobs are kept; those of others come too. */
+    /** The most job results kept. Results of other clients' jobs arrive too. */
     private static final int MOST_RESULTS = 1_000;
 
     private static final int CONNECTING_MS = 2_000;
@@ -64,7 +64,7 @@ final class Bus implements AutoCloseable {
         return read(UNIT, unit, name);
     }
 
-    /** One of those that only services have. */
+    /** A property that only service units have. */
     String serviceProperty(String unit, String name) throws DBusException {
         return read(SYSTEMD + ".Service", unit, name);
     }
@@ -75,12 +75,12 @@ final class Bus implements AutoCloseable {
         return String.valueOf(value);
     }
 
-    /** Has systemd read the files of all units again; what it is asked meanwhile waits. */
+    /** Makes systemd reload all unit files. Other requests wait meanwhile. */
     void reload() {
         try {
             manager.reload();
         } catch (NoReply e) {
-            LOG.info("systemd takes long to read the files of its units");
+            LOG.info("systemd is slow to reload its unit files");
         }
     }
 
@@ -100,7 +100,7 @@ final class Bus implements AutoCloseable {
         }
     }
 
-    /** How a job ended, once; null while it goes on. */
+    /** Removes and returns a job's result; null while the job runs. */
     @Nullable
     String result(String job) {
         synchronized (results) {

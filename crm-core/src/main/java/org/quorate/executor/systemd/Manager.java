@@ -12,7 +12,7 @@ import org.freedesktop.dbus.types.UInt32;
 @DBusInterfaceName("org.freedesktop.systemd1.Manager")
 public interface Manager extends DBusInterface {
 
-    /** It tells nobody of its jobs who has not asked. */
+    /** Systemd sends job signals only to subscribers. */
     @DBusMemberName("Subscribe")
     void subscribe();
 
@@ -20,7 +20,7 @@ public interface Manager extends DBusInterface {
     @DBusMemberName("LoadUnit")
     DBusPath loadUnit(String name);
 
-    /** The job that does it. */
+    /** Returns the job. */
     @DBusMemberName("StartUnit")
     DBusPath startUnit(String name, String mode);
 

@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts, stops and looks after units of systemd. While one is the cluster's, systemd does not restart it by
- * itself, and leaves it to the cluster to stop it when the machine goes down. Safe on any thread.
+ * Starts, stops and monitors systemd units. While the cluster manages a unit, systemd does not restart it,
+ * and leaves its stop at shutdown to the cluster. Thread-safe.
  */
 public final class SystemdUnits implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SystemdUnits.class);
-    /** A unit is asked again after this while it changes. */
+    /** The polling interval while a unit changes state. */
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final List<String> KINDS = List.of(".service", ".socket", ".mount", ".timer", ".path",
             ".target");
@@ -37,10 +37,10 @@ public final class SystemdUnits implements AutoCloseable {
     private @Nullable Bus bus;
 
     /**
-     * Connects when the first unit is asked for.
+     * Connects on first use.
      *
-     * @param address of the bus, as D-Bus has it
-     * @param units   where systemd looks for what holds until the next boot
+     * @param address the D-Bus address
+     * @param units systemd's folder of runtime units, which lasts until the next boot
      */
     public SystemdUnits(String address, Path units) {
         this.address = address;
@@ -54,15 +54,15 @@ public final class SystemdUnits implements AutoCloseable {
                 Path.of("/run/systemd/system"));
     }
 
-    /** A name without a kind is that of a service. */
+    /** Appends ".service" to a name without a unit type. */
     static String unit(String type) {
         return KINDS.stream().anyMatch(type::endsWith) ? type : type + KINDS.getFirst();
     }
 
     /**
-     * Does what an agent would do.
+     * Performs the action like an agent.
      *
-     * @param cancelled whether nobody waits for it any more
+     * @param cancelled whether the caller has cancelled
      */
     public AgentOutcome run(AgentCall call, BooleanSupplier cancelled) {
         var unit = unit(call.agent().type());
@@ -94,7 +94,7 @@ public final class SystemdUnits implements AutoCloseable {
         }
     }
 
-    /** The process with whose end a service ends; none for other units, or where systemd does not say. */
+    /** The main process of a service. Empty for other units, or if systemd reports none. */
     public List<Long> mainProcess(AgentCall call) {
         var unit = unit(call.agent().type());
         try {
@@ -146,13 +146,13 @@ public final class SystemdUnits implements AutoCloseable {
         }
         var job = wait.ask(() -> bus.manager().stopUnit(unit, "replace").getPath());
         if (wait.ask(() -> bus.property(DAEMON, "ActiveState")).equals("deactivating")) {
-            // As it was ordered before the daemon its job waits for the daemon's end, and that for the unit.
+            // Avoid a deadlock: by its ordering the job waits for the daemon, which waits for the unit.
             job = wait.ask(() -> bus.manager().stopUnit(unit, "ignore-dependencies").getPath());
         }
         var outcome = ended(bus, unit, job, wait);
         if (outcome.code() == ExitCode.OK && Files.deleteIfExists(dropIns(unit).resolve(OURS))
                 && !bus.isMachineStopping()) {
-            // It is stopped, however long that takes.
+            // The unit has stopped, so do not wait for the reload.
             Thread.startVirtualThread(() -> readAgain(bus));
         }
         return outcome;
@@ -162,7 +162,7 @@ public final class SystemdUnits implements AutoCloseable {
         try {
             bus.reload();
         } catch (DBusExecutionException e) {
-            LOG.warn("systemd was not made to read its files again: {}", e.getMessage());
+            LOG.warn("cannot make systemd reload its unit files: {}", e.getMessage());
         }
     }
 
@@ -194,13 +194,13 @@ public final class SystemdUnits implements AutoCloseable {
         }
     }
 
-    /** The time is up, or nobody waits any more. */
+    /** The action timed out or was cancelled. */
     private static final class Late extends Exception {
 
         private static final long serialVersionUID = 1;
     }
 
-    /** What systemd is asked. */
+    /** A request to systemd. */
     @FunctionalInterface
     private interface Question {
 

@@ -16,12 +16,12 @@ import org.quorate.membership.ratis.LogListener;
 import org.quorate.membership.ratis.RatisAgreedLog;
 
 /**
- * Between log and heartbeats, which need each other: what either says before the other is there is kept (of
- * what is a level the newest suffices) and handed over when they are connected.
+ * Connects the log and the heartbeats, which depend on each other. Events that arrive before both exist are
+ * buffered until they are connected. Only the newest event of each kind is kept.
  */
 final class Bridge implements LogListener, LogControl {
 
-    /** A connection to a peer that was away is opened again so soon. */
+    /** The interval at which connections are reopened, in case a peer was away. */
     private static final Duration WARM_EVERY = Duration.ofSeconds(10);
 
     private final Timings timings;
@@ -48,7 +48,7 @@ final class Bridge implements LogListener, LogControl {
         startedHeartbeats.wakeUp();
     }
 
-    /** Before the log is there: who is asked for its vote then must know. */
+    /** Call this before the log starts: the log needs the heartbeats' knowledge to answer vote requests. */
     void remembersBy(Heartbeats startedHeartbeats) {
         memory = startedHeartbeats;
     }

@@ -42,7 +42,7 @@ import org.quorate.membership.setup.VoterMarker;
 /** The real membership: the log on Ratis, heartbeats on sockets, and the rules between them. */
 public final class MembershipAssembly implements Membership {
 
-    /** A node that starts alone waits no longer than this for the others' word. */
+    /** The longest wait at start-up for other voters to confirm this node's log. */
     private static final Duration WORD_LIMIT = Duration.ofMillis(400);
     private static final Duration WORD_LOOK = Duration.ofMillis(2);
 
@@ -59,9 +59,9 @@ public final class MembershipAssembly implements Membership {
     }
 
     /**
-     * Starts taking part in the cluster. The state is restored from the newest snapshot before this returns;
-     * entries after it are applied, and events told, from other threads, some of it before this returns. So
-     * the caller tells {@link #standings} once when it has the result.
+     * Joins the cluster's log and heartbeats. The state is restored from the newest snapshot before this
+     * returns. Other threads apply later entries and deliver events, possibly before this returns. The caller
+     * must therefore call {@link #standings} once on the result.
      */
     public static Membership open(MembershipSettings settings, AgreedState state,
             Consumer<MembershipEvent> listener) throws LogStartFailed {
@@ -98,7 +98,7 @@ public final class MembershipAssembly implements Membership {
         }
     }
 
-    /** Mostly the others have said what they remember of this node's log before that is open. */
+    /** Waits for other voters to report what they remember of this node's log. Usually they already have. */
     private static void awaitWord(Heartbeats heartbeats, Recollection recollection, long until) {
         while (!heartbeats.isVouchedFor() && recollection.accusation().isEmpty()
                 && heartbeats.rejection().isEmpty() && System.nanoTime() - until < 0) {
@@ -106,7 +106,7 @@ public final class MembershipAssembly implements Membership {
         }
     }
 
-    /** Before the log: a leader elected while its voters' heartbeats are not there yet would resign. */
+    /** Heartbeats start before the log, because a leader that gets no heartbeats from its voters resigns. */
     private static Heartbeats startHeartbeats(MembershipSettings settings, HeartbeatSettings heartbeats,
             Heartbeats.Ports ports) throws LogStartFailed {
         try {
@@ -117,7 +117,7 @@ public final class MembershipAssembly implements Membership {
         }
     }
 
-    /** What this node's ports are bound to: of the log, and of each link. */
+    /** The local addresses that the log and each heartbeat link bind to. */
     private record Listening(HostPort log, List<HostPort> links) {
 
         static Listening of(MembershipSettings settings, AddressBook addresses) {
@@ -145,12 +145,12 @@ public final class MembershipAssembly implements Membership {
                 settings.timings());
     }
 
-    /** Before the log has said anything the voters are those of the set-up, and nobody is a member. */
+    /** The standings before the first log entry: the configured voters, and no members. */
     private static Standings atSetUp(MembershipSettings settings) {
         return new Standings(-1, new TreeMap<>(), 0, new TreeSet<>(settings.peers().keySet()));
     }
 
-    /** The newest entry that a node's replica of the log was heard to have applied; -1 for none. */
+    /** The highest applied index that a node's replica has reported, or -1. */
     long remembers(NodeName node, int number) {
         return heartbeats.remembered(node, number);
     }
@@ -237,8 +237,8 @@ public final class MembershipAssembly implements Membership {
     }
 
     /**
-     * Stops without a word to the others, as a crash would. The log first: its server answers votes, and may
-     * even be elected, until it is closed, and a node that is silent by then is no help to anyone.
+     * Stops without notifying other nodes, like a crash. The log closes first: until then it answers votes
+     * and may even be elected, which is useless for a node without heartbeats.
      */
     void stop() {
         bridge.close();

@@ -9,13 +9,14 @@ import org.quorate.membership.Timings;
 import org.quorate.membership.setup.Security;
 
 /**
- * What one node must know to take part. Its cluster's id and its own voter identity are in
- * {@code dataFolder/voter.json}, written at set-up.
+ * The settings that a node needs to take part. The cluster id and the node's voter identity are in
+ * {@code dataFolder/voter.json}, which is written at set-up.
  *
- * @param peers every voter of the cluster at set-up, this node included
- * @param dataFolder holds voter.json and the log; must exist: nothing is ever started from empty
- * @param timings Raft's for as long as this runs; all others are those of the replicated state once that is
- *        known
+ * @param peers every voter at set-up, including this node
+ * @param dataFolder holds voter.json and the log; must exist, because a node never starts from an empty
+ *     folder
+ * @param timings fixes Raft's timeouts for this run; the other timings follow the replicated state once it is
+ *     known
  */
 public record MembershipSettings(NodeName self, SortedMap<NodeName, PeerSettings> peers, Path dataFolder,
         Security security, Timings timings) {
@@ -43,7 +44,7 @@ public record MembershipSettings(NodeName self, SortedMap<NodeName, PeerSettings
     public PeerSettings own() {
         var own = peers.get(self);
         if (own == null) {
-            throw new IllegalStateException("checked when the settings were made");
+            throw new IllegalStateException("this node is not among the peers");
         }
         return own;
     }

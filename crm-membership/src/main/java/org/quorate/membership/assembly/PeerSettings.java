@@ -4,10 +4,10 @@ import java.util.List;
 import org.quorate.membership.HostPort;
 
 /**
- * Where one peer is.
+ * The addresses and role of one peer.
  *
- * @param links where it takes heartbeats, one address per link, in the same order on every peer; 1 to 4
- * @param raft where it takes the log's traffic
+ * @param links its heartbeat addresses: 1 to 4, one per link, in the same order on every peer
+ * @param raft its address for log traffic
  */
 public record PeerSettings(List<HostPort> links, HostPort raft, Role role) {
 

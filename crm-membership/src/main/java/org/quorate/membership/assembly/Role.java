@@ -1,9 +1,9 @@
 package org.quorate.membership.assembly;
 
-/** What a member is for. */
+/** The role of a member. */
 public enum Role {
     /** Votes and runs resources. */
     NODE,
-    /** Votes, stores the log and answers; runs nothing. */
+    /** Votes, stores the log and answers heartbeats. Runs no resources. */
     ARBITER
 }

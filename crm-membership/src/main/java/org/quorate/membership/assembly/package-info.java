@@ -1,5 +1,5 @@
 /**
- * Puts heartbeat, log and rules together to one {@link org.quorate.membership.Membership}.
+ * Assembles heartbeats, log and lease rules into a {@link org.quorate.membership.Membership}.
  *
  * <p>Kind: edge.
  */

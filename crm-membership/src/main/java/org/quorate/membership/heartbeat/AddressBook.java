@@ -20,17 +20,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where hosts are. A name server may be down just when a cluster is needed most: nobody waits long for it,
- * and a host that was found once stays where it was until it is found elsewhere. Safe on any thread.
+ * Resolves host names. The name server may be down just when the cluster is needed most. Lookups therefore
+ * have a short timeout, and a host keeps its last address until a lookup returns another. Thread-safe.
  */
 public final class AddressBook {
 
-    /** How long one name is looked up; a system asks a silent server for half a minute. */
+    /** The timeout of one lookup. The system resolver would wait half a minute for a silent server. */
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(AddressBook.class);
 
-    /** Asks the system; may take long. */
+    /** The system resolver. It may block for a long time. */
     interface Lookup {
 
         InetAddress address(String host) throws UnknownHostException;
@@ -50,7 +50,7 @@ public final class AddressBook {
         this.limit = limit;
     }
 
-    /** An address, or a name that was found before; asks nobody. */
+    /** Returns a literal or cached address, without a lookup. */
     private Optional<InetAddress> noted(String host) {
         try {
             return Optional.of(InetAddress.ofLiteral(host));
@@ -59,14 +59,14 @@ public final class AddressBook {
         }
     }
 
-    /** Where a host is by now, else where it was; empty when it was never found. At most the limit. */
+    /** Looks a host up within the timeout, and falls back to its last address. Empty if it never resolved. */
     private Optional<InetAddress> find(String host) {
         var noted = noted(host);
         if (noted.isPresent() && !known.containsKey(host)) {
             return noted;
         }
         var found = new CompletableFuture<InetAddress>();
-        // A thread of the system: the question cannot be interrupted, and would keep virtual threads waiting.
+        // Use a platform thread: the lookup cannot be interrupted and would block virtual threads.
         Thread.ofPlatform().daemon().name("look-up").start(() -> {
             try {
                 found.complete(lookup.address(host));
@@ -78,8 +78,8 @@ public final class AddressBook {
                 .exceptionally(_ -> null).join();
         if (address == null) {
             if (missing.add(host)) {
-                LOG.warn("the host {} has no address now{}; looking again", host,
-                        noted.map(old -> ", and is taken to be at " + old.getHostAddress()).orElse(""));
+                LOG.warn("cannot resolve host {}{}; will retry", host,
+                        noted.map(old -> ", using its last address " + old.getHostAddress()).orElse(""));
             }
             return noted;
         }
@@ -88,19 +88,19 @@ public final class AddressBook {
         return Optional.of(address);
     }
 
-    /** Where this node listens: its own address, or every address of this machine while it has none. */
+    /** The address to bind to: this node's own, or the wildcard address if that does not resolve. */
     public HostPort listen(HostPort own, boolean isVersion6) {
         return new HostPort(
                 find(own.host()).map(InetAddress::getHostAddress).orElse(isVersion6 ? "::" : "0.0.0.0"),
                 own.port());
     }
 
-    /** Those peers of which every address is known without asking. */
+    /** The peers whose addresses are all literal or cached. */
     SortedMap<NodeName, List<InetSocketAddress>> noted(SortedMap<NodeName, List<HostPort>> peers) {
         return places(peers, this::noted);
     }
 
-    /** Those peers that can be found now, or were before. */
+    /** The peers whose addresses resolve now or resolved earlier. */
     SortedMap<NodeName, List<InetSocketAddress>> found(SortedMap<NodeName, List<HostPort>> peers) {
         return places(peers, this::find);
     }

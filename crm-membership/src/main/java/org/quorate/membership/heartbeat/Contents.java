@@ -13,7 +13,7 @@ import org.quorate.membership.Standing;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.lease.Message;
 
-/** What a frame carries, as a kind byte and its fields in their order. Counts are one byte. */
+/** Encodes the content of a frame: a kind byte, then the fields in order. Counts take one byte. */
 final class Contents {
 
     private static final byte CHALLENGE = 1;

@@ -10,13 +10,13 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 
 /**
- * What the heartbeats of one node must know.
+ * The heartbeat settings of one node.
  *
- * @param peers where every voter takes heartbeats, this node included: one address per link
- * @param listen what this node's links are bound to, in their order
+ * @param peers the heartbeat addresses of every voter, including this node; one per link
+ * @param listen the local addresses to bind to, in link order
  * @param clusterKey at least 16 bytes
  */
-@SuppressWarnings("ArrayRecordComponent") // a key, compared by nobody
+@SuppressWarnings("ArrayRecordComponent") // a key, never compared
 public record HeartbeatSettings(NodeName self, UUID cluster, SortedMap<NodeName, List<HostPort>> peers,
         List<HostPort> listen, byte[] clusterKey, Timings timings) {
 
@@ -25,7 +25,7 @@ public record HeartbeatSettings(NodeName self, UUID cluster, SortedMap<NodeName,
         listen = List.copyOf(listen);
     }
 
-    /** Listens where the others expect it. */
+    /** Binds to this node's addresses in {@code peers}. */
     public HeartbeatSettings(NodeName self, UUID cluster, SortedMap<NodeName, List<HostPort>> peers,
             byte[] clusterKey, Timings timings) {
         this(self, cluster, peers, peers.getOrDefault(self, List.of()), clusterKey, timings);

@@ -35,9 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The heartbeat thread: waits for datagrams and for time to pass, steps the core, sends what it wants sent.
- * All events of membership are told from this one thread. After a pause longer than D it throws away what was
- * received meanwhile: it says nothing about now.
+ * The heartbeat thread. It waits for datagrams and timers, steps the core and performs its effects. It
+ * delivers all membership events. After a pause longer than D it drops the datagrams received meanwhile,
+ * because they are stale.
  */
 public final class Heartbeats implements AutoCloseable {
 
@@ -59,13 +59,13 @@ public final class Heartbeats implements AutoCloseable {
     private final Queue<MembershipEvent> toTell = new ConcurrentLinkedQueue<>();
     private final AtomicReference<@Nullable NewPeers> newPeers = new AtomicReference<>();
     private final AtomicLong peersOrder = new AtomicLong();
-    /** What comes in is let gather for so long: datagrams come in flocks, and waking up costs the most. */
+    /** How long incoming datagrams are batched. They arrive in bursts, and waking up is the main cost. */
     private final long gatherNanos;
     private final Thread thread;
     private volatile HeartbeatState state;
     private volatile boolean closing;
     private volatile boolean logMoved = true;
-    /** Why this node has no place in the cluster; empty while nothing says so. */
+    /** Why the cluster rejects this node; empty if it does not. */
     private volatile String rejection = "";
     private long wakeAt;
     private long lookedAt;
@@ -87,11 +87,11 @@ public final class Heartbeats implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("heartbeat").daemon().unstarted(this::run);
     }
 
-    /** What the heartbeats are given: the clocks, the log, what is remembered of it, and whom to tell. */
+    /** The dependencies of the heartbeat thread. */
     public record Ports(BootClock clock, InstantSource wallClock, LogControl log, Recollection recollection,
             Consumer<MembershipEvent> listener) {}
 
-    /** Takes the links and begins at once. */
+    /** Binds the links and starts the thread. */
     public static Heartbeats start(HeartbeatSettings settings, Standings known, Ports ports)
             throws IOException, LogStartFailed {
         var heartbeats = new Heartbeats(settings, known, ports, Links.open(settings.listen()));
@@ -104,10 +104,7 @@ public final class Heartbeats implements AutoCloseable {
         return heartbeats;
     }
 
-    /**
-     * Changes the peers; from any thread, and without delay: names are looked up on another, and those that
-     * are not found again every {@link #LOOK_UP_AGAIN} until the peers are changed anew.
-     */
+    /** Changes the peers. May be called from any thread and does not block. */
     public void peersAre(SortedMap<NodeName, List<HostPort>> peers) {
         long order = peersOrder.incrementAndGet();
         Thread.ofVirtual().name("heartbeat-peers").start(() -> {
@@ -133,7 +130,7 @@ public final class Heartbeats implements AutoCloseable {
     /** What the peers are to be; the latest of several orders holds, whichever was looked up first. */
     private record NewPeers(long order, SortedMap<NodeName, List<InetSocketAddress>> places) {}
 
-    /** From any thread. What does not fit is told as a notice. */
+    /** Queues an event, from any thread. If the queue is full, a notice reports the dropped event. */
     public void post(HeartbeatEvent event) {
         if (!mailbox.offer(event)) {
             tellLater(new MembershipEvent.Notice(
@@ -145,7 +142,7 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    /** Has an event told in its turn; from any thread. */
+    /** Queues an event for the listener; from any thread. */
     public void tellLater(MembershipEvent event) {
         toTell.add(event);
         links.wakeUp();
@@ -162,12 +159,12 @@ public final class Heartbeats implements AutoCloseable {
         return state;
     }
 
-    /** How well this thread keeps time; from any thread. */
+    /** The timing statistics of this thread; from any thread. */
     public Vitals vitals() {
         return pulse.vitals(timings().lease(), clock.nanos());
     }
 
-    /** Whatever ends this thread too early must not end it in silence: without it there is no lease. */
+    /** Reports a failure of this thread, because the node has no lease without it. */
     private void run() {
         var given = RealTime.askForThisThread(RealTime.Level.HEARTBEATS);
         pulse.runsWith(given);
@@ -211,7 +208,7 @@ public final class Heartbeats implements AutoCloseable {
         return (at - clock.nanos() + 999_999) / 1_000_000;
     }
 
-    /** Whatever was received while this process stood still may be as old as the pause. */
+    /** Drops the datagrams received during a pause: they may be as old as the pause. */
     private void afterPause(long pauseNanos) {
         step(new HeartbeatEvent.Tick());
         links.receive((_, _, _) -> {});
@@ -241,7 +238,7 @@ public final class Heartbeats implements AutoCloseable {
         lookForNamesake();
     }
 
-    /** Whoever has another one's name takes no part, lest both vote under it. */
+    /** Withdraws this node if it uses another node's name, so that the two do not both vote under it. */
     private void lookForNamesake() {
         if (!rejection.isEmpty()) {
             return;
@@ -254,17 +251,17 @@ public final class Heartbeats implements AutoCloseable {
                 });
     }
 
-    /** Why the others refuse this node for good; empty while they do not. From any thread. */
+    /** Why the other nodes reject this one permanently, if they do; from any thread. */
     public Optional<String> rejection() {
         return Optional.of(rejection).filter(why -> !why.isEmpty());
     }
 
-    /** Whether somebody else than that node uses its name now; from any thread. */
+    /** Whether a second process currently uses that node's name; from any thread. */
     public boolean isClaimedTwice(NodeName node) {
         return postman.namesakes().isClaimedTwice(node, timings().failureDetection(), clock.nanos());
     }
 
-    /** When the log has said so, and once a period, for it does not always say so. */
+    /** Polls the log. Runs when the log signals a change, and once per period because it misses some. */
     private void lookAtLog() {
         var end = log.logEnd();
         if (!end.equals(state.logEnd())) {
@@ -286,7 +283,7 @@ public final class Heartbeats implements AutoCloseable {
         });
     }
 
-    /** This node's log is not what it was: it must not vote, and the others' operators can mend it. */
+    /** This node's log has lost entries, so it must not vote. Tells the other nodes how to replace it. */
     private void isForgetful(String why) {
         postman.tellAll("this node is refused: " + why + "; type 'crm cluster replace " + settings.self()
                 + "' here");
@@ -294,14 +291,14 @@ public final class Heartbeats implements AutoCloseable {
     }
 
     /**
-     * Whether this node's log may weigh in a vote: a majority of voters, this one among them, has said what
-     * it remembers of it. From any thread.
+     * Whether this node may vote in an election: a majority of voters, including this one, has reported what
+     * it remembers of this node's log. May be called from any thread.
      */
     public boolean isVouchedFor() {
         return state.isMajority(settings.self(), recollection.vouchers());
     }
 
-    /** The newest entry that a node's replica of the log was heard to have applied; -1. From any thread. */
+    /** The highest applied index that a node's replica has reported, or -1; from any thread. */
     public long remembered(NodeName node, int number) {
         return recollection.of(node, number);
     }
@@ -333,7 +330,7 @@ public final class Heartbeats implements AutoCloseable {
             case HeartbeatEffect.StandForElection(var leader, var term) ->
                 Thread.ofVirtual().start(() -> log.stand(leader, term));
             case HeartbeatEffect.Resign(var why) -> {
-                LOG.warn("this node gives leadership up: {}", why);
+                LOG.warn("this node resigns as leader: {}", why);
                 Thread.ofVirtual().start(() -> log.resign(why));
             }
             case HeartbeatEffect.HandOver(var to, var why) -> {

@@ -22,10 +22,10 @@ import org.slf4j.LoggerFactory;
 final class Links implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Links.class);
-    /** Datagrams taken from one link before the others get their turn. */
+    /** The most datagrams read from one link before the next link is served. */
     private static final int MOST_AT_ONCE = 64;
 
-    /** Takes what was received on a link. */
+    /** Handles a received datagram. */
     interface Receiver {
 
         void received(int link, SocketAddress source, ByteBuffer datagram);
@@ -90,15 +90,12 @@ final class Links implements AutoCloseable {
         selector.wakeup();
     }
 
-    /**
-     * Waits until something came in, somebody wakes it up, or {@code millis} have passed; whether something
-     * came in.
-     */
+    /** Waits for a datagram, a wake-up or the timeout. Returns whether a datagram arrived. */
     boolean await(long millis) throws IOException {
         return (millis <= 0 ? selector.selectNow(_ -> {}) : selector.select(_ -> {}, millis)) > 0;
     }
 
-    /** Hands out what has come in, a bounded number from each link. */
+    /** Passes received datagrams to the receiver, a limited number per link. */
     void receive(Receiver receiver) {
         for (int link = 0; link < channels.size(); link++) {
             for (int i = 0; i < MOST_AT_ONCE && receiveOne(link, receiver); i++) {

@@ -4,12 +4,12 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.lease.LogEnd;
 
-/** What the heartbeats ask of the log. Called on threads that may block, except for what must not block. */
+/** The log operations that the heartbeats use. A method may block unless it says otherwise. */
 public interface LogControl {
 
     /**
-     * Makes this voter stand for election at once, if {@code silentLeader} still leads in {@code term}; if
-     * it is this node itself, when still nobody leads.
+     * Starts an election at once, if {@code silentLeader} still leads in {@code term}. If
+     * {@code silentLeader} is this node, starts one only if there is still no leader.
      */
     void stand(NodeName silentLeader, long term);
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.lease.HeartbeatEvent;
 
 /**
- * What other threads have to tell the heartbeat thread. Of what is a level, not an edge, only the newest is
- * kept; the rest are questions, at most {@link #MOST_QUESTIONS}.
+ * Events from other threads for the heartbeat thread. For state updates only the newest of each kind is kept.
+ * Other events are queued, up to {@link #MOST_QUESTIONS}.
  */
 final class Mailbox {
 
@@ -24,7 +24,7 @@ final class Mailbox {
     private final Queue<HeartbeatEvent> questions = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
 
-    /** Whether there was room for it. */
+    /** Returns false if the queue is full. */
     boolean offer(HeartbeatEvent event) {
         int slot = slot(event);
         if (slot != QUESTION) {
@@ -38,7 +38,7 @@ final class Mailbox {
         return questions.add(event);
     }
 
-    /** Everything that waits, in the order in which it is to be taken. */
+    /** Removes and returns all events, in processing order. */
     List<HeartbeatEvent> drain() {
         var events = new ArrayList<HeartbeatEvent>();
         for (int slot = 0; slot < LEVELS; slot++) {
@@ -56,7 +56,7 @@ final class Mailbox {
         return events;
     }
 
-    /** Two threads may tell the standings; the one that was slower must not make them older. */
+    /** Two threads may post standings. The slower one must not overwrite newer standings. */
     private static @Nullable HeartbeatEvent newer(@Nullable HeartbeatEvent waiting,
             @Nullable HeartbeatEvent told) {
         return waiting instanceof HeartbeatEvent.StandingsApplied(var known)

@@ -10,14 +10,14 @@ import java.util.function.Predicate;
 import org.quorate.membership.NodeName;
 
 /**
- * Two nodes with one name, as when a node's folder was copied and only the address in it changed. The others
- * talk to the one that is where its name is configured; the log, which knows names alone, must not listen to
- * the other one. Used by the heartbeat thread; {@link #isClaimedTwice} from any.
+ * Detects two nodes with the same name, as when a node's folder was copied and only its address changed.
+ * Other nodes talk to the one at the configured address. The log knows only names, so it must be told to
+ * ignore the other one. Only the heartbeat thread uses this, except for {@link #isClaimedTwice}.
  */
 final class Namesakes {
 
     private final NodeName self;
-    /** When somebody who is not the node of that name where it is configured was heard under it. */
+    /** When each name was last used by a process other than the node at its configured address. */
     private final Map<NodeName, Long> heard = new ConcurrentHashMap<>();
     private final Set<NodeName> objectors = new TreeSet<>();
     private long firstObjectionAt;
@@ -32,18 +32,18 @@ final class Namesakes {
         heard.put(name, now);
     }
 
-    /** Whether another process than the node itself was heard under its name within that time. */
+    /** Whether a second process has used the node's name within that time. */
     boolean isClaimedTwice(NodeName name, Duration within, long now) {
         var last = heard.get(name);
         return last != null && now - last < within.toNanos();
     }
 
-    /** Some other node talks to this one. */
+    /** Records that another node has accepted this one. */
     void accepted() {
         isAccepted = true;
     }
 
-    /** Another node says that this one is not who it says it is. Release a21e810 has the same words. */
+    /** Records that another node disputes this node's identity. Release a21e810 sends the same text. */
     void objected(NodeName by, String text, long now) {
         if (!text.startsWith("node " + self + " sends from ")) {
             return;
@@ -56,8 +56,8 @@ final class Namesakes {
     }
 
     /**
-     * Why this node has no place in the cluster: nobody has ever talked to it, and for so long others have
-     * objected to it, with whom it would be a majority.
+     * Why the cluster rejects this node, if it does. That takes three things: no node has ever accepted it,
+     * the first objection is older than {@code patience}, and it forms a majority with the objectors.
      */
     Optional<String> rejection(Predicate<Set<NodeName>> isMajority, Duration patience, long now) {
         return !isAccepted && !objectors.isEmpty() && now - firstObjectionAt > patience.toNanos()

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.quorate.membership.MembershipEvent;
 
-/** Lines for the operator, each subject at most once in {@link #EVERY_NANOS}. Not for two threads. */
+/** Sends notices to the operator, at most one per subject in {@link #EVERY_NANOS}. Not thread-safe. */
 final class Notices {
 
     static final long EVERY_NANOS = 30_000_000_000L;

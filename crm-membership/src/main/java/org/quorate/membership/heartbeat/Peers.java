@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.quorate.membership.NodeName;
 
-/** The other nodes: where each is, and what is known of its lives. Used by the heartbeat thread only. */
+/** The addresses and sessions of the other nodes. Only the heartbeat thread uses this. */
 final class Peers {
 
     /** One other node: its address on each link, and its session. */
@@ -27,7 +27,7 @@ final class Peers {
         this.newSession = newSession;
     }
 
-    /** These are the peers from now on. One that stays where it was keeps its session. */
+    /** Replaces the peers. A peer with unchanged addresses keeps its session. */
     void are(SortedMap<NodeName, List<InetSocketAddress>> places) {
         var changed = new TreeMap<NodeName, Peer>();
         places.forEach((name, addresses) -> {
@@ -49,7 +49,7 @@ final class Peers {
         return Optional.ofNullable(peers.get(name));
     }
 
-    /** The node that is configured at an address, to name it in a line. */
+    /** Describes an address for a message, with the node that is configured there. */
     String nameOf(SocketAddress address) {
         return peers.values().stream().filter(peer -> peer.addresses().contains(address))
                 .map(peer -> "node " + peer.name() + " (" + text(address) + ")").findFirst()

@@ -12,14 +12,15 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.lease.Message;
 
 /**
- * Seals what the core sends, and opens what comes in: authentic, of this cluster, for this life, and not
- * heard before. What is wrong in a way that someone must mend is told. Used by the heartbeat thread only.
+ * Signs outgoing messages and verifies incoming ones. A message must be authentic, from this cluster,
+ * addressed to this life, and not a replay. Problems that an operator must fix are reported as notices. Only
+ * the heartbeat thread uses this.
  */
 final class Postman {
 
     static final int EVERY_LINK = -1;
 
-    /** Wall clocks further apart than this are told. */
+    /** Clock skew above this is reported. */
     private static final long CLOCKS_APART_MS = 1000;
     private static final long MILLION = 1_000_000;
     private static final long OBJECTION_EVERY = 1_000_000_000L;
@@ -37,7 +38,7 @@ final class Postman {
     private long sequence;
     private long nextObjectionAt = Long.MIN_VALUE;
 
-    /** A message that may be believed. */
+    /** A verified message. */
     record Letter(NodeName from, Message message, Recall recall) {}
 
     Postman(HeartbeatSettings settings, Links links, Heartbeats.Ports ports, SecureRandom random) {
@@ -57,7 +58,7 @@ final class Postman {
         return namesakes;
     }
 
-    /** These are the peers from now on. */
+    /** Replaces the peers. */
     void peersAre(SortedMap<NodeName, List<InetSocketAddress>> places) {
         peers.are(places);
     }
@@ -137,7 +138,7 @@ final class Postman {
             case Session.Dropped() -> {
             }
             case Session.Replayed() -> notices.tell("replay " + frame.from(),
-                    "heartbeats of node " + frame.from() + " that were sent before come again: refused", now);
+                    "heartbeats of node " + frame.from() + " were replayed: refused", now);
             case Session.ToChallenge(var stranger, var nonce) ->
                 send(peer, stranger, new Frame.Challenge(nonce), link);
             case Session.Stranger _ -> notices.tell("stranger " + frame.from(),
@@ -167,7 +168,7 @@ final class Postman {
         }
     }
 
-    /** Somebody else sends under this node's own name. */
+    /** Reports that another process sends under this node's name. */
     private void objectToNamesake(int link, SocketAddress source, Frame frame, long now) {
         notices.tell("namesake", "another node runs under this node's name " + settings.self() + " at "
                 + Peers.text(source) + ": two nodes with one name", now);
@@ -179,7 +180,7 @@ final class Postman {
                 + " is taken by the node at " + settings.own().get(link) + ": two nodes with one name"));
     }
 
-    /** A name that is configured at another place. */
+    /** Reports that a node sends from an address other than its configured one. */
     private void objectToPlace(int link, SocketAddress source, Frame frame, long now) {
         var text = "node " + frame.from() + " sends from " + Peers.text(source) + " but is configured at "
                 + configuredAt(frame.from(), link) + ": two nodes with one name, or a wrong address";

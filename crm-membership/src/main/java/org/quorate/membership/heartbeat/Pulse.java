@@ -13,14 +13,14 @@ import org.quorate.membership.RecentWorst;
 import org.quorate.membership.Urgency;
 import org.quorate.membership.Vitals;
 
-/** Keeps the figures of {@link Vitals}. Written by the heartbeat thread alone, read from any. */
+/** Collects the {@link Vitals}. Only the heartbeat thread writes; any thread may read. */
 final class Pulse {
 
     private static final long NOT_HELD = Long.MIN_VALUE;
 
     private final ConcurrentMap<NodeName, Heard> heard = new ConcurrentHashMap<>();
     private final RecentWorst lateness;
-    /** How much of the lease had run down when it was extended. */
+    /** How much of the lease had elapsed when it was extended. */
     private final RecentWorst leaseUsed;
     private long leaseUntil = NOT_HELD;
     private Leadership leader = new Leadership.NoLeader();
@@ -52,7 +52,7 @@ final class Pulse {
         heard.put(node, new Heard(now, gap));
     }
 
-    /** @param lease L, as it is in force */
+    /** @param lease the current L */
     void told(MembershipEvent event, Duration lease, long now) {
         switch (event) {
             case MembershipEvent.LeaseHeld(_, var until, _) -> {
@@ -67,12 +67,12 @@ final class Pulse {
                 leasesEnded.incrementAndGet();
             }
             default -> {
-                // Nothing that is counted.
+                // Other events are not counted.
             }
         }
     }
 
-    /** While nobody is known to lead, who led is remembered. */
+    /** Counts leader changes. A period without a leader is not a change. */
     void led(Leadership by) {
         if (!(by instanceof Leadership.NoLeader) && !by.equals(leader)) {
             leader = by;

@@ -13,19 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Real-time priority for the few threads whose lateness ends a lease: sched_setscheduler(2), round robin, and
- * never inherited by what such a thread starts, be it a thread or a process. It takes root, CAP_SYS_NICE or
- * RLIMIT_RTPRIO, and a control group with real-time bandwidth. Where it is refused the thread is given the
- * lowest niceness, and where that is refused too it runs on as it was.
+ * Requests real-time priority for the few threads whose delay would end a lease. It uses
+ * sched_setscheduler(2) with round robin; child threads and processes do not inherit it. This needs root,
+ * CAP_SYS_NICE or RLIMIT_RTPRIO, and a control group with real-time bandwidth. If it is refused, the thread
+ * gets the lowest niceness. If that is refused too, the thread keeps its priority.
  */
 public final class RealTime {
 
-    /** Which thread asks; of two that want to run the higher one does. */
+    /** The priority of each kind of thread. The higher one runs first. */
     public enum Level {
 
         /** Decides what this node does and extends the guardian's deadline. */
         DECISIONS(1),
-        /** Asks for the lease and answers others. All of Java waits for the virtual machine's own thread. */
+        /**
+         * Renews the lease and answers other nodes. The VM thread has it too, as all threads wait for that.
+         */
         HEARTBEATS(2);
 
         private final int priority;
@@ -35,7 +37,7 @@ public final class RealTime {
         }
     }
 
-    /** The highest priority that is asked for: what RLIMIT_RTPRIO must allow. */
+    /** The highest priority requested. RLIMIT_RTPRIO must allow it. */
     public static final int HIGHEST = Level.HEARTBEATS.priority;
 
     private static final Logger LOG = LoggerFactory.getLogger(RealTime.class);
@@ -51,14 +53,14 @@ public final class RealTime {
 
     private RealTime() {}
 
-    /** Asks for the calling thread; what it has now. */
+    /** Requests real-time priority for the calling thread and returns what it got. */
     public static Urgency askForThisThread(Level level) {
         return ask(CALLING_THREAD, level);
     }
 
     /**
-     * Asks for the lowest niceness for the calling thread, which may compute for long; what it has now. What
-     * it starts is ordinary.
+     * Requests the lowest niceness for the calling thread and returns what it got. This is for threads that
+     * compute for a long time. Children do not inherit it.
      */
     public static Urgency favourThisThread() {
         try (var arena = Arena.ofConfined()) {
@@ -68,7 +70,7 @@ public final class RealTime {
         }
     }
 
-    /** Asks for the virtual machine's own thread; what it has now. */
+    /** Requests real-time priority for HotSpot's VM thread and returns what it got. */
     static Urgency askForVirtualMachine() {
         try (var threads = Files.newDirectoryStream(THREADS)) {
             for (var thread : threads) {
@@ -82,7 +84,7 @@ public final class RealTime {
         return Urgency.NONE;
     }
 
-    /** A thread that ends meanwhile is refused it, which harms nobody. */
+    /** The request fails harmlessly if the thread has ended meanwhile. */
     private static Urgency ask(int thread, Level level) {
         try (var arena = Arena.ofConfined()) {
             var call = scheduler();

@@ -3,12 +3,12 @@ package org.quorate.membership.heartbeat;
 import java.nio.ByteBuffer;
 
 /**
- * What stands under every message of the core: which replica of the log its sender has, and what it remembers
- * of the receiver's. A version without it neither writes nor reads it.
+ * The trailer of every core message: the sender's replica number, and what it remembers of the receiver's
+ * replica. Versions that predate the trailer neither write nor read it.
  *
- * @param number of the sender's own replica: see {@code LogPeer}; 0 when it does not say
- * @param yourNumber of the newest replica of the receiver that the sender has heard of; 0 for none
- * @param yourIndex the newest entry that this one had applied; -1 for none
+ * @param number the number of the sender's replica (see {@code LogPeer}); 0 if absent
+ * @param yourNumber the receiver's newest replica that the sender has heard of; 0 for none
+ * @param yourIndex the highest index that this replica had applied; -1 for none
  */
 record Recall(int number, int yourNumber, long yourIndex) {
 

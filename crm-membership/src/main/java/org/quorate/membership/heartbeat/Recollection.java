@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node remembers of the others' replicas of the log, and they of its own. Whoever comes back with
- * less than it had, because its folder is that of the set-up or of a backup, cannot see that by itself: what
- * the others heard it had applied tells.
+ * Remembers how far the other replicas have applied the log, and checks what they remember of this one. A
+ * node that was restored from its set-up folder or a backup cannot see that it lost entries. The other nodes
+ * can, because they heard its applied index.
  *
- * <p>Applied entries are committed and on that voter's disk, so nobody whose disk keeps what it acknowledges
- * is ever accused. The file {@code replicas} beside the log is written a second later at the most, never by
- * the thread of the heartbeats, and never forced to disk: it may know too little, never too much.
+ * <p>Applied entries are committed and on that voter's disk, so there is no false alarm if the disk keeps
+ * acknowledged writes. The file {@code replicas} beside the log is written within a second, outside the
+ * heartbeat thread and without fsync. It may be behind, but never ahead.
  */
 public final class Recollection {
 
@@ -55,10 +55,10 @@ public final class Recollection {
     }
 
     /**
-     * With what was written down in an earlier life.
+     * Loads what an earlier life saved.
      *
-     * @param number of this node's replica
-     * @param reach the last entry of its log, as it is on disk
+     * @param number the number of this node's replica
+     * @param reach the index of the last entry of its log on disk
      */
     public static Recollection open(Path dataFolder, int number, long reach) {
         var recollection = new Recollection(dataFolder.resolve(FILE), number, reach);
@@ -79,13 +79,13 @@ public final class Recollection {
                 }
             }
         } catch (NoSuchFileException e) {
-            LOG.debug("nothing is remembered of the others yet");
+            LOG.debug("no applied indexes of other replicas are saved yet");
         } catch (IOException e) {
-            LOG.warn("what the others had is forgotten: file={} why=\"{}\"", file, e.getMessage());
+            LOG.warn("cannot read the applied indexes of other replicas: file={} why=\"{}\"", file, e.getMessage());
         }
     }
 
-    /** What stands under a message. */
+    /** The trailer for an outgoing message. */
     Recall under(Message message, NodeName to) {
         if (message instanceof Message.Renew renew) {
             reach = Math.max(reach, renew.appliedIndex());
@@ -97,9 +97,9 @@ public final class Recollection {
     }
 
     /**
-     * Takes what came with a message.
+     * Processes the trailer of a received message.
      *
-     * @return why this node's replica cannot be that which it was, when it is told so for the first time
+     * @return the evidence that this node's replica is stale, only the first time that there is any
      */
     Optional<String> heard(NodeName from, Message message, Recall recall) {
         if (message instanceof Message.Renew renew && recall.number() > 0) {
@@ -129,7 +129,7 @@ public final class Recollection {
 
     private void remember(NodeName node, Replica now) {
         if (now.applied() <= 0) {
-            // A state that has applied nothing says 0 too.
+            // A state that has applied nothing also reports 0.
             return;
         }
         var before = others.get(node);
@@ -140,29 +140,29 @@ public final class Recollection {
         }
     }
 
-    /** Why this node's replica cannot be that which it was. */
+    /** The evidence that this node's replica is stale, if any. */
     public Optional<String> accusation() {
         return accusation;
     }
 
-    /** Who has said what it remembers, and nothing that this node does not have. */
+    /** The nodes that have answered and remember no entry that this node lacks. */
     Set<NodeName> vouchers() {
         return accusation.isPresent() ? Set.of() : vouchers;
     }
 
-    /** The newest entry that a node's replica was heard to have applied; -1 when none is remembered. */
+    /** The highest applied index that a node's replica has reported, or -1. */
     long of(NodeName node, int itsNumber) {
         var known = others.get(node);
         return known == null || known.number() != itsNumber ? -1 : known.applied();
     }
 
-    /** Whether the newest replica of a node was heard to have applied this entry. */
+    /** Whether the node's newest replica has reported that it applied this entry. */
     boolean hasApplied(NodeName node, long index) {
         var known = others.get(node);
         return known != null && known.applied() >= index;
     }
 
-    /** Has what is new written down, by another thread. */
+    /** Saves changes on another thread. */
     void keep(long now) {
         if (changed && now >= writeAt && writing.compareAndSet(false, true)) {
             writeAt = now + WRITE_EVERY;
@@ -187,7 +187,7 @@ public final class Recollection {
             Files.writeString(successor, text, StandardCharsets.US_ASCII);
             Files.move(successor, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            LOG.warn("what the others have is not written down: file={} why=\"{}\"", file, e.getMessage());
+            LOG.warn("cannot save the applied indexes of other replicas: file={} why=\"{}\"", file, e.getMessage());
         }
     }
 }

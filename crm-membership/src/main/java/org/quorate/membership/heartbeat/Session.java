@@ -4,18 +4,18 @@ import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /**
- * What this life knows of one peer's lives, so that nothing recorded is ever taken for something said now. A
- * life of the peer is believed only after it has sent back a fresh random number; within a life and a link
- * the sequence must grow. A datagram made for an earlier life of this node is not for it.
+ * Replay protection for one peer. A life of the peer is trusted only after it has echoed a fresh nonce.
+ * Sequence numbers must grow within each life and link. Datagrams addressed to an earlier life of this node
+ * are dropped.
  *
- * <p>Only a life that answered can replace the current one; until then the current one goes on.
+ * <p>The peer's current life stays valid until a new one has answered its challenge.
  */
 final class Session {
 
-    /** A sequence so far behind is no datagram that was overtaken on its way. */
+    /** A datagram further behind than this is a replay, not reordering. */
     private static final int OVERTAKEN = 16;
     private static final long CHALLENGE_EVERY = 50_000_000L;
-    /** So many challenges to one life without an answer are worth a line. */
+    /** This many unanswered challenges to one life are reported. */
     private static final int UNANSWERED = 10;
 
     private final long ownLife;
@@ -32,16 +32,16 @@ final class Session {
 
     record Accepted() implements Verdict {}
 
-    /** To be dropped; happens in every network. */
+    /** Drop it silently. This happens in every network. */
     record Dropped() implements Verdict {}
 
-    /** To be dropped, and told: nothing honest looks like this. */
+    /** Drop it and report it. Normal traffic never looks like this. */
     record Replayed() implements Verdict {}
 
-    /** To be dropped; the life it says it is of shall prove itself. */
+    /** Drop it and challenge the life that it claims to come from. */
     record ToChallenge(long strangerLife, long nonce) implements Verdict {}
 
-    /** To be dropped; a life that does not answer where its name is configured sends under that name. */
+    /** Drop it. Its sender uses the peer's name but does not answer at the peer's address. */
     record Stranger(long strangerLife) implements Verdict {}
 
     Session(long ownLife, int links, LongSupplier random) {

@@ -12,13 +12,13 @@ import javax.crypto.spec.SecretKeySpec;
 import org.quorate.membership.NodeName;
 
 /**
- * Frames as bytes: magic, version, cluster, addresses, life, sequence, content, and 16 bytes of an
- * HMAC-SHA256 with the cluster key over all of it. The format is in docs/decisions. Not for two threads.
+ * Encodes frames: magic, version, cluster, addresses, life, sequence and content. 16 bytes of an HMAC-SHA256
+ * over all of that follow, keyed with the cluster key. See docs/design/membership.md. Not thread-safe.
  */
 @SuppressWarnings("ByteBufferBackingArray") // both buffers are made with allocate, here and in Links
 final class Wire {
 
-    /** No datagram is longer, so that none is ever cut into fragments. */
+    /** The maximum datagram size in bytes, chosen to avoid fragmentation. */
     static final int LONGEST = 1400;
 
     private static final short MAGIC = 0x5148;
@@ -29,15 +29,15 @@ final class Wire {
     private final Mac mac;
     private final long cluster;
 
-    /** What reading a datagram came to. */
+    /** The result of decoding a datagram. */
     sealed interface Read {}
 
     record Authentic(Frame frame) implements Read {}
 
-    /** Of another cluster, another program or another version: none of our business. */
+    /** It comes from another cluster, program or version, and is ignored. */
     record Foreign() implements Read {}
 
-    /** Says that it is of this cluster, but was not made with our key. */
+    /** It names this cluster, but was not signed with our key. */
     record WrongKey() implements Read {}
 
     Wire(byte[] clusterKey, UUID cluster) {
@@ -46,7 +46,7 @@ final class Wire {
             mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(clusterKey, "HmacSHA256"));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
+            throw new IllegalStateException("this JDK lacks HmacSHA256", e);
         }
     }
 

@@ -5,11 +5,11 @@ import org.quorate.membership.Standing;
 import org.quorate.membership.Standings;
 
 /**
- * How far this node is in the log, and what the state says there.
+ * This node's position in the log, and the standings there.
  *
- * @param commandIndex the newest command that was handed to the state
- * @param logIndex the newest entry of any kind; entries after commandIndex change nothing in the state
- * @param tokenIndex where this life's own token is; {@link #NO_TOKEN} before
+ * @param commandIndex the newest command that was passed to the state
+ * @param logIndex the newest entry of any kind; entries after commandIndex do not change the state
+ * @param tokenIndex the index of this life's token; {@link #NO_TOKEN} until it is agreed
  */
 record Applied(Standings standings, long commandIndex, long logIndex, long tokenIndex) {
 
@@ -35,8 +35,8 @@ record Applied(Standings standings, long commandIndex, long logIndex, long token
     }
 
     /**
-     * The index up to which the standings are true. The state's user may be behind the log by some commands;
-     * only when it is not do the entries that are no commands count too.
+     * The index up to which the standings are valid. They may lag behind the log by some commands. The log's
+     * internal entries count only when they do not lag.
      */
     long index() {
         return standings.appliedIndex() >= commandIndex
@@ -44,7 +44,7 @@ record Applied(Standings standings, long commandIndex, long logIndex, long token
                 : standings.appliedIndex();
     }
 
-    /** A voter that restarted counts for nobody until it has applied an entry of this life. */
+    /** A restarted voter does not count until it has applied an entry of this life. */
     boolean counts() {
         return index() >= tokenIndex;
     }

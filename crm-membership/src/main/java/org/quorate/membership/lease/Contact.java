@@ -23,7 +23,7 @@ record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long>
     static final Contact NONE = new Contact(Sorted.empty(), Sorted.empty(), Sorted.empty(),
             Sorted.empty());
 
-    /** The newest list that a voter has said to have applied, and when it said so first. */
+    /** The newest list version that a voter has reported, and when it first did. */
     record ListSeen(long version, long at) {}
 
     Contact heard(NodeName from, long now) {
@@ -47,9 +47,9 @@ record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long>
     }
 
     /**
-     * From when on nobody can still hold anything by a list before the former one: the wait of the list after
-     * majorities of the former and of the present one have applied it; {@link Majority#NONE} when they have
-     * not.
+     * When the list is settled: its settle wait after majorities of the former and the current list have
+     * applied it. From then on no node can hold anything under an older list. Returns {@link Majority#NONE}
+     * if they have not applied it yet.
      */
     long settledAt(VoterList list) {
         var applied = new TreeMap<NodeName, Long>();
@@ -65,14 +65,14 @@ record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long>
                 : Math.max(present, former) + list.settleWait().toNanos();
     }
 
-    /** Which nodes this voter said it hears; none if it answered no Renew sent since then. */
+    /** The nodes that this voter hears; empty if it answered no Renew sent since {@code noSooner}. */
     SortedSet<NodeName> hears(NodeName voter, long noSooner) {
         return answeredAsOf.getOrDefault(voter, Majority.NONE) < noSooner
                 ? Collections.emptySortedSet()
                 : hears.getOrDefault(voter, Collections.emptySortedSet());
     }
 
-    /** As of when a majority of voters could be asked; {@link Majority#NONE}. */
+    /** The time of the last contact with a majority of voters, or {@link Majority#NONE}. */
     long majorityAsOf(Standings own) {
         return Majority.reachedBy(own, answeredAsOf);
     }

@@ -9,13 +9,13 @@ import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
 
-/** The part of a leader's step that asks whether it is itself well enough connected to lead. */
+/** The part of a step in which a leader checks that it is connected well enough to lead. */
 final class ContactTurn {
 
-    /** In D: a member that a leader has missed for so long while others hear it has a bad link to it. */
+    /** In units of D. If others hear a member and the leader has not for this long, their link is bad. */
     private static final int BAD_LINK = 2;
 
-    /** In D: how long a leader that gave leadership up waits before it does so again. */
+    /** In units of D. The minimum time between two attempts to give up leadership. */
     private static final int PATIENCE = 4;
 
     private ContactTurn() {}
@@ -25,7 +25,7 @@ final class ContactTurn {
         leaveBadLink(turn);
     }
 
-    /** A leader to which too few voters answer resigns; it has submitted nothing since L already. */
+    /** Resigns if too few voters answer. The leader already stopped submitting after L. */
     private static void resignAlone(HeartbeatStep turn) {
         long asOf = Math.max(turn.contact.majorityAsOf(turn.standings()), turn.lookout.since());
         long last = Math.max(asOf, turn.lookout.gaveUpAt());
@@ -41,8 +41,9 @@ final class ContactTurn {
     }
 
     /**
-     * A member that this node misses and another voter hears is not lost, but it gets no entries from here:
-     * that voter should lead, if it also hears all that this node hears. So no two ever hand it to and fro.
+     * Hands leadership to a voter that hears a member which this node does not. That member is not lost, but
+     * it gets no entries from here. The voter must also hear every node that this one hears, so leadership
+     * cannot bounce between two nodes.
      */
     private static void leaveBadLink(HeartbeatStep turn) {
         var missed = missed(turn);
@@ -88,10 +89,10 @@ final class ContactTurn {
         return turn.contact.hears(voter, turn.now - turn.failureDetection());
     }
 
-    /** Asked to: not to a voter that hears less, which would only have to hand it on. */
+    /** Handles a transfer request. Skips a voter that hears fewer nodes: it would have to transfer again. */
     static void handOver(HeartbeatStep turn, NodeName to) {
         if (hearsNoLess(turn, to)) {
-            turn.effects.add(new HeartbeatEffect.HandOver(to, "it was asked to"));
+            turn.effects.add(new HeartbeatEffect.HandOver(to, "a transfer was requested"));
         }
     }
 }

@@ -5,8 +5,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 
 /**
- * The whole of a node's heartbeats as one function: what it knows, what happens and what time it is in; what
- * it then knows, sends and tells out. The time may never go back between two steps.
+ * A node's heartbeat logic as one pure function. It takes the state, an event and the time, and returns the
+ * new state and the effects. Time must not go back between steps.
  */
 public final class HeartbeatCore {
 

@@ -3,7 +3,7 @@ package org.quorate.membership.lease;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 
-/** What the heartbeat core wants done. */
+/** An effect that the heartbeat core requests. */
 public sealed interface HeartbeatEffect {
 
     record Send(NodeName to, Message message) implements HeartbeatEffect {}
@@ -11,14 +11,14 @@ public sealed interface HeartbeatEffect {
     record Tell(MembershipEvent event) implements HeartbeatEffect {}
 
     /**
-     * The leader of {@code term} is silent for a majority, and this voter is the best placed: stand at once.
-     * {@code silentLeader} is this node itself when a majority knows of no leader; the term is 0 then.
+     * Start an election at once: a majority does not hear the leader of {@code term}, and this voter is the
+     * best candidate. If a majority knows no leader, {@code silentLeader} is this node and the term is 0.
      */
     record StandForElection(NodeName silentLeader, long term) implements HeartbeatEffect {}
 
     /** This node leads but too few voters answer it: give leadership up. */
     record Resign(String why) implements HeartbeatEffect {}
 
-    /** This node leads, and that voter would do it better: let it lead. */
+    /** Transfer leadership from this node to a better suited voter. */
     record HandOver(NodeName to, String why) implements HeartbeatEffect {}
 }

@@ -10,7 +10,7 @@ import org.quorate.membership.Owner;
 import org.quorate.membership.Standings;
 import org.quorate.membership.TakeoverQuestion;
 
-/** What the heartbeat core is told. */
+/** An input of the heartbeat core. */
 public sealed interface HeartbeatEvent {
 
     /** Time has passed. */
@@ -43,7 +43,7 @@ public sealed interface HeartbeatEvent {
         }
     }
 
-    /** Another voter should lead, so says whoever decides; if it is as well connected as this node. */
+    /** Requests a leadership transfer. It happens only if that voter is as well connected as this node. */
     record HandOverAsked(NodeName to) implements HeartbeatEvent {}
 
     record Asked(TakeoverQuestion question) implements HeartbeatEvent {}

@@ -15,42 +15,42 @@ import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
 
 /**
- * All that one node remembers for its heartbeats; immutable.
+ * The immutable heartbeat state of one node.
  *
- * @param takeovers the open questions, by their number
- * @param nextRenewAt when the voters are asked for the next time
+ * @param takeovers the open takeover questions, by id
+ * @param nextRenewAt when the next Renew is due
  */
 public record HeartbeatState(Holder holder, Applied applied, VoterBook book, Contact contact, Lookout lookout,
         LogEnd logEnd, SortedMap<Long, Takeover> takeovers, long nextRenewAt) {
 
-    /** A life that begins: it has heard nobody, answered nobody, and counts for nobody. */
+    /** The state at daemon start: nothing heard, nothing answered, and this voter does not count yet. */
     public static HeartbeatState begin(Standings known, long now) {
         return new HeartbeatState(Holder.of(LeaseHolding.of(Incarnation.NONE)), Applied.of(known),
                 VoterBook.startedAt(now), Contact.NONE, Lookout.startedAt(now), LogEnd.EMPTY, Sorted.empty(),
                 now);
     }
 
-    /** Until when the lease is held; {@link Lease#NONE}. */
+    /** The end of the lease, or {@link Lease#NONE}. */
     public long leaseUntil() {
         return holder.toldUntil();
     }
 
     /**
-     * Until when this node may submit as a leader: L after the last time a majority could be asked.
+     * Until when this node may submit as leader: L after its last contact with a majority.
      *
-     * @param atSetUp the times that hold as long as the log has said nothing
+     * @param atSetUp the timings to use until the log provides some
      */
     public long contactUntil(Timings atSetUp) {
         long asOf = contact.majorityAsOf(applied.standings());
         return asOf == Majority.NONE ? Lease.NONE : asOf + timings(atSetUp).lease().toNanos();
     }
 
-    /** The times in force: those of the applied state, before it those of the set-up. */
+    /** The timings of the applied state, or those of the set-up if nothing is applied yet. */
     public Timings timings(Timings atSetUp) {
         return applied.standings().appliedIndex() < 0 ? atSetUp : applied.standings().timings();
     }
 
-    /** The version of the voter list, if nobody can still hold anything by a list before the former; -1. */
+    /** The version of the voter list if it is settled, otherwise -1. */
     public long votersSettled(long now) {
         var list = applied.standings().list();
         long at = contact.settledAt(list);

@@ -12,7 +12,7 @@ import org.quorate.membership.Standing;
 import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
 
-/** One step in the making: the parts of the state as they change. Lives no longer than the step. */
+/** The mutable working copy of the state during one step. */
 final class HeartbeatStep {
 
     final NodeName self;
@@ -52,7 +52,7 @@ final class HeartbeatStep {
         return applied.standings();
     }
 
-    /** The times in force: those of the applied state, before it those of the set-up. */
+    /** The timings of the applied state, or those of the set-up if nothing is applied yet. */
     Timings timings() {
         return standings().appliedIndex() < 0 ? atSetUp : standings().timings();
     }
@@ -73,7 +73,7 @@ final class HeartbeatStep {
         wakeAt = Math.min(wakeAt, at);
     }
 
-    /** To all voters, this node's own among them, which is asked through the same code. */
+    /** Sends to all voters. This node's own voter is asked through the same code. */
     void sendToVoters(Message message) {
         for (var voter : standings().voters()) {
             send(voter, message);
@@ -108,8 +108,8 @@ final class HeartbeatStep {
     }
 
     /**
-     * A Renew that would be due soon leaves now: so all nodes come to send at one time, and a node wakes up
-     * twice in a period and not once for each datagram. Nobody sends more than twice in a period by this.
+     * Sends a Renew early if it is due soon. This aligns the nodes, so each wakes up twice per period instead
+     * of once per datagram. It makes no node send more than twice per period.
      */
     private void keepStep(NodeName from) {
         if (!from.equals(self) && nextRenewAt - now <= period() / 2) {
@@ -117,7 +117,7 @@ final class HeartbeatStep {
         }
     }
 
-    /** Who asks about itself seeks a leader: to it a voter that hears one has no log that could elect. */
+    /** A node that asks about itself is looking for a leader. A voter that hears one reports an empty log. */
     private LogEnd logEndFor(NodeName asker, Message.SilenceAsk ask) {
         if (!ask.about().node().equals(asker)) {
             return logEnd;
@@ -142,7 +142,7 @@ final class HeartbeatStep {
         send(node, answered.answer());
     }
 
-    /** A voter that does not count, or to which one of the owners is still a member, says nothing. */
+    /** Does not answer if this voter does not count yet, or still sees one of the owners as a member. */
     private void tellAges(NodeName asker, Message.TakeoverAsk ask) {
         boolean allGone = ask.owners().stream().allMatch(owner -> standings().of(owner) != Standing.MEMBER);
         if (!applied.counts() || !allGone) {

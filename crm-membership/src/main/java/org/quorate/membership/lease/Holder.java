@@ -6,13 +6,13 @@ import org.quorate.membership.Standings;
 import org.quorate.membership.VoterList;
 
 /**
- * What this node has told its user of its lease.
+ * The lease, and what was last reported about it to the listener.
  *
- * @param toldUntil the end of the lease as last told; {@link Lease#NONE}
- * @param toldAsOf as of when that lease was given; {@link Lease#NONE}
- * @param toldLost whether the user knows that this incarnation is lost
- * @param grantedAsOf as of when the list of voters before the present one gave its last lease;
- *        {@link Lease#NONE}. Its end follows L, as that of any other
+ * @param toldUntil the reported end of the lease, or {@link Lease#NONE}
+ * @param toldAsOf the start of that lease, or {@link Lease#NONE}
+ * @param toldLost whether the loss of this incarnation was reported
+ * @param grantedAsOf the start of the last lease granted by the previous voter list, or {@link Lease#NONE}.
+ *     It ends after the current L, like any other lease
  */
 record Holder(LeaseHolding holding, long toldUntil, long toldAsOf, boolean toldLost, long grantedAsOf) {
 
@@ -25,8 +25,8 @@ record Holder(LeaseHolding holding, long toldUntil, long toldAsOf, boolean toldL
     }
 
     /**
-     * The list of voters has changed. If all who gave the lease are voters still it lasts to its end, as if
-     * this node had applied the change only then: who has come could not be asked before.
+     * Applies a change of the voter list. If no voter has left, the current lease runs to its end, as if this
+     * node had applied the change only then. This is needed because the new voter could not be asked earlier.
      */
     Holder under(VoterList before, VoterList now) {
         var next = holding.under(before, now);
@@ -37,7 +37,7 @@ record Holder(LeaseHolding holding, long toldUntil, long toldAsOf, boolean toldL
                 now.hasAllOf(before) ? toldAsOf : Lease.NONE);
     }
 
-    /** Until when the lease is held; {@link Lease#NONE}. */
+    /** The end of the lease, or {@link Lease#NONE}. */
     long until(Standings own, Duration lease) {
         if (holding.isLost()) {
             return Lease.NONE;
@@ -50,7 +50,7 @@ record Holder(LeaseHolding holding, long toldUntil, long toldAsOf, boolean toldL
         return new Holder(holding, until, until - lease.toNanos(), holding.isLost(), grantedAsOf);
     }
 
-    /** None is held any more. */
+    /** Records that no lease is held. */
     Holder toldOver() {
         return new Holder(holding, Lease.NONE, Lease.NONE, holding.isLost(), grantedAsOf);
     }

@@ -10,11 +10,10 @@ import org.quorate.membership.Standings;
 import org.quorate.membership.VoterList;
 
 /**
- * The lease of one incarnation, seen by the one that holds it.
+ * The lease of one incarnation, from the holder's side.
  *
- * @param memberAsOf for each voter the time at which the node sent the newest Renew that was answered
- *        "member"
- * @param verdict LOST as soon as one voter has said so, and then for ever; MEMBER before
+ * @param memberAsOf for each voter, the send time of the newest Renew that it answered with "member"
+ * @param verdict MEMBER until one voter answers LOST, then LOST permanently
  */
 record LeaseHolding(Incarnation mine, SortedMap<NodeName, Long> memberAsOf, Standing verdict) {
 
@@ -23,8 +22,8 @@ record LeaseHolding(Incarnation mine, SortedMap<NodeName, Long> memberAsOf, Stan
     }
 
     /**
-     * Counts an answer, unless it is about another incarnation, comes from a newer voter list, or from one
-     * that was a voter of that name before.
+     * Counts an answer. Ignores it if it is about another incarnation, uses a newer voter list, or comes from
+     * a replaced voter of the same name.
      */
     LeaseHolding answered(NodeName voter, Message.Answer answer, Standings own) {
         if (!answer.incarnation().equals(mine) || mine.equals(Incarnation.NONE)) {
@@ -44,7 +43,7 @@ record LeaseHolding(Incarnation mine, SortedMap<NodeName, Long> memberAsOf, Stan
                 && memberAsOf.getOrDefault(voter, Long.MIN_VALUE) < answer.sentAt();
     }
 
-    /** The list has changed: answers of voters that it has no more do not count any longer. */
+    /** Drops the answers of voters that have left the list. */
     LeaseHolding under(VoterList before, VoterList now) {
         return new LeaseHolding(mine, now.kept(before, memberAsOf), verdict);
     }
@@ -57,7 +56,10 @@ record LeaseHolding(Incarnation mine, SortedMap<NodeName, Long> memberAsOf, Stan
         return verdict == Standing.LOST;
     }
 
-    /** Until when the lease is held; {@link Lease#NONE}. By send time, so that a late answer adds nothing. */
+    /**
+     * The end of the lease, or {@link Lease#NONE}. It counts from the send time, so a late answer gains
+     * nothing.
+     */
     long until(Standings own, Duration lease) {
         long asOf = Majority.reachedBy(own, memberAsOf);
         return asOf == Majority.NONE ? Lease.NONE : asOf + lease.toNanos();

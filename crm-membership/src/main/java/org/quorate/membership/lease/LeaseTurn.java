@@ -40,9 +40,9 @@ final class LeaseTurn {
     }
 
     /**
-     * When the log has just made this node a member, or given it other times, it asks at once: by the times
-     * before it might ask only after it is dead by the new ones. When the log has declared it lost it needs
-     * no voter to know.
+     * Applies new standings. The node renews at once if it has just become a member or the timings have
+     * changed. On the old schedule it might renew only after the new failure detection has expired. If the
+     * log declares the node lost, that takes effect without a voter's answer.
      */
     static void take(HeartbeatStep turn, Standings standings) {
         var me = new Owner(turn.self, turn.holder.holding().mine());
@@ -61,7 +61,7 @@ final class LeaseTurn {
         }
     }
 
-    /** Tells what has become of the lease since it was last told. */
+    /** Reports changes of the lease since the last report. */
     static void settle(HeartbeatStep turn) {
         var holder = turn.holder;
         var holding = holder.holding();

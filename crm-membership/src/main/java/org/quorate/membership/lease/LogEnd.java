@@ -2,7 +2,7 @@ package org.quorate.membership.lease;
 
 import java.util.Comparator;
 
-/** The last entry of a voter's log, committed or not; the later one is the better placed to lead. */
+/** The last entry of a voter's log, committed or not. A later end makes a better candidate for leader. */
 public record LogEnd(long term, long index) implements Comparable<LogEnd> {
 
     public static final LogEnd EMPTY = new LogEnd(0, -1);

@@ -8,13 +8,13 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.Owner;
 
 /**
- * Who leads, and whom this node is in doubt about: the members while it leads, the leader while it follows.
+ * The state of failure detection. A leader watches the members; a follower watches the leader.
  *
  * @param since when this leadership became known
- * @param watchedSince the members, and since when this node has known each to be one
- * @param stalls members whose applied index is behind the log, and since when it has not moved
- * @param lastInquiry the newest number given to an inquiry
- * @param gaveUpAt when it last gave leadership up; {@link Majority#NONE}
+ * @param watchedSince the members, and when this node learned of each
+ * @param stalls the members that lag behind the log, and since when their applied index has not advanced
+ * @param lastInquiry the id of the newest inquiry
+ * @param gaveUpAt when this node last gave up leadership, or {@link Majority#NONE}
  */
 record Lookout(Leadership leadership, long since, SortedMap<Owner, Long> watchedSince,
         SortedMap<Owner, SilenceInquiry> inquiries, SortedMap<Owner, Stall> stalls, long lastInquiry,
@@ -34,7 +34,7 @@ record Lookout(Leadership leadership, long since, SortedMap<Owner, Long> watched
                         Majority.NONE);
     }
 
-    /** The log was opened: only from here on can it know who leads. */
+    /** Records when the log was opened. The leader cannot be known before that. */
     Lookout openedAt(long now) {
         return new Lookout(leadership, now, watchedSince, inquiries, stalls, lastInquiry, gaveUpAt);
     }
@@ -46,7 +46,7 @@ record Lookout(Leadership leadership, long since, SortedMap<Owner, Long> watched
                 lastInquiry, gaveUpAt);
     }
 
-    /** Before this one was known to be there nothing could be heard of it. */
+    /** When this member became known. Silence before that does not count. */
     long knownSince(Owner about) {
         return watchedSince.getOrDefault(about, Majority.NONE);
     }

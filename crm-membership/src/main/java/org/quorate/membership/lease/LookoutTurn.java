@@ -11,14 +11,14 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
 
 /**
- * The part of a step that looks for silence: of the members while this node leads, of the leader while it
- * follows. It decides nothing alone: what counts is what a majority of voters says when asked.
+ * The part of a step that detects silent nodes. A leader watches the members; a follower watches the leader.
+ * A node never decides alone: it asks the voters, and a majority must agree.
  */
 final class LookoutTurn {
 
     /**
-     * In D. Sooner the log's own elections do better: they ask before they raise the term, and just after a
-     * start connections take their time.
+     * In units of D: how long a node without a leader waits before it acts. Until then Raft's own elections
+     * work better. They use a pre-vote before raising the term, and connections are slow just after a start.
      */
     private static final int LEADERLESS = 4;
 
@@ -110,7 +110,7 @@ final class LookoutTurn {
         }
     }
 
-    /** The best placed voter stands at once, each other one so much later than the one before it. */
+    /** The best candidate stands for election at once. The others follow with a delay that grows by rank. */
     private static void stand(HeartbeatStep turn, SilenceInquiry inquiry,
             HeartbeatEffect.StandForElection effect,
             long delay) {
@@ -127,10 +127,10 @@ final class LookoutTurn {
     }
 
     /**
-     * Nobody has led for longer than an election takes, as far as this node knows: the leader resigned, or
-     * the log's own elections failed. It asks the voters about itself; those that have no leader either
-     * say where their log ends. As soon as a majority does, the best placed stands, the next one 2 D
-     * later.
+     * Starts an election if this node has known no leader for longer than an election takes. That happens
+     * when the leader resigned or Raft's elections failed. The node asks the voters about itself, and those
+     * without a leader answer with the end of their log. Once a majority has, the best candidate stands, and
+     * the next one 2 D later.
      */
     private static void seekLeader(HeartbeatStep turn) {
         long patientUntil = turn.lookout.since() + LEADERLESS * turn.failureDetection();
@@ -161,7 +161,7 @@ final class LookoutTurn {
                 rank * turn.failureDetection() * 2);
     }
 
-    /** What was said has been used; if the silence lasts, it is asked about again after D. */
+    /** Discards the used answers. If the silence continues, the voters are asked again after D. */
     private static void askAfresh(HeartbeatStep turn, Owner about) {
         var next = SilenceInquiry.open(turn.lookout.lastInquiry() + 1, about,
                 turn.now + turn.failureDetection());
@@ -169,9 +169,7 @@ final class LookoutTurn {
         turn.wakeBy(next.nextAskAt());
     }
 
-    /**
-     * A member that is heard but whose applied index stands still while the log goes on is cut off from it.
-     */
+    /** Finds members that are cut off from the log: they are heard, but lag and apply nothing. */
     private static void findStalled(HeartbeatStep turn, Collection<Owner> watched) {
         var stalls = new TreeMap<Owner, Lookout.Stall>();
         for (var owner : watched) {

@@ -14,13 +14,13 @@ final class Majority {
 
     private Majority() {}
 
-    /** The newest time t such that a majority of voters has a time of t or later; {@link #NONE}. */
+    /** The latest time t such that a majority of voters has a time of t or later, or {@link #NONE}. */
     static long reachedBy(Standings own, SortedMap<NodeName, Long> times) {
         long[] sorted = of(own.voters(), times);
         return sorted.length < own.majority() ? NONE : sorted[sorted.length - own.majority()];
     }
 
-    /** The earliest time t such that a majority of voters has a time of t or earlier; {@link #NONE}. */
+    /** The earliest time t such that a majority of voters has a time of t or earlier, or {@link #NONE}. */
     static long completeAt(Standings own, SortedMap<NodeName, Long> times) {
         return completeAt(own.voters(), times);
     }

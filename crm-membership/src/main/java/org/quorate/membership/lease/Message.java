@@ -10,12 +10,12 @@ import org.quorate.membership.Owner;
 import org.quorate.membership.Standing;
 
 /**
- * What nodes and voters say to each other. Times are boottime nanoseconds of the one that sent them first;
- * nobody compares them with its own clock but that one.
+ * The messages between nodes and voters. Times are boottime nanoseconds of the original sender. Only that
+ * sender compares them with its clock.
  */
 public sealed interface Message {
 
-    /** What comes back for another message travels the link that one came by; all else travels every link. */
+    /** A reply uses the link on which the request arrived. All other messages use every link. */
     sealed interface Reply extends Message {}
 
     /** Whether the sender has heard a voter other than itself within L. */
@@ -38,16 +38,16 @@ public sealed interface Message {
     }
 
     /**
-     * How long have you not heard this one? {@link Incarnation#NONE} stands for any incarnation: then it is
-     * the leader of the log that is in doubt. Who asks about itself in that way knows of no leader: a voter
-     * that hears one answers with {@link LogEnd#EMPTY}.
+     * Asks how long the voter has not heard a node. {@link Incarnation#NONE} means any incarnation and is
+     * used to ask about the leader. A node that knows no leader asks about itself in that way; a voter that
+     * hears a leader then answers with {@link LogEnd#EMPTY}.
      */
     record SilenceAsk(long inquiry, Owner about) implements Message {}
 
-    /** {@code logEnd} is where the voter's log ends: the best placed one stands for election. */
+    /** {@code logEnd} is the end of the voter's log. It ranks the candidates for an election. */
     record SilenceTell(long inquiry, long silentNanos, LogEnd logEnd) implements Reply {}
 
-    /** When did you last answer "member" to these, and have you applied the entry that declared them lost? */
+    /** Asks when the voter last answered "member" to these owners, and whether it has applied their loss. */
     record TakeoverAsk(long question, List<Owner> owners) implements Message {
 
         public TakeoverAsk {

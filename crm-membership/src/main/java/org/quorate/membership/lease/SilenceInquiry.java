@@ -9,12 +9,11 @@ import org.quorate.membership.Owner;
 import org.quorate.membership.Standings;
 
 /**
- * A question put to all voters: how long have you not heard this one? What counts is what they say when
- * asked, not what they said before the doubt arose.
+ * Asks all voters how long they have not heard a node. Only answers to this inquiry count, not earlier ones.
  *
- * @param tells what each voter said last
+ * @param tells each voter's latest answer
  * @param nextAskAt when all are asked again
- * @param establishedAt since when a majority says "silent"; {@link Majority#NONE} while it does not
+ * @param establishedAt since when a majority reports silence; {@link Majority#NONE} while it does not
  */
 record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, long nextAskAt,
         long establishedAt) {
@@ -25,7 +24,7 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
         return new SilenceInquiry(id, about, Sorted.empty(), now, Majority.NONE);
     }
 
-    /** Records what a voter said. One that has not missed it for D yet is asked again when it may be. */
+    /** Records an answer. If the silence is shorter than D, asks again when it could reach D. */
     SilenceInquiry told(NodeName voter, Message.SilenceTell tell, Duration failureDetection, long now) {
         long lacking = failureDetection.toNanos() - tell.silentNanos();
         long again = lacking > 0 ? Math.min(nextAskAt, now + lacking) : nextAskAt;
@@ -42,7 +41,7 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
         return new SilenceInquiry(id, about, tells, nextAskAt, since);
     }
 
-    /** Whether this voter has said so, and said so within the last D. */
+    /** Whether this voter has reported a silence of at least D, within the last D. */
     private boolean saidSilent(NodeName voter, Duration failureDetection, long now) {
         var told = tells.get(voter);
         return told != null && told.silentNanos() >= failureDetection.toNanos()
@@ -62,8 +61,8 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
     }
 
     /**
-     * How many of the voters that hear nothing are better placed to lead than this one: their log ends later,
-     * or at the same place and their name comes first.
+     * How many voters that report silence are better candidates than this one. A later log end is better;
+     * ties go to the first name.
      */
     int rankOf(NodeName self, LogEnd ownEnd, Duration failureDetection, long now) {
         return rank(self, ownEnd, voter -> saidSilent(voter, failureDetection, now));
@@ -86,7 +85,7 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
         return better;
     }
 
-    /** Whether a majority, asked by a node about itself, has no leader and a log that could elect one. */
+    /** Whether a majority has answered that it knows no leader and has a log that can elect one. */
     boolean isLeaderless(Standings own, Duration failureDetection, long now) {
         return own.voters().stream().filter(voter -> saidLeaderless(voter, failureDetection, now))
                 .count() >= own

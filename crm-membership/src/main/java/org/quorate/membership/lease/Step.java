@@ -3,10 +3,10 @@ package org.quorate.membership.lease;
 import java.util.List;
 
 /**
- * What one event led to.
+ * The result of one event.
  *
- * @param effects to be carried out in this order
- * @param wakeAt when the core wants a {@link HeartbeatEvent.Tick} at the latest, in boottime nanoseconds
+ * @param effects to be performed in this order
+ * @param wakeAt the latest time for the next {@link HeartbeatEvent.Tick}, in boottime nanoseconds
  */
 public record Step(HeartbeatState state, List<HeartbeatEffect> effects, long wakeAt) {
 

@@ -7,16 +7,16 @@ import org.quorate.membership.TakeoverQuestion;
 import org.quorate.membership.VoterList;
 
 /**
- * How far a takeover question has come.
+ * The progress of a takeover question.
  *
- * @param readyAt for each voter that has confirmed: from when its last "member" answers to all owners are old
- *     enough. Such a voter has applied the loss of every owner, so it never answers "member" to one again.
+ * @param readyAt for each voter that has confirmed, when its last "member" answers to all owners are old
+ *     enough. Such a voter has applied the loss of every owner, so it never answers "member" to them again.
  * @param asked how often the voters were asked
  * @param nextAskAt when the voters that have not confirmed are asked again
  */
 record Takeover(TakeoverQuestion question, SortedMap<NodeName, Long> readyAt, int asked, long nextAskAt) {
 
-    /** The second question comes after this part of a period; from then on the pauses double. */
+    /** The first retry comes after the period divided by this. Then the pauses double. */
     private static final int SOON = 16;
     private static final int SLOWEST = 4;
 
@@ -25,8 +25,8 @@ record Takeover(TakeoverQuestion question, SortedMap<NodeName, Long> readyAt, in
     }
 
     /**
-     * Counts a voter's word if it has applied the loss of every owner. Time is added from the receipt of the
-     * answer, never from the question: the voter looked at its clock somewhere between.
+     * Counts an answer if the voter has applied the loss of every owner. The remaining wait runs from the
+     * receipt of the answer, never from the question, because the voter read its clock between the two.
      */
     Takeover told(NodeName voter, Message.TakeoverTell tell, Standings own, long now) {
         if (tell.appliedIndex() < question.requiredIndex() || !own.list().counts(voter, tell.votersVersion())
@@ -39,21 +39,21 @@ record Takeover(TakeoverQuestion question, SortedMap<NodeName, Long> readyAt, in
         return new Takeover(question, Sorted.with(readyAt, voter, ready), asked, nextAskAt);
     }
 
-    /** The list has changed: what a voter said that it has no more does not count any longer. */
+    /** Drops the answers of voters that have left the list. */
     Takeover under(VoterList before, VoterList now) {
         return new Takeover(question, now.kept(before, readyAt), asked, nextAskAt);
     }
 
     /**
-     * Soon again at first, because a voter may be about to apply the loss, then half as often each time until
-     * once a period.
+     * Schedules the next retry. The first comes soon, because a voter may be about to apply the loss. The
+     * pause then doubles, up to one period.
      */
     Takeover askedAt(long now, long period) {
         long pause = Math.min(period, (period / SOON) << Math.min(asked, SLOWEST));
         return new Takeover(question, readyAt, asked + 1, now + pause);
     }
 
-    /** From when a majority vouches for every owner; {@link Majority#NONE} when too few have confirmed. */
+    /** When a majority clears the takeover; {@link Majority#NONE} if too few voters have confirmed. */
     long clearedAt(Standings own) {
         return Majority.completeAt(own, readyAt);
     }

@@ -18,7 +18,7 @@ final class TakeoverTurn {
 
     static void open(HeartbeatStep turn, TakeoverQuestion question) {
         if (turn.takeovers.size() >= MOST_OPEN) {
-            turn.tell(new MembershipEvent.Notice("takeover question " + question.id() + " was not put: "
+            turn.tell(new MembershipEvent.Notice("takeover question " + question.id() + " was dropped: "
                     + MOST_OPEN + " are open"));
             return;
         }

@@ -12,15 +12,15 @@ import org.quorate.membership.Owner;
 import org.quorate.membership.Standing;
 
 /**
- * The voter's side: whom it heard, and to whom it answered "member" when.
+ * A voter's records: when it heard each node, and when it last answered "member" to it.
  *
- * @param startedAt when this life began: the oldest age it can vouch for
+ * @param startedAt when this life began; no reported age reaches further back
  * @param heard the newest two-way Renew of each incarnation; kept for {@link #KEPT}
  * @param memberAnswers when each owner was last answered "member"; kept for {@link #KEPT}
  */
 record VoterBook(long startedAt, SortedMap<Owner, Heard> heard, SortedMap<Owner, Long> memberAnswers) {
 
-    /** Longer than any wait of a takeover can be: what is forgotten is older than what is asked for. */
+    /** Longer than any takeover wait, so a forgotten answer is always old enough. */
     static final Duration KEPT = Duration.ofHours(1);
 
     record Heard(long at, long appliedIndex) {}
@@ -31,7 +31,7 @@ record VoterBook(long startedAt, SortedMap<Owner, Heard> heard, SortedMap<Owner,
         return new VoterBook(now, Sorted.empty(), Sorted.empty());
     }
 
-    /** Checks the standing and records the age in one step; the answer may leave only afterwards. */
+    /** Checks the standing and records the time in one step. The answer must be sent only afterwards. */
     Answered answer(Owner asker, Message.Renew renew, Applied applied, SortedSet<NodeName> hears, long now) {
         var standing = applied.of(asker);
         var book = hearing(asker, renew, now);
@@ -60,19 +60,17 @@ record VoterBook(long startedAt, SortedMap<Owner, Heard> heard, SortedMap<Owner,
         return Collections.unmodifiableSortedMap(copy);
     }
 
-    /**
-     * The age of the last "member" answer; without one the uptime, for an earlier life may have given one.
-     */
+    /** The age of the last "member" answer. Defaults to the uptime, as an earlier life may have given one. */
     long memberAge(Owner owner, long now) {
         return now - memberAnswers.getOrDefault(owner, startedAt);
     }
 
-    /** How long this one was not heard; {@link Incarnation#NONE} stands for any incarnation. */
+    /** How long the node has not been heard. {@link Incarnation#NONE} means any incarnation. */
     long silentFor(Owner about, long now) {
         return now - lastHeardAt(about);
     }
 
-    /** When this one was last heard; the start of this life when it never was. */
+    /** When the node was last heard, or the start of this life if it never was. */
     long lastHeardAt(Owner about) {
         if (about.incarnation().equals(Incarnation.NONE)) {
             long newest = startedAt;

@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code applied} beside the log: the index of the newest entry that this voter has applied, so that
- * a log which comes back shorter is found out before it votes. Every applied entry is on this voter's disk
- * and committed; nobody may ever take it away.
+ * The file {@code applied} beside the log. It holds the highest index that this voter has applied, so that a
+ * truncated log is detected before it votes. Applied entries are committed and on this voter's disk, and must
+ * never disappear.
  *
- * <p>Written in place and never forced to disk. After a crash of the machine it may be older than the log,
- * never newer: then it finds less, and accuses no log that is whole.
+ * <p>The file is updated in place, without fsync. After a machine crash it may be behind the log, but never
+ * ahead. It then detects less, but never rejects an intact log.
  */
 final class AppliedMark {
 
@@ -37,7 +37,7 @@ final class AppliedMark {
         this.highest = highest;
     }
 
-    /** What the mark says; -1 where there is none. */
+    /** The marked index, or -1 if there is none. */
     static long read(Path dataFolder) throws LogStartFailed {
         var file = dataFolder.resolve(FILE);
         if (!Files.exists(file)) {
@@ -46,7 +46,7 @@ final class AppliedMark {
         try {
             var content = ByteBuffer.wrap(Files.readAllBytes(file));
             if (content.remaining() == 0) {
-                // Made on a full disk: it never said anything, and nothing was applied before it did.
+                // The file was created on a full disk. Nothing is applied before its first write.
                 return NOTHING;
             }
             if (content.remaining() == SIZE) {
@@ -63,7 +63,7 @@ final class AppliedMark {
         }
     }
 
-    /** Ready to be raised; what it says stands until then. */
+    /** Opens the file for updates and keeps its content. */
     static AppliedMark open(Path dataFolder, long index) throws IOException {
         var channel = FileChannel.open(dataFolder.resolve(FILE), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
@@ -75,7 +75,7 @@ final class AppliedMark {
         return mark;
     }
 
-    /** An index below one that was marked before is an entry that is applied again, after a restart. */
+    /** Ignores lower indexes: those entries are being replayed after a restart. */
     synchronized void raise(long index) {
         if (index <= highest || failed) {
             return;
@@ -85,11 +85,11 @@ final class AppliedMark {
             write();
         } catch (IOException e) {
             failed = true;
-            LOG.warn("what is applied is marked no more: {}", e.getMessage());
+            LOG.warn("the applied index is no longer saved: {}", e.getMessage());
         }
     }
 
-    /** One write within a page, in place: it is there as a whole or not at all. */
+    /** Writes in place within one page, which is atomic. */
     private void write() throws IOException {
         bytes.clear().putLong(highest).putLong(~highest).flip();
         if (channel.write(bytes, 0) != SIZE) {
@@ -102,7 +102,7 @@ final class AppliedMark {
         try {
             channel.close();
         } catch (IOException e) {
-            LOG.warn("the mark of what is applied was not closed: {}", e.getMessage());
+            LOG.warn("cannot close the file of the applied index: {}", e.getMessage());
         }
     }
 }

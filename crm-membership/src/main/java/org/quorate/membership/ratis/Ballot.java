@@ -7,13 +7,13 @@ import org.quorate.membership.Timings;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
- * Which votes are not asked for in vain only, but must not be given: those of a voter that may have forgotten
- * what it had, and those for one that has. Either could make a leader without entries that were agreed. Nor
- * does anybody vote for a name that two nodes use: the one that nobody talks to would win, and lead nobody.
+ * Refuses unsafe vote requests. A voter that may have lost entries must not vote, and a candidate that has
+ * lost entries must get no vote. Either could elect a leader that lacks committed entries. A name that two
+ * nodes use gets no vote either: the node that the others ignore could win, and would have no followers.
  */
 final class Ballot {
 
-    /** In D: so long after its start a voter waits for the others' word, and votes without it then. */
+    /** In units of D: how long a starting voter waits for others to confirm its log. Then it votes anyway. */
     private static final int PATIENCE = 4;
 
     private final LogListener listener;
@@ -26,7 +26,7 @@ final class Ballot {
                 .toNanos();
     }
 
-    /** Why a request is refused; every request that is not for a vote passes. */
+    /** Why a vote request is refused. All other requests pass. */
     Optional<String> refusal(Object request) {
         if (!(request instanceof RequestVoteRequestProto vote)) {
             return Optional.empty();
@@ -42,6 +42,6 @@ final class Ballot {
         }
         return listener.isVouchedFor() || System.nanoTime() - startedAt > patienceNanos
                 ? Optional.empty()
-                : Optional.of("nobody has said yet what is remembered of this voter's log");
+                : Optional.of("the other voters have not confirmed this voter's log yet");
     }
 }

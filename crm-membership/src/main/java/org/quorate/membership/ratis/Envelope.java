@@ -3,17 +3,17 @@ package org.quorate.membership.ratis;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** What an entry of the log is: a kind byte, and what belongs to it. */
+/** The format of a log entry: a kind byte, then the payload. */
 sealed interface Envelope {
 
     byte COMMAND = 1;
     byte TOKEN = 2;
 
     /** A command of the log's user. */
-    @SuppressWarnings("ArrayRecordComponent") // opaque bytes, compared by nobody
+    @SuppressWarnings("ArrayRecordComponent") // opaque bytes, never compared
     record Command(byte[] bytes) implements Envelope {}
 
-    /** Proof that a voter's life has caught up with the log: see the rules of a restarted voter. */
+    /** Proves that a restarted voter has caught up with the log. See docs/design/leases.md. */
     record LifeToken(long token) implements Envelope {}
 
     static byte[] write(Envelope envelope) {

@@ -27,7 +27,7 @@ final class LogFiles {
     private final List<Segment> segments = new ArrayList<>();
     private final List<Snapshot> snapshots = new ArrayList<>();
 
-    /** @param last by its name; -1 while entries are still added to it */
+    /** @param last the last index according to the file name; -1 while the segment is open */
     private record Segment(LogSegmentPath path, long first, long last) {
 
         String file() {
@@ -76,7 +76,7 @@ final class LogFiles {
         return String.valueOf(file.getFileName());
     }
 
-    /** By its name, as nothing else of Ratis says it: log_FIRST-LAST, or log_inprogress_FIRST. */
+    /** Parses the name, log_FIRST-LAST or log_inprogress_FIRST. Ratis exposes the range in no other way. */
     private static Segment segment(LogSegmentPath path) {
         var name = name(path.getPath());
         var numbers = name.substring(name.lastIndexOf('_') + 1).split("-", -1);
@@ -84,12 +84,12 @@ final class LogFiles {
                 numbers.length < 2 ? -1 : Long.parseLong(numbers[1]));
     }
 
-    /** A snapshot or a segment that is not what it was when it was written. */
+    /** The first corrupted segment, if any. */
     Optional<String> damagedSegment() {
         return segments.stream().filter(LogFiles::isDamaged).map(Segment::file).findFirst();
     }
 
-    /** Only the newest is read when a server starts. */
+    /** Checks only the newest snapshot, because a starting server reads no other. */
     Optional<String> damagedSnapshot() {
         return snapshots.isEmpty() || isWhole(snapshots.getLast().file())
                 ? Optional.empty()
@@ -132,7 +132,7 @@ final class LogFiles {
         return last.get();
     }
 
-    /** A closed segment of which nothing is left: Ratis deletes it without a word and goes on. */
+    /** Finds a closed segment that is empty. Ratis would delete it silently and continue. */
     Optional<String> emptiedSegment() throws IOException {
         for (var segment : segments) {
             if (!segment.isOpen() && isEmpty(segment.path().getPath())) {
@@ -149,7 +149,7 @@ final class LogFiles {
         }
     }
 
-    /** Between the newest snapshot and the log, or within the log: the first entry that is nowhere. */
+    /** The first entry that is missing between the newest snapshot and the log, or within the log. */
     Optional<Long> firstMissing() {
         long known = snapshotIndex();
         for (var segment : segments) {

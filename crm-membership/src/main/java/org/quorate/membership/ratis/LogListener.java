@@ -2,7 +2,7 @@ package org.quorate.membership.ratis;
 
 import org.quorate.membership.NodeName;
 
-/** Whom the log tells. Called on threads of the log; must not block. */
+/** The log's callbacks. They run on log threads and must not block. */
 public interface LogListener {
 
     /**
@@ -11,30 +11,27 @@ public interface LogListener {
      */
     void applied(long commandIndex, long logIndex);
 
-    /** The entry at {@code index} carries the token of this life; it may be told more than once. */
+    /** The entry at {@code index} carries the token of this life. May be called more than once. */
     void tokenAgreed(long index);
 
-    /** Leadership may have changed: look. */
+    /** Leadership may have changed. */
     void leadershipMoved();
 
-    /** Something that an operator should know, in a sentence. */
+    /** Reports a one-sentence notice for the operator. */
     void notice(String text);
 
     /** The log cannot be written, or has closed itself. */
     void failed(String why);
 
-    /**
-     * Whether this voter's log may weigh in an election: a majority of voters remembers nothing of it that it
-     * lacks.
-     */
+    /** Whether this voter may vote: a majority of voters remembers no entry that its log lacks. */
     boolean isVouchedFor();
 
-    /** The newest entry that a node's replica is remembered to have applied; -1 when none is. */
+    /** The highest applied index that a node's replica has reported, or -1. */
     long remembered(NodeName node, int number);
 
-    /** Whether another process than that node uses its name: a vote for it may go to the wrong one. */
+    /** Whether a second process uses the node's name, so that a vote could go to the wrong one. */
     boolean isClaimedTwice(NodeName node);
 
-    /** Whether this node may submit as a leader: a majority of voters could be asked within L. */
+    /** Whether this node may submit as leader: it has had contact with a majority of voters within L. */
     boolean hasContact();
 }

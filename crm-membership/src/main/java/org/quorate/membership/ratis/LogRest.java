@@ -4,7 +4,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a leader's log is at rest: no entry follows by itself. */
+/** Checks whether a leader's log is at rest, that is, Ratis will append no entry of its own. */
 final class LogRest {
 
     private LogRest() {}
@@ -18,8 +18,8 @@ final class LogRest {
     }
 
     /**
-     * After a commit the leader writes an entry that tells of it. At rest is a log whose last entry is such
-     * a one, and tells of all but entries of its own kind.
+     * After each commit the leader appends a metadata entry with the commit index. The log is at rest if it
+     * ends with such an entry, and only metadata entries follow that commit index.
      */
     static boolean isAtRest(long last, Entries entries) throws RaftLogIOException {
         var entry = entries.at(last);

@@ -10,12 +10,12 @@ import org.quorate.membership.Timings;
 import org.quorate.membership.setup.Security;
 
 /**
- * What the log of one node must know.
+ * The log settings of one node.
  *
- * @param peers where every voter of the cluster's set-up takes the log's traffic, this node included
- * @param listen what this node's own port is bound to
- * @param dataFolder has voter.json; the log is in its sub-folder raft
- * @param timings have the log's own, calmer timeouts
+ * @param peers the log address of every voter at set-up, including this node
+ * @param listen the local address to bind to
+ * @param dataFolder holds voter.json, and the log in its sub-folder raft
+ * @param timings provides Raft's own, longer timeouts
  */
 public record LogSettings(NodeName self, SortedMap<NodeName, HostPort> peers, HostPort listen,
         Path dataFolder, Security security, Timings timings) {
@@ -27,7 +27,7 @@ public record LogSettings(NodeName self, SortedMap<NodeName, HostPort> peers, Ho
         }
     }
 
-    /** Listens where the others expect it. */
+    /** Binds to this node's address in {@code peers}. */
     public LogSettings(NodeName self, SortedMap<NodeName, HostPort> peers, Path dataFolder, Security security,
             Timings timings) {
         this(self, peers, peers.getOrDefault(self, new HostPort("localhost", 0)), dataFolder, security,

@@ -21,9 +21,9 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
- * Refuses what is meant for another voter. Ratis looks at the group alone: a daemon that still runs under its
- * old number would be filled and counted as the new voter that is awaited at its address, and when that one
- * comes with an empty log, what it was counted for would be gone.
+ * Refuses requests that are addressed to another voter. Ratis checks only the group. A daemon that still runs
+ * under its old number would receive entries and count as the new voter expected at its address. Those
+ * entries would be lost when the real new voter starts with an empty log.
  */
 final class OwnMail implements GrpcServices.Customizer, ServerInterceptor {
 
@@ -77,7 +77,7 @@ final class OwnMail implements GrpcServices.Customizer, ServerInterceptor {
         return request(message).filter(request -> !request.getReplyId().equals(own)).isPresent();
     }
 
-    /** Among voters; empty for what clients send. */
+    /** The header of a request between voters; empty for client requests. */
     private static Optional<RaftRpcRequestProto> request(Object message) {
         return switch (message) {
             case AppendEntriesRequestProto request -> Optional.of(request.getServerRequest());
@@ -99,7 +99,7 @@ final class OwnMail implements GrpcServices.Customizer, ServerInterceptor {
         }
     }
 
-    /** A certificate vouches for the node that it names, and for no other. */
+    /** Refuses a request whose sender is not the node named in the certificate. */
     static Optional<String> forged(Object message, Optional<String> sender) {
         return sender.flatMap(node -> request(message)
                 .map(request -> VoterMarker.nodeOf(request.getRequestorId().toStringUtf8()).value())

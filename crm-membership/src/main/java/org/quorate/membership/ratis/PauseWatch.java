@@ -6,9 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ratis looks for pauses of the JVM three times a second, for ever, at a fifth of the processor time that a
- * whole idle daemon may use; how often cannot be set. Our heartbeat thread notices a pause itself, and a
- * leader without contact resigns, so that watch is ended.
+ * Stops Ratis' JVM pause monitor. It polls three times a second, which cannot be configured, and uses a fifth
+ * of an idle daemon's CPU budget. It is not needed: the heartbeat thread detects pauses, and a leader without
+ * contact resigns.
  */
 final class PauseWatch {
 
@@ -17,9 +17,7 @@ final class PauseWatch {
 
     private PauseWatch() {}
 
-    /**
-     * Ends it where it is found; where a later Ratis keeps it elsewhere it goes on, and costs what it costs.
-     */
+    /** Stops the monitor by reflection. If a later Ratis moves the field, the monitor just keeps running. */
     static void end(RaftServer server) {
         try {
             var field = server.getClass().getDeclaredField(FIELD);
@@ -28,7 +26,7 @@ final class PauseWatch {
                 monitor.stop();
             }
         } catch (ReflectiveOperationException e) {
-            LOG.debug("the log's watch for pauses goes on: {}", e.toString());
+            LOG.debug("cannot stop the pause monitor of Ratis: {}", e.toString());
         }
     }
 }

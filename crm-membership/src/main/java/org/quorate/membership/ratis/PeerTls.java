@@ -33,9 +33,9 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.Security;
 
 /**
- * Mutual TLS between the peers with the JDK's own provider: no native library has to be unpacked anywhere. A
- * peer is the node that its certificate names, if the cluster's CA vouches for it. Who calls an address looks
- * whether the node that belongs there answers; host names are in no certificate, for they change.
+ * Mutual TLS between peers. It uses the JDK's provider, so no native library has to be unpacked. A
+ * certificate signed by the cluster's CA identifies a peer by its node name. The caller checks that the
+ * expected node answers at an address. Certificates hold no host names, because those change.
  */
 final class PeerTls {
 
@@ -43,10 +43,10 @@ final class PeerTls {
 
     private PeerTls() {}
 
-    /** Who is called, and who is told in a sentence of a peer that is refused. */
+    /** The expected node at each address, and the receiver of notices about refused peers. */
     record Calls(Whereabouts whereabouts, Consumer<String> notice) {}
 
-    /** Says what is wrong with this node's own files: later each side would only hang up. */
+    /** Validates this node's own files first. A failed handshake would only close the connection. */
     static GrpcTlsConfig of(Security.Secured files, UUID cluster, NodeName self, Calls calls)
             throws LogStartFailed {
         try {
@@ -102,7 +102,7 @@ final class PeerTls {
                         + " again");
     }
 
-    /** The common name: of a node's certificate the node. */
+    /** The common name. In a node's certificate it is the node name. */
     static String nameOf(X509Certificate certificate) {
         return certificate.getSubjectX500Principal().getName().replaceFirst("^CN=", "");
     }
@@ -140,8 +140,8 @@ final class PeerTls {
     }
 
     /**
-     * Trusts what the cluster's CA has signed, wherever it is; being extended it is not asked about host
-     * names.
+     * Trusts certificates signed by the cluster's CA, at any address. The JDK adds no host name check to an
+     * extended trust manager.
      */
     private static final class OnlyOurs extends X509ExtendedTrustManager {
 
@@ -156,7 +156,10 @@ final class PeerTls {
             this.calls = calls;
         }
 
-        /** Both sides only see a connection that ends: this one says why, now and then. */
+        /**
+         * Reports a refused certificate, rate-limited. Otherwise both sides would only see a closed
+         * connection.
+         */
         private void checked(X509Certificate[] chain, Check check) throws CertificateException {
             try {
                 check.run();
@@ -175,7 +178,7 @@ final class PeerTls {
             }
         }
 
-        /** One look at a certificate. */
+        /** One certificate check. */
         private interface Check {
 
             void run() throws CertificateException;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.setup.DurableFile;
 
 /**
- * Ratis' file raft-meta.conf: between whom the log is kept. Ratis 3.3.0 leaves an empty one on a full disk
- * and goes on. The entry that says the same must not leave the log before the file is whole.
+ * Guards Ratis' file raft-meta.conf, which lists the replicas. On a full disk Ratis 3.3.0 leaves it empty and
+ * continues. The configuration entry must not be purged from the log until the file is intact.
  */
 final class PeersFile {
 
@@ -22,12 +22,12 @@ final class PeersFile {
         file = current.resolve("raft-meta.conf");
     }
 
-    /** This is what the file should say; Ratis has just written it. */
+    /** Records the expected content, which Ratis has just written. */
     void shouldSay(LogEntryProto entry) {
         newest = entry;
     }
 
-    /** Throws when the file is not whole and cannot be mended. */
+    /** Repairs the file if it is damaged. Throws if that fails. */
     void keep() throws IOException {
         var entry = newest;
         if (entry != null && !isWhole()) {

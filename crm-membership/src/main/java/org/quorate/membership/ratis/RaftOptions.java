@@ -3,29 +3,27 @@ package org.quorate.membership.ratis;
 import java.time.Duration;
 import org.apache.ratis.conf.RaftProperties;
 
-/** Ratis' properties as we set them; each one with its reason in docs/decisions. */
+/** The Ratis properties that we set. See docs/design/log.md for the reasons. */
 final class RaftOptions {
 
-    /** No appender batch is larger, so no entry either; a command of 1 MiB and its envelope fit. */
+    /** Limits an appender batch, and so an entry. A command of 1 MiB fits with its envelope. */
     private static final String ENTRY_LIMIT = "1280KB";
     private static final String WRITE_BUFFER = "1536KB";
 
-    /**
-     * A snapshot travels in chunks of which so many are under way: 2 MB of a small heap, whatever its size.
-     */
+    /** With the limit on chunks in flight, a snapshot transfer of any size uses 2 MB of heap. */
     private static final String SNAPSHOT_CHUNK = "512KB";
     private static final String CHUNKS_UNDER_WAY = "4";
     /** Far above what this version sends: a leader of release a21e810 sends chunks of 16 MB. */
     private static final String MESSAGE_LIMIT = "17MB";
 
-    /** A log is not started on a disk with less room, in bytes. */
+    /** The free disk space that the log needs to start, in bytes. */
     static final long LEAST_FREE = 16 * 1_048_576;
 
     private RaftOptions() {}
 
     /**
-     * Ratis elects calmly, so that load makes no elections and its own heartbeats, one in half of the shorter
-     * timeout, cost next to nothing; ours find a dead leader sooner.
+     * Uses long election timeouts. Load then causes no elections, and Ratis' heartbeats (one per half of the
+     * minimum timeout) cost almost nothing. Our own heartbeats detect a dead leader sooner.
      */
     static RaftProperties of(LogSettings settings, Duration requestTimeout) {
         var properties = new RaftProperties();
@@ -44,12 +42,12 @@ final class RaftOptions {
         properties.set("raft.server.leaderelection.pre-vote", "true");
         properties.set("raft.server.leaderelection.leader.step-down.wait-time", "1s");
         properties.set("raft.server.close.threshold", "1000d");
-        // Its watch for pauses looks so often; our heartbeat thread notices a pause itself.
+        // The interval of Ratis' pause check. Our heartbeat thread detects pauses itself.
         properties.set("raft.server.rpc.sleep.time", "10s");
         properties.set("raft.server.sleep.deviation.threshold", "10s");
         properties.set("raft.server.retrycache.expirytime", "120s");
         properties.set("raft.server.log.appender.retry.policy", "1ms,5, 200ms,1000000");
-        // The entry about a commit is what tells the followers of it; else they would wait for a heartbeat.
+        // The metadata entry announces a commit to followers. Without it they would wait for a heartbeat.
         properties.set("raft.server.log.log-metadata.enabled", "true");
         properties.set("raft.server.log.corruption.policy", "EXCEPTION");
         properties.set("raft.server.log.segment.size.max", "1MB");

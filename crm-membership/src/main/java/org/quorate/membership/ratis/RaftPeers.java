@@ -27,7 +27,7 @@ import org.quorate.membership.LogPeer;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.VoterMarker;
 
-/** Between whom the log is kept, in Ratis' words and in ours, and how that is changed. */
+/** Reads and changes the log's replicas, converting between Ratis' types and ours. */
 final class RaftPeers {
 
     private final VoterMarker marker;
@@ -46,8 +46,8 @@ final class RaftPeers {
     }
 
     /**
-     * What a server begins with when its disk says nothing of it: the peers of the set-up; or, where a
-     * running cluster is to take it in, nobody, so that it never stands for election before.
+     * The initial group of a server that has none on disk. A founding voter starts with the peers of the
+     * set-up. A joining voter starts with none, so it never stands for election before it is added.
      */
     static RaftGroup beginning(LogSettings settings, VoterMarker marker) {
         return switch (marker.start()) {
@@ -56,7 +56,7 @@ final class RaftPeers {
         };
     }
 
-    /** The peers of the settings, of which at set-up each has the number 1. */
+    /** The peers from the settings. At set-up each has the number 1. */
     static RaftGroup atSetUp(LogSettings settings, VoterMarker marker) {
         var peers = new ArrayList<RaftPeer>();
         for (var peer : settings.peers().entrySet()) {
@@ -78,7 +78,7 @@ final class RaftPeers {
                 HostPort.parse(peer.getAddress()));
     }
 
-    /** Every peer that the log knows of now; none before it has said so. */
+    /** Every peer that the log currently knows; empty until it has a configuration. */
     Collection<RaftPeer> known() {
         @Nullable
         RaftConfiguration configuration = division.getRaftConf();
@@ -97,7 +97,7 @@ final class RaftPeers {
         return peers;
     }
 
-    /** Whether this server is one of them; while nothing is known it may yet become one. */
+    /** Whether this server is a peer. Also true while no peers are known, as it may still become one. */
     boolean hasSelf() {
         var known = known();
         return known.isEmpty() || known.stream().anyMatch(peer -> peer.getId().equals(server.getId()));
@@ -105,7 +105,7 @@ final class RaftPeers {
 
     CompletionStage<PeerChange> change(SortedSet<LogPeer> from, SortedSet<LogPeer> to, Duration limit) {
         if (!isOneStep(from, to)) {
-            return notChanged("one peer comes or goes at a time, and one stays: " + from + " to " + to);
+            return notChanged("a change must add or remove exactly one peer, and keep at least one: " + from + " to " + to);
         }
         var arguments = SetConfigurationRequest.Arguments.newBuilder()
                 .setServersInCurrentConf(raftPeers(from)).setServersInNewConf(raftPeers(to))

@@ -40,7 +40,7 @@ import org.quorate.membership.setup.VoterMarker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The agreed log on Apache Ratis. What of Ratis is avoided, and why, is in docs/decisions. */
+/** The agreed log on Apache Ratis. docs/design/log.md explains which parts of Ratis are avoided. */
 public final class RatisAgreedLog implements AgreedLog, LogControl {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisAgreedLog.class);
@@ -80,7 +80,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
 
     private record Started(RatisStateMachine machine, LogListener listener, long lifeToken) {}
 
-    /** Starts this node's part in the log, from what its data folder holds; never from empty by itself. */
+    /** Starts this node's replica from its data folder. It never replaces a missing log with an empty one. */
     public static RatisAgreedLog start(LogSettings settings, StoredLog stored, AgreedState state,
             LogListener listener) throws LogStartFailed {
         var marker = stored.marker();
@@ -142,8 +142,9 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
     }
 
     /**
-     * This voter counts only after it has applied an entry that nobody could have written before this life.
-     * Where that is the answer says too: an entry that comes within a snapshot is never seen by itself.
+     * Submits this life's token. The voter counts only after it has applied that entry, which cannot predate
+     * this life. The index is also taken from the reply, because an entry that arrives inside a snapshot is
+     * never applied individually.
      */
     private void proposeToken() {
         submitter.submit(Envelope.write(new Envelope.LifeToken(started.lifeToken())), TOKEN_LIMIT)
@@ -208,8 +209,8 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
     }
 
     /**
-     * Opens the connections to the present leader and to the other voters before they are needed: a first
-     * connection with TLS takes longer than all else of an election.
+     * Opens the connections to the leader and the other voters in advance. A first TLS connection takes
+     * longer than the rest of an election.
      */
     public void warm() {
         var leader = division.getInfo().getLeaderId();
@@ -223,7 +224,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         }
     }
 
-    /** By a question that a follower answers at once with "not the leader". */
+    /** Sends a request that a follower answers at once with "not the leader". */
     private void warm(RaftPeerId peer) {
         var request = RaftRpcRequestProto.newBuilder().setRequestorId(server.getId().toByteString())
                 .setReplyId(peer.toByteString())
@@ -240,16 +241,16 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
     @Override
     public void handOver(NodeName to) {
         if (!awaitRest()) {
-            LOG.info("leadership not handed to {}: entries were written all the time", to);
+            LOG.info("leadership not handed to {}: the log was never idle", to);
             return;
         }
         peer(to).ifPresent(target -> transfer(Optional.of(target)));
     }
 
     /**
-     * The follower stands with the log that it has. An entry that comes before its request for votes, if
-     * only the one about the last commit, makes the others refuse it where both votes are needed; then
-     * nobody leads until the log's own timeout.
+     * Waits for the log to be at rest before a transfer. The target stands for election with the log that it
+     * has. If any entry is appended before its vote request, even a metadata entry, the others refuse it.
+     * Where both votes are needed, there is then no leader until Raft's own timeout.
      */
     private boolean awaitRest() {
         long until = System.nanoTime() + REST_LIMIT.toNanos();
@@ -277,7 +278,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
                 .filter(id -> VoterMarker.nodeOf(id.toString()).equals(node)).findFirst();
     }
 
-    /** To one peer, or to nobody: then this node only steps down. Returns when it is done or has failed. */
+    /** Transfers leadership, or just steps down if there is no target. Blocks until it succeeds or fails. */
     private void transfer(Optional<RaftPeerId> target) {
         if (!division.getInfo().isLeader() || target.filter(server.getId()::equals).isPresent()) {
             return;
@@ -297,9 +298,9 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
     }
 
     /**
-     * Raft itself has a request by which a leader bids a follower to stand at once; this one is made here in
-     * the silent leader's name, which is harmless: who wins is decided by votes. Ratis takes it only when
-     * this log's last entry is of the present term; otherwise its own timeout decides.
+     * Uses the Raft request by which a leader tells a follower to start an election. This node makes it in
+     * the silent leader's name, which is safe because votes still decide. Ratis accepts it only if the last
+     * log entry is from the current term. Otherwise its own timeout starts the election.
      */
     @Override
     public void stand(NodeName silentLeader, long term) {
@@ -330,7 +331,9 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         }
     }
 
-    /** Hands leadership to another voter if this node leads, so that its going is no failure. */
+    /**
+     * Hands leadership to another voter if this node leads, so that a shutdown does not look like a failure.
+     */
     public void handOver() {
         if (division.getInfo().isLeader()) {
             var _ = awaitRest();
@@ -355,7 +358,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         closing = true;
         machine.expectClose();
         submitter.close();
-        // Its connections wait up to 3 s for answers that nobody wants any more.
+        // Close in the background: the client waits up to 3 s for replies that are no longer needed.
         Thread.ofVirtual().start(() -> close(client));
         close(server);
     }

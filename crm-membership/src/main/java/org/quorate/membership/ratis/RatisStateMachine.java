@@ -43,7 +43,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final Snapshots storage = new Snapshots();
     private final Object reload = new Object();
     private volatile PeersFile peersFile = new PeersFile(Path.of(""));
-    /** This node's own calls that got as far as the log: of these nobody can say that they are not in it. */
+    /** This node's own calls that reached the log. They may be in it even if they fail. */
     private final Set<Long> started = ConcurrentHashMap.newKeySet();
     private volatile long commandIndex = -1;
     private volatile boolean isCloseExpected;
@@ -51,10 +51,10 @@ final class RatisStateMachine extends BaseStateMachine {
     private volatile BooleanSupplier isStillPeer = () -> true;
 
     /**
-     * What belongs to this run of the process.
+     * The values that belong to this run of the process.
      *
-     * @param client as which this node itself submits
-     * @param token that an entry of this life carries
+     * @param client the id under which this node submits
+     * @param token identifies this life's entry in the log
      */
     record Life(ClientId client, long token, AppliedMark mark) {}
 
@@ -69,7 +69,7 @@ final class RatisStateMachine extends BaseStateMachine {
         listener.applied(commandIndex, index);
     }
 
-    /** Without the life cycle being started here a lagging peer can never install a snapshot. */
+    /** Starts the life cycle. Without that a lagging peer can never install a snapshot. */
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
         getLifeCycle().startAndTransition(() -> {
@@ -81,9 +81,9 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Called before a snapshot that was received takes the place of the state. It must be on the disk before
-     * it gets its name. While the one before it is still being read it has to wait: Ratis would take the two
-     * for one, and apply the entries after the later to the state of the earlier.
+     * Called before a received snapshot replaces the state. The snapshot must be synced to disk before it is
+     * renamed. This waits while the previous snapshot is still being read. Otherwise Ratis would treat the
+     * two as one, and apply the entries after the second to the state of the first.
      */
     @Override
     public void pause() {
@@ -127,7 +127,7 @@ final class RatisStateMachine extends BaseStateMachine {
         tellApplied(last.getIndex());
     }
 
-    /** A leader without contact to a majority lets nothing into its log: then Ratis steps down in the end. */
+    /** A leader without contact with a majority accepts no entries, so that Ratis eventually steps down. */
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         var transaction = super.startTransaction(request);
@@ -141,7 +141,7 @@ final class RatisStateMachine extends BaseStateMachine {
         return transaction;
     }
 
-    /** Whether a local call came as far as the log; forgets it. */
+    /** Whether a local call reached the log. Forgets the call. */
     boolean wasStarted(long callId) {
         return started.remove(callId);
     }
@@ -176,7 +176,7 @@ final class RatisStateMachine extends BaseStateMachine {
                 .setConfigurationEntry(configuration).build());
     }
 
-    /** Entries that are no command: configurations and the log's own notes. */
+    /** Called for entries that are not commands: configurations and metadata. */
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
         super.notifyTermIndexUpdated(term, index);
@@ -231,8 +231,8 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /**
-     * The log has closed itself, and nobody asked for it. Who was away when it was removed learns of that as
-     * it stands for election: the others do not know it, and Ratis ends it without a word.
+     * Reports that the log closed unexpectedly. A voter that was removed while it was away finds out when it
+     * stands for election: the others do not know it, and Ratis shuts it down silently.
      */
     void tellClosed(RaftPeerRole last) {
         if (isCloseExpected || toldClosed.getAndSet(true)) {
@@ -245,7 +245,7 @@ final class RatisStateMachine extends BaseStateMachine {
                         + " a node that runs");
     }
 
-    /** What tells whether this server is still a peer, for the line when it closes itself. */
+    /** Sets the check for whether this server is still a peer. It selects the message when the log closes. */
     void judgeCloseBy(BooleanSupplier stillPeer) {
         isStillPeer = stillPeer;
     }

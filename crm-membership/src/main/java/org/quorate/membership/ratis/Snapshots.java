@@ -31,17 +31,16 @@ import org.quorate.membership.AgreedState.Image;
 import org.quorate.membership.setup.DurableFile;
 
 /**
- * The snapshots of the state on disk. A small one is written while the log waits; a large one goes on on a
- * thread of its own, and the log is purged behind it once it is there. All but that thread is Ratis' one that
- * applies.
+ * Stores snapshots of the state. The log waits for a small snapshot. A large one continues on its own thread,
+ * and the log is purged once it is complete. Everything else runs on Ratis' apply thread.
  */
 final class Snapshots extends SimpleStateMachineStorage {
 
-    /** Entries are applied again after so long, whether the snapshot is written or not. */
+    /** The longest time that a snapshot may delay the applying of entries. */
     private static final Duration HOLD_UP = Duration.ofMillis(500);
-    /** Behind one of so many bytes they are applied at once. */
+    /** If the previous snapshot had more bytes than this, the log does not wait at all. */
     private static final long LARGE = 4 << 20;
-    /** After one that failed, as on a full disk, so many more entries are applied before the next. */
+    /** The number of entries between a failed snapshot (as on a full disk) and the next attempt. */
     private static final long AFTER_FAILURE = 100;
     private static final long NONE = -1;
     private static final String UNFINISHED = ".writing";
@@ -63,9 +62,9 @@ final class Snapshots extends SimpleStateMachineStorage {
     }
 
     /**
-     * Takes one, or goes on with the one that is being written.
+     * Starts a snapshot, or checks the one in progress.
      *
-     * @return the index of one that is complete; -1 as long as none is: Ratis asks again after each entry
+     * @return the index of the completed snapshot, or -1; Ratis then asks again after each entry
      */
     long take(TermIndex at, Supplier<Image> state) throws IOException {
         if (writing == null) {
@@ -96,8 +95,8 @@ final class Snapshots extends SimpleStateMachineStorage {
     }
 
     /**
-     * Brings to the disk what a leader has sent: Ratis does not, and purges the log as soon as the snapshot
-     * has its name.
+     * Syncs a received snapshot to disk. Ratis does not, and it purges the log as soon as the snapshot is
+     * renamed.
      */
     void keepReceived() throws IOException {
         for (var file : below(received)) {
@@ -105,9 +104,7 @@ final class Snapshots extends SimpleStateMachineStorage {
         }
     }
 
-    /**
-     * The state is to be that which was received: nobody waits for a snapshot of the former one any more.
-     */
+    /** Called when a received snapshot replaces the state. Stops waiting for a snapshot of the old state. */
     void replaced() throws IOException {
         writing = null;
         notBefore = 0;
@@ -158,7 +155,7 @@ final class Snapshots extends SimpleStateMachineStorage {
         }
     }
 
-    /** Ratis deletes each digest without a snapshot, also one whose snapshot is just getting its name. */
+    /** Takes the lock, because Ratis would delete the digest of a snapshot that is about to be renamed. */
     @Override
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
         synchronized (names) {
@@ -167,8 +164,9 @@ final class Snapshots extends SimpleStateMachineStorage {
     }
 
     /**
-     * Ratis puts the folder of snapshots aside before that which was received takes its place. What a crash
-     * left between the two is put back: the log was not purged yet.
+     * Recovers from a crash during snapshot installation. Ratis moves the snapshot folder aside before it
+     * moves the received one in. After a crash between the two steps the old folder is restored; the log was
+     * not purged yet.
      *
      * @param group the folder of a log
      */
@@ -197,7 +195,7 @@ final class Snapshots extends SimpleStateMachineStorage {
         }
     }
 
-    /** Transfers that broke off leave as much as a whole snapshot each. */
+    /** Empties the folder. Each aborted transfer may leave up to a whole snapshot behind. */
     private static void clear(Path folder) throws IOException {
         for (var file : below(folder).reversed()) {
             Files.delete(file);

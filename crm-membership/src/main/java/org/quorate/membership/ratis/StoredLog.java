@@ -12,15 +12,15 @@ import org.quorate.membership.setup.Advice;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
- * Looks at what is on disk before Ratis does, and says in our words what is wrong with it.
+ * Checks the log on disk before Ratis opens it, and explains what is wrong with it.
  *
- * @param last the index of its last entry; -1 when there is none
+ * @param last the index of its last entry; -1 if there is none
  */
 public record StoredLog(VoterMarker marker, long last) {
 
     private static final String AGAIN = Advice.RETURN + "; never copy another node's log here";
 
-    /** Refuses a folder that is another voter's, or that had a log and has none, or a damaged one. */
+    /** Refuses a folder that belongs to another voter, or whose log is missing or damaged. */
     public static StoredLog check(LogSettings settings) throws LogStartFailed {
         var marker = VoterMarker.read(settings.dataFolder());
         if (!marker.node().equals(settings.self())) {
@@ -50,8 +50,9 @@ public record StoredLog(VoterMarker marker, long last) {
     }
 
     /**
-     * Ratis takes what it finds for all there was: it starts with a log that has lost its end, and deletes a
-     * segment that has lost its entries. This voter would then vote for, and vouch for, less than it said.
+     * Checks that no entries are lost, and returns the last index. Ratis does not check: it starts with a
+     * truncated log and deletes emptied segments. This voter would then vote and answer with fewer entries
+     * than it has acknowledged.
      */
     private static long lastEntry(Path group, long applied) throws LogStartFailed {
         try {
@@ -81,7 +82,7 @@ public record StoredLog(VoterMarker marker, long last) {
         }
     }
 
-    /** Whether somebody else has the port: Ratis says so less clearly, and late. */
+    /** Checks that the port is free. Ratis reports a used port later and less clearly. */
     static void checkPort(LogSettings settings) throws LogStartFailed {
         var own = settings.listen();
         try (var socket = new ServerSocket(own.port(), 1, InetAddress.getByName(own.host()))) {
@@ -101,7 +102,7 @@ public record StoredLog(VoterMarker marker, long last) {
                         + ")");
     }
 
-    /** What a failed start of Ratis means. */
+    /** Translates a failed start of Ratis into an error for the operator. */
     static LogStartFailed explain(Throwable failure, LogSettings settings, VoterMarker marker) {
         var group = settings.raftFolder().resolve(marker.cluster().toString());
         var damaged = damaged(group);
@@ -120,7 +121,7 @@ public record StoredLog(VoterMarker marker, long last) {
                 settings.raftFolder().toString(), AGAIN);
     }
 
-    /** Ratis does not start with less, and says so in words of its own. */
+    /** Explains that the disk is too full for Ratis to start, if it is. */
     static Optional<LogStartFailed> full(Path folder, long usable) {
         return usable >= RaftOptions.LEAST_FREE
                 ? Optional.empty()

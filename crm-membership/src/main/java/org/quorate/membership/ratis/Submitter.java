@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Submission;
 
 /**
- * Brings an entry to whoever leads: to this node's own server, or over a warm connection to another's. Tries
- * again under the same call number until the limit, also when the leader changes meanwhile; the log's retry
- * cache (120 s, longer than any limit) keeps an entry from being applied twice for one call.
+ * Sends an entry to the leader: to the local server, or over an open connection. It retries with the same
+ * call id until the time limit, even across leader changes. Ratis' retry cache (120 s, longer than any limit)
+ * prevents a call from being applied twice.
  *
- * <p>Ratis is asked on threads made for it: its server lets another thread take each request and waits for
- * that, and a connection that is given up is waited for too; who submits may be in a hurry.
+ * <p>Ratis is called on separate threads, so that the caller never blocks. Its server hands each request to
+ * another thread and waits for it; closing a connection blocks too.
  */
 final class Submitter implements AutoCloseable {
 
@@ -67,7 +67,7 @@ final class Submitter implements AutoCloseable {
         this.timer.setRemoveOnCancelPolicy(true);
     }
 
-    /** One submission on its way. */
+    /** One pending submission. */
     private static final class Call {
 
         final long id;
@@ -90,10 +90,10 @@ final class Submitter implements AutoCloseable {
             return refused("the command is longer than " + (LONGEST_ENTRY - 1) + " bytes");
         }
         if (limit.compareTo(LONGEST_LIMIT) > 0 || limit.isNegative() || limit.isZero()) {
-            return refused("the limit of a submission is in (0 s, 60 s]");
+            return refused("the time limit of a submission must be in (0 s, 60 s]");
         }
         if (open.size() >= MOST_OPEN) {
-            return refused("more than " + MOST_OPEN + " submissions are on their way");
+            return refused("more than " + MOST_OPEN + " submissions are pending");
         }
         var call = new Call(nextCall.getAndIncrement(), Message.valueOf(ByteString.copyFrom(entry)),
                 System.nanoTime() + limit.toNanos());
@@ -108,7 +108,7 @@ final class Submitter implements AutoCloseable {
         return CompletableFuture.completedFuture(new Submission.Refused(why));
     }
 
-    /** Asks whoever leads now, unless it was asked already. */
+    /** Sends the call to the current leader, unless that leader already has it. */
     private void pursue(Call call, Optional<RaftPeerId> leads) {
         if (System.nanoTime() - call.deadline >= 0) {
             giveUp(call);
@@ -121,7 +121,7 @@ final class Submitter implements AutoCloseable {
         });
     }
 
-    /** Looks after all that are on their way, soon, and as long as there are any. */
+    /** Schedules a retry of all pending calls, and repeats while there are any. */
     private void lookAgain(Duration limit) {
         if (!looksAgain.compareAndSet(false, true)) {
             return;
@@ -143,7 +143,7 @@ final class Submitter implements AutoCloseable {
         }
     }
 
-    /** Who has been asked and has not answered may still take it. */
+    /** Ends a call. Its outcome is unknown if a leader was asked and has not answered. */
     private void giveUp(Call call) {
         call.result.complete(call.mayBeInLog || call.asked != null
                 ? new Submission.Unknown(call.lastWhy)
@@ -163,7 +163,7 @@ final class Submitter implements AutoCloseable {
                 .setCallId(call.id).setMessage(call.entry).setType(RaftClientRequest.writeRequestType())
                 .build();
         boolean local = leader.equals(server.getId());
-        // A remote leader may have taken it as soon as it was sent; the local one says when it has.
+        // A remote leader may accept the entry as soon as it is sent. The local one reports when it does.
         call.mayBeInLog |= !local;
         try {
             learnAddress(leader);
@@ -200,7 +200,7 @@ final class Submitter implements AutoCloseable {
         }
     }
 
-    /** A voter that came later is not among the peers that the client was made with. */
+    /** Tells the client the peer's address. It does not know voters that were added after its creation. */
     private void learnAddress(RaftPeerId peer) throws IOException {
         @Nullable
         RaftConfiguration configuration = server.getDivision(group).getRaftConf();
@@ -211,7 +211,7 @@ final class Submitter implements AutoCloseable {
         }
     }
 
-    /** A leader that is slow has a connection all the same, with other requests under way. */
+    /** A timeout needs no reconnect: a slow leader's connection still works and carries other requests. */
     private static boolean isTimeout(Throwable failure) {
         var cause = failure instanceof CompletionException && failure.getCause() != null
                 ? failure.getCause()
@@ -219,7 +219,7 @@ final class Submitter implements AutoCloseable {
         return cause instanceof TimeoutException || cause instanceof TimeoutIOException;
     }
 
-    /** A connection that failed once stays closed for ever, unless it is given up for a new one. */
+    /** Replaces a failed connection, which would otherwise stay closed. */
     private void reconnect(RaftPeerId peer, Throwable failure) {
         remote.handleException(peer, failure, true);
     }

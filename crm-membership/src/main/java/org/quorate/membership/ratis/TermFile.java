@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ratis' file raft-meta: the term, and to whom this voter gave its vote in it. On a full disk Ratis 3.3.0
- * puts an empty successor in its place, and the next start fails.
+ * Repairs Ratis' file raft-meta, which holds the term and this voter's vote in it. On a full disk Ratis 3.3.0
+ * replaces it with an empty file, and the next start fails.
  */
 final class TermFile {
 
@@ -20,9 +20,9 @@ final class TermFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(TermFile.class);
     /**
-     * A new leader writes an entry in its term, so between the last entry of a log and the last vote of its
-     * voter lie no more terms than elections that failed in a row: each takes a quarter of a second at least,
-     * so these would have gone on for three days.
+     * How many terms a repair skips. Every new leader writes an entry, so only consecutive failed elections
+     * separate the term of the last entry from that of the last vote. Each takes at least 250 ms, so this
+     * many would take three days.
      */
     private static final long LEAP = 1_000_000;
 
@@ -39,10 +39,10 @@ final class TermFile {
     }
 
     /**
-     * Makes one that is safe: with a term in which this voter cannot have given a vote. The others follow it
-     * there by an election.
+     * Writes a safe file, with a term in which this voter cannot have voted. The other voters reach that term
+     * through an election.
      *
-     * @param lastTerm of the last entry in the log
+     * @param lastTerm the term of the last log entry
      */
     static void mend(Path file, long lastTerm) throws IOException {
         DurableFile.replace(file,

@@ -11,8 +11,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
- * Which node takes the log's traffic at an address: as the log has it, and until it is there as the settings
- * have it. From any thread.
+ * Maps log addresses to nodes. Uses the log's configuration, or the settings until that exists. Thread-safe.
  */
 final class Whereabouts {
 
@@ -23,14 +22,14 @@ final class Whereabouts {
         this.atSetUp = atSetUp;
     }
 
-    /** From now on the log is there and knows its peers. */
+    /** Switches to the peers of the started log. */
     void knownBy(Supplier<Collection<RaftPeer>> log) {
         known = log;
     }
 
     /**
-     * None where nobody is known to be: a voter that is taken in is not among the log's peers before it is
-     * complete, and may be where another one was.
+     * The nodes at an address; empty if unknown. A joining voter is not among the log's peers until it has
+     * caught up, and it may reuse another voter's address.
      */
     SortedSet<NodeName> at(HostPort address) {
         var there = new TreeSet<NodeName>();

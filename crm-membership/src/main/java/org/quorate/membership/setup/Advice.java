@@ -3,13 +3,16 @@ package org.quorate.membership.setup;
 /** What an operator does about a voter that lost its data. */
 public final class Advice {
 
-    /** As a new voter: under its old number it could vote twice, or forget what it vouched for. */
+    /**
+     * The node must return as a new voter. Under its old number it could vote twice or forget what it
+     * confirmed.
+     */
     public static final String RETURN = "Restore the whole data folder as it was when the daemon"
             + " ended, or have this node return as a new voter: type 'crm cluster replace NODE' on a node"
             + " that runs, then here the command 'quorated rejoin ...' that it shows, then 'crm cluster"
             + " start'";
 
-    /** Two daemons cannot be one node. */
+    /** The advice when two daemons use one node name. */
     public static final String NAMESAKE = "Is this a copy of another node's folder? Each node needs the"
             + " one that was made for it. For a node that has moved to a new address type 'crm cluster"
             + " replace NODE LOG-ADDRESS HEARTBEAT-ADDRESS...' on a node that runs";

@@ -24,21 +24,21 @@ import java.util.UUID;
 import org.quorate.membership.NodeName;
 
 /**
- * The cluster's own CA. Its key stays in its folder; it is needed to add nodes. The certificates are put
- * together here (X.509 version 3, RFC 5280; elliptic keys on secp256r1), because the JDK offers no way but a
- * process of keytool for each step, which is seconds for a cluster of three.
+ * The cluster's CA. Its key stays in its folder and is needed to add nodes. This class encodes certificates
+ * itself (X.509 version 3, RFC 5280; EC keys on secp256r1). The JDK's only alternative is one keytool process
+ * per step, which takes seconds for three nodes.
  */
 final class CertificateAuthority {
 
     /**
-     * What every node's certificate is made out to. A peer is whoever the cluster's CA vouches for, whatever
-     * its address: addresses change, and the CA signs for nobody else.
+     * The DNS name in every node's certificate. Any holder of a certificate from the cluster's CA is a peer,
+     * at any address: addresses change, and the CA signs only for nodes.
      */
     static final String TLS_NAME = "quorate-peer";
 
     private static final String NAME = "quorate ";
     private static final int DAYS = 7300;
-    /** A node whose clock is behind takes a new certificate all the same. */
+    /** Certificates are backdated, so that a node whose clock is behind accepts them. */
     private static final int DAYS_BACK = 1;
     private static final int SERIAL_BITS = 127;
     private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
@@ -85,7 +85,7 @@ final class CertificateAuthority {
         }
     }
 
-    /** The id of the cluster whose CA's certificate this is. */
+    /** Reads the cluster id from a CA certificate. */
     static UUID clusterOf(Path caFile) throws IOException {
         var name = "CN=" + NAME;
         var subject = certificate(caFile).getSubjectX500Principal().getName();
@@ -167,7 +167,7 @@ final class CertificateAuthority {
         return Der.sequence(Der.set(Der.sequence(Der.identifier(COMMON_NAME), Der.text(commonName))));
     }
 
-    /** Whether those who do not understand an extension must refuse the certificate. */
+    /** Whether a verifier that does not understand the extension must refuse the certificate. */
     private enum Critical {
         YES, NO
     }

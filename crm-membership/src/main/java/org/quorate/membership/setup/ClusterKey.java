@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.util.HexFormat;
 import org.quorate.membership.LogStartFailed;
 
-/** The key that every node of the cluster has, and nobody else. */
+/** The secret key that the nodes of a cluster share. */
 public final class ClusterKey {
 
     private static final int LEAST_BYTES = 16;
@@ -15,9 +15,9 @@ public final class ClusterKey {
     private ClusterKey() {}
 
     /**
-     * Its bytes; without security ones that everybody can work out.
+     * Reads the key. Without security it returns a key that anyone can derive.
      *
-     * @param cluster what tells clusters without security apart
+     * @param cluster distinguishes clusters that run without security
      */
     public static byte[] read(Security security, String cluster) throws LogStartFailed {
         return switch (security) {

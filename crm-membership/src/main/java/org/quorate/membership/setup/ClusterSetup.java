@@ -24,7 +24,7 @@ import org.quorate.membership.NodeName;
  */
 public final class ClusterSetup {
 
-    /** The folder of the cluster's CA, beside those of the nodes; in small letters. */
+    /** The name of the CA's folder, which is beside the nodes' folders. Lower case. */
     public static final String AUTHORITY = "ca";
 
     private static final int KEY_BYTES = 32;
@@ -35,7 +35,7 @@ public final class ClusterSetup {
         this.target = target;
     }
 
-    /** Makes a cluster of these nodes, and its id; refuses a target folder that has one already. */
+    /** Creates a cluster of these nodes and returns its id. Refuses a target that already holds a cluster. */
     public UUID make(SortedSet<NodeName> nodes) throws IOException, InterruptedException {
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("a cluster has at least one node");
@@ -58,14 +58,14 @@ public final class ClusterSetup {
     }
 
     /**
-     * Makes the folder of a voter that a running cluster is to take in: with a certificate of the cluster's
-     * own CA, whose folder {@code ca/} must be here, and the key that {@code other} has, a node of it.
+     * Creates the folder of a voter that will join a running cluster. The cluster's CA, which must be in
+     * {@code ca/}, issues its certificate. The cluster key is copied from the existing node {@code other}.
      */
     public void join(NodeName node, int number, NodeName other) throws IOException {
         refuseAuthority(node);
         var folder = folder(node);
         if (Files.exists(folder)) {
-            throw new IOException(folder + " exists: it is of an earlier voter; remove it first");
+            throw new IOException(folder + " is the folder of an earlier voter; remove it first");
         }
         var authority = CertificateAuthority.open(target.resolve(AUTHORITY));
         var cluster = CertificateAuthority.clusterOf(target.resolve(AUTHORITY).resolve("ca.pem"));
@@ -76,7 +76,7 @@ public final class ClusterSetup {
         VoterMarker.joining(cluster, node, number).write(privateFolder(folder.resolve("data")));
     }
 
-    /** Its folder would be that of the CA, whose key belongs on no node. */
+    /** Refuses a node named like the CA's folder. The CA's key must not reach any node. */
     private static void refuseAuthority(NodeName node) {
         if (node.value().equalsIgnoreCase(AUTHORITY)) {
             throw new IllegalArgumentException("no node can be named " + node);
@@ -84,11 +84,11 @@ public final class ClusterSetup {
     }
 
     /**
-     * Gives a node whose keys are there a new, empty data folder, with which it returns as a new voter.
+     * Gives a node that still has its keys an empty data folder, so that it can return as a new voter.
      *
-     * @param aside where the old one goes, or what is in it where it is a disk of its own; nothing is looked
-     *        at or lost
-     * @return where that is now
+     * @param aside where the old folder is moved, unread and complete; for a mount point, its content is
+     *     moved
+     * @return where the old data is now
      */
     public static Path rejoin(Path data, VoterMarker returning, Path aside) throws IOException {
         var kept = aside;
@@ -109,7 +109,7 @@ public final class ClusterSetup {
         return kept;
     }
 
-    /** A folder that is a disk of its own cannot be moved, but what is in it can. The marker goes last. */
+    /** Moves the content of a mount point, which cannot be moved itself. The marker moves last. */
     private static Path moveInside(Path data, Path aside) throws IOException {
         privateFolder(aside);
         var marker = data.resolve(VoterMarker.FILE);
@@ -148,7 +148,7 @@ public final class ClusterSetup {
         return folder(node).resolve("data");
     }
 
-    /** The security settings of a node whose folder lies where it was made. */
+    /** The security settings of a node whose folder is still where it was created. */
     public Security.Secured security(NodeName node) {
         return security(folder(node));
     }

@@ -36,12 +36,12 @@ final class Der {
         return value(SET, joined(parts));
     }
 
-    /** A part that is told from others by its number: {@code [number] EXPLICIT}. */
+    /** An explicitly tagged value: {@code [number] EXPLICIT}. */
     static byte[] tagged(int number, byte[] part) {
         return value(CONSTRUCTED_CONTEXT | number, part);
     }
 
-    /** A text in the place of a choice: {@code [number] IMPLICIT IA5String}. */
+    /** A string alternative of a CHOICE: {@code [number] IMPLICIT IA5String}. */
     static byte[] choice(int number, String ascii) {
         return value(CONTEXT | number, ascii.getBytes(StandardCharsets.US_ASCII));
     }

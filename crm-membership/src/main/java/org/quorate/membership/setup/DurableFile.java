@@ -9,14 +9,14 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Replaces a file so that the old one is there as a whole until the new one is: whatever fails meanwhile, a
- * full disk and the loss of power among it.
+ * Replaces a file atomically and durably. The old file stays intact until the new one is complete, even on a
+ * full disk or a power loss.
  */
 public final class DurableFile {
 
     private DurableFile() {}
 
-    /** Returns when the new content is on the disk. A failure leaves nothing beside the old file. */
+    /** Returns when the new content is on disk. A failure leaves no temporary file. */
     public static void replace(Path file, byte[] content) throws IOException {
         var successor = file.resolveSibling(file.getFileName() + ".new");
         try {
@@ -36,7 +36,7 @@ public final class DurableFile {
         force(file.toAbsolutePath().resolveSibling(""));
     }
 
-    /** Brings a file's content, or a folder's list of names, to the disk. */
+    /** Syncs a file or a folder to disk. */
     public static void force(Path fileOrFolder) throws IOException {
         try (var channel = FileChannel.open(fileOrFolder, StandardOpenOption.READ)) {
             channel.force(true);

@@ -12,12 +12,13 @@ import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 
 /**
- * The file {@code voter.json} beside the log: which voter this folder belongs to, and whether its log was
- * ever made. It is the guard against starting from empty: a folder whose log vanished still says "formatted".
+ * The file {@code voter.json} beside the log. It names the voter that owns the folder and records whether its
+ * log was ever created. This prevents a start with an empty log: if the log vanishes, the marker still says
+ * "formatted".
  *
- * @param cluster the id of the cluster, made at set-up
+ * @param cluster the cluster id, created at set-up
  * @param node the name of the node
- * @param number 1 at set-up, one more each time the node comes back as a new voter
+ * @param number 1 at set-up; incremented each time the node returns as a new voter
  * @param start how its log begins
  */
 public record VoterMarker(UUID cluster, NodeName node, int number, Log log, Start start) {
@@ -33,9 +34,9 @@ public record VoterMarker(UUID cluster, NodeName node, int number, Log log, Star
 
     /** How a voter's log begins. */
     public enum Start {
-        /** Together with those of the other voters of the set-up. */
+        /** The voter founds the log together with the other voters of the set-up. */
         FOUNDS,
-        /** Empty, until the leader of a running cluster takes it in: before, it votes for nobody. */
+        /** The log is empty and does not vote until the leader of a running cluster adds it. */
         JOINS
     }
 
@@ -44,12 +45,12 @@ public record VoterMarker(UUID cluster, NodeName node, int number, Log log, Star
         this(cluster, node, number, log, Start.FOUNDS);
     }
 
-    /** The marker of a voter that is to be taken in by a running cluster. */
+    /** The marker of a voter that will join a running cluster. */
     public static VoterMarker joining(UUID cluster, NodeName node, int number) {
         return new VoterMarker(cluster, node, number, Log.NEVER_STARTED, Start.JOINS);
     }
 
-    /** The voter's name in the log's configuration, unlike that of any voter of any other cluster. */
+    /** The voter's name in the log's configuration. It is unique across clusters. */
     public String peerId() {
         return peerId(cluster, node, number);
     }
@@ -73,7 +74,7 @@ public record VoterMarker(UUID cluster, NodeName node, int number, Log log, Star
         var file = dataFolder.resolve(FILE);
         if (!Files.isDirectory(dataFolder)) {
             throw new LogStartFailed("the data folder is missing", dataFolder.toString(),
-                    "It is never started from empty. " + Advice.RETURN);
+                    "A node never starts without its data. " + Advice.RETURN);
         }
         try {
             if (Files.size(file) > LONGEST) {

@@ -318,7 +318,7 @@ class HeartbeatsTest {
         long before = answersTo(sentAt);
         send(recorded);
 
-        await().atMost(LIMIT).until(() -> notices().stream().anyMatch(line -> line.contains("sent before")));
+        await().atMost(LIMIT).until(() -> notices().stream().anyMatch(line -> line.contains("replayed")));
         readAll();
         assertThat(answersTo(sentAt)).isEqualTo(before);
     }
