@@ -1,22 +1,17 @@
 package org.quorate.membership.heartbeat;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.LogStartFailed;
@@ -43,7 +38,6 @@ public final class Heartbeats implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
     private static final long CLOSE_LIMIT_MS = 1000;
-    private static final Duration LOOK_UP_AGAIN = Duration.ofSeconds(10);
 
     private final HeartbeatSettings settings;
     private final BootClock clock;
@@ -53,12 +47,10 @@ public final class Heartbeats implements AutoCloseable {
     private final Recollection recollection;
     private final Postman postman;
     private final Links links;
-    private final AddressBook addresses = new AddressBook();
+    private final PeerResolver resolver;
     private final Mailbox mailbox = new Mailbox();
     private final Pulse pulse;
     private final Queue<MembershipEvent> toTell = new ConcurrentLinkedQueue<>();
-    private final AtomicReference<@Nullable NewPeers> newPeers = new AtomicReference<>();
-    private final AtomicLong peersOrder = new AtomicLong();
     /** How long incoming datagrams are batched. They arrive in bursts, and waking up is the main cost. */
     private final long gatherNanos;
     private final Thread thread;
@@ -76,6 +68,7 @@ public final class Heartbeats implements AutoCloseable {
         this.log = ports.log();
         this.listener = ports.listener();
         this.links = links;
+        this.resolver = new PeerResolver(links::wakeUp);
         this.recollection = ports.recollection();
         this.core = new HeartbeatCore(settings.self(), settings.timings());
         this.postman = new Postman(settings, links, ports, new SecureRandom());
@@ -95,7 +88,7 @@ public final class Heartbeats implements AutoCloseable {
     public static Heartbeats start(HeartbeatSettings settings, Standings known, Ports ports)
             throws IOException, LogStartFailed {
         var heartbeats = new Heartbeats(settings, known, ports, Links.open(settings.listen()));
-        var places = heartbeats.addresses.noted(settings.peers());
+        var places = heartbeats.resolver.cached(settings.peers());
         heartbeats.postman.peersAre(places);
         heartbeats.thread.start();
         if (places.size() < settings.peers().size()) {
@@ -106,29 +99,8 @@ public final class Heartbeats implements AutoCloseable {
 
     /** Changes the peers. May be called from any thread and does not block. */
     public void peersAre(SortedMap<NodeName, List<HostPort>> peers) {
-        long order = peersOrder.incrementAndGet();
-        Thread.ofVirtual().name("heartbeat-peers").start(() -> {
-            offer(new NewPeers(order, addresses.noted(peers)));
-            var places = addresses.found(peers);
-            offer(new NewPeers(order, places));
-            while (places.size() < peers.size() && order == peersOrder.get() && !closing) {
-                LockSupport.parkNanos(LOOK_UP_AGAIN.toNanos());
-                places = addresses.found(peers);
-                offer(new NewPeers(order, places));
-            }
-        });
+        resolver.resolve(peers);
     }
-
-    private void offer(NewPeers peers) {
-        newPeers.accumulateAndGet(peers,
-                (before, now) -> before != null && now != null && before.order() > now.order()
-                        ? before
-                        : now);
-        links.wakeUp();
-    }
-
-    /** What the peers are to be; the latest of several orders holds, whichever was looked up first. */
-    private record NewPeers(long order, SortedMap<NodeName, List<InetSocketAddress>> places) {}
 
     /** Queues an event, from any thread. If the queue is full, a notice reports the dropped event. */
     public void post(HeartbeatEvent event) {
@@ -222,10 +194,7 @@ public final class Heartbeats implements AutoCloseable {
             lookedAt = now;
             lookAtLog();
         }
-        var peers = newPeers.getAndSet(null);
-        if (peers != null) {
-            postman.peersAre(peers.places());
-        }
+        resolver.take().ifPresent(postman::peersAre);
         mailbox.drain().forEach(this::step);
         for (var event = toTell.poll(); event != null; event = toTell.poll()) {
             listener.accept(event);
@@ -343,6 +312,7 @@ public final class Heartbeats implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
+        resolver.close();
         links.wakeUp();
         try {
             thread.join(CLOSE_LIMIT_MS);

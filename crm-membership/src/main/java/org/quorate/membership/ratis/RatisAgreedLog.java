@@ -4,25 +4,19 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
@@ -45,12 +39,8 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisAgreedLog.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration TRANSFER_LIMIT = Duration.ofMillis(700);
-    private static final Duration REST_LIMIT = Duration.ofMillis(500);
-    private static final Duration REST_LOOK = Duration.ofMillis(1);
     private static final Duration TOKEN_LIMIT = Duration.ofSeconds(10);
 
-    private final LogSettings settings;
     private final VoterMarker marker;
     private final RaftGroupId group;
     private final RaftServer server;
@@ -59,13 +49,13 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
     private final RatisStateMachine machine;
     private final Submitter submitter;
     private final RaftPeers peers;
+    private final LeaderChanges leaderChanges;
     private final AtomicLong adminCalls = new AtomicLong(1);
     private final Started started;
     private volatile boolean closing;
 
-    private RatisAgreedLog(LogSettings settings, VoterMarker marker, RaftServer server, RaftClient client,
+    private RatisAgreedLog(VoterMarker marker, RaftServer server, RaftClient client,
             Started started) throws IOException {
-        this.settings = settings;
         this.marker = marker;
         this.server = server;
         this.client = client;
@@ -74,6 +64,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         this.group = RaftGroupId.valueOf(marker.cluster());
         this.division = server.getDivision(group);
         this.peers = new RaftPeers(marker, server, division, client.getId(), adminCalls::getAndIncrement);
+        this.leaderChanges = new LeaderChanges(marker, server, peers, client.getId(), adminCalls::getAndIncrement);
         this.submitter = new Submitter(server, machine, client.getClientRpc(), client.getId(), group);
         machine.judgeCloseBy(peers::hasSelf);
     }
@@ -110,7 +101,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
             var client = RaftClient.newBuilder().setClientId(clientId)
                     .setRaftGroup(RaftPeers.atSetUp(settings, marker))
                     .setProperties(properties).setParameters(parameters).build();
-            var log = new RatisAgreedLog(settings, marker, server, client,
+            var log = new RatisAgreedLog(marker, server, client,
                     new Started(machine, listener, token));
             whereabouts.knownBy(log.peers::known);
             log.proposeToken();
@@ -240,112 +231,22 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
 
     @Override
     public void handOver(NodeName to) {
-        if (!awaitRest()) {
-            LOG.info("leadership not handed to {}: the log was never idle", to);
-            return;
-        }
-        peer(to).ifPresent(target -> transfer(Optional.of(target)));
+        leaderChanges.handOver(to);
     }
 
-    /**
-     * Waits for the log to be at rest before a transfer. The target stands for election with the log that it
-     * has. If any entry is appended before its vote request, even a metadata entry, the others refuse it.
-     * Where both votes are needed, there is then no leader until Raft's own timeout.
-     */
-    private boolean awaitRest() {
-        long until = System.nanoTime() + REST_LIMIT.toNanos();
-        while (!isAtRest()) {
-            if (System.nanoTime() - until > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(REST_LOOK.toNanos());
-        }
-        return true;
-    }
-
-    private boolean isAtRest() {
-        var log = division.getRaftLog();
-        var last = log.getLastEntryTermIndex();
-        try {
-            return last != null && LogRest.isAtRest(last.getIndex(), log::get);
-        } catch (RaftLogIOException e) {
-            return false;
-        }
-    }
-
-    private Optional<RaftPeerId> peer(NodeName node) {
-        return peers.known().stream().map(RaftPeer::getId)
-                .filter(id -> VoterMarker.nodeOf(id.toString()).equals(node)).findFirst();
-    }
-
-    /** Transfers leadership, or just steps down if there is no target. Blocks until it succeeds or fails. */
-    private void transfer(Optional<RaftPeerId> target) {
-        if (!division.getInfo().isLeader() || target.filter(server.getId()::equals).isPresent()) {
-            return;
-        }
-        try {
-            server.transferLeadership(new TransferLeadershipRequest(client.getId(), server.getId(), group,
-                    adminCalls.getAndIncrement(), target.orElse(null), TRANSFER_LIMIT.toMillis()));
-        } catch (IOException | RuntimeException e) {
-            LOG.info("leadership not handed to {}: {}", target.map(RaftPeerId::toString).orElse("anyone"),
-                    e.getMessage());
-        }
+    /** Hands leadership to any other voter before a shutdown, if this node leads. */
+    public void handOver() {
+        leaderChanges.handOver();
     }
 
     @Override
     public void resign(String why) {
-        transfer(Optional.empty());
+        leaderChanges.resign();
     }
 
-    /**
-     * Uses the Raft request by which a leader tells a follower to start an election. This node makes it in
-     * the silent leader's name, which is safe because votes still decide. Ratis accepts it only if the last
-     * log entry is from the current term. Otherwise its own timeout starts the election.
-     */
     @Override
     public void stand(NodeName silentLeader, long term) {
-        var info = division.getInfo();
-        var leader = info.getLeaderId();
-        var last = division.getRaftLog().getLastEntryTermIndex();
-        boolean asSupposed = silentLeader.equals(settings.self())
-                ? leader == null
-                : leader != null && info.getCurrentTerm() == term
-                        && VoterMarker.nodeOf(leader.toString()).equals(silentLeader);
-        if (!asSupposed || !info.isFollower() || last == null || last.getTerm() != info.getCurrentTerm()) {
-            return;
-        }
-        var name = leader == null ? server.getId() : leader;
-        var request = RaftRpcRequestProto.newBuilder().setRequestorId(name.toByteString())
-                .setReplyId(server.getId().toByteString())
-                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
-        try {
-            var reply = server.startLeaderElection(
-                    StartLeaderElectionRequestProto.newBuilder().setServerRequest(request)
-                            .setLeaderLastEntry(last.toProto()).build());
-            if (reply.getServerReply().getSuccess()) {
-                LOG.info("this node stands for election: leader={} term={}",
-                        leader == null ? "none" : "silent " + silentLeader, last.getTerm());
-            }
-        } catch (IOException | RuntimeException e) {
-            LOG.info("this node does not stand for election: {}", e.getMessage());
-        }
-    }
-
-    /**
-     * Hands leadership to another voter if this node leads, so that a shutdown does not look like a failure.
-     */
-    public void handOver() {
-        if (division.getInfo().isLeader()) {
-            var _ = awaitRest();
-        }
-        for (var other : peers.stable()) {
-            if (!division.getInfo().isLeader()) {
-                return;
-            }
-            if (!other.node().equals(settings.self())) {
-                transfer(peer(other.node()));
-            }
-        }
+        leaderChanges.stand(silentLeader, term);
     }
 
     /** This voter's name in the log's configuration. */

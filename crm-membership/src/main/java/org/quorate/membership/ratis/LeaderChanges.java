@@ -1,0 +1,156 @@
+package org.quorate.membership.ratis;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.ProtoUtils;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.setup.VoterMarker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Changes the leader of the log: transfers leadership, steps down, or starts an election. Calls block. */
+final class LeaderChanges {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderChanges.class);
+    private static final Duration TRANSFER_LIMIT = Duration.ofMillis(700);
+    private static final Duration REST_LIMIT = Duration.ofMillis(500);
+    private static final Duration REST_LOOK = Duration.ofMillis(1);
+
+    private final NodeName self;
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final RaftGroupId group;
+    private final RaftPeers peers;
+    private final ClientId client;
+    private final LongSupplier calls;
+
+    LeaderChanges(VoterMarker marker, RaftServer server, RaftPeers peers, ClientId client, LongSupplier calls)
+            throws IOException {
+        this.self = marker.node();
+        this.server = server;
+        this.group = RaftGroupId.valueOf(marker.cluster());
+        this.division = server.getDivision(group);
+        this.peers = peers;
+        this.client = client;
+        this.calls = calls;
+    }
+
+    void handOver(NodeName to) {
+        if (!awaitRest()) {
+            LOG.info("leadership not handed to {}: the log was never idle", to);
+            return;
+        }
+        peer(to).ifPresent(target -> transfer(Optional.of(target)));
+    }
+
+    /**
+     * Hands leadership to another voter if this node leads, so that a shutdown does not look like a failure.
+     */
+    void handOver() {
+        if (division.getInfo().isLeader()) {
+            var _ = awaitRest();
+        }
+        for (var other : peers.stable()) {
+            if (!division.getInfo().isLeader()) {
+                return;
+            }
+            if (!other.node().equals(self)) {
+                transfer(peer(other.node()));
+            }
+        }
+    }
+
+    void resign() {
+        transfer(Optional.empty());
+    }
+
+    /**
+     * Uses the Raft request by which a leader tells a follower to start an election. This node makes it in
+     * the silent leader's name, which is safe because votes still decide. Ratis accepts it only if the last
+     * log entry is from the current term. Otherwise its own timeout starts the election.
+     */
+    void stand(NodeName silentLeader, long term) {
+        var info = division.getInfo();
+        var leader = info.getLeaderId();
+        var last = division.getRaftLog().getLastEntryTermIndex();
+        boolean asSupposed = silentLeader.equals(self)
+                ? leader == null
+                : leader != null && info.getCurrentTerm() == term
+                        && VoterMarker.nodeOf(leader.toString()).equals(silentLeader);
+        if (!asSupposed || !info.isFollower() || last == null || last.getTerm() != info.getCurrentTerm()) {
+            return;
+        }
+        var name = leader == null ? server.getId() : leader;
+        var request = RaftRpcRequestProto.newBuilder().setRequestorId(name.toByteString())
+                .setReplyId(server.getId().toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
+        try {
+            var reply = server.startLeaderElection(
+                    StartLeaderElectionRequestProto.newBuilder().setServerRequest(request)
+                            .setLeaderLastEntry(last.toProto()).build());
+            if (reply.getServerReply().getSuccess()) {
+                LOG.info("this node stands for election: leader={} term={}",
+                        leader == null ? "none" : "silent " + silentLeader, last.getTerm());
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.info("this node does not stand for election: {}", e.getMessage());
+        }
+    }
+
+    /**
+     * Waits for the log to be at rest before a transfer. The target stands for election with the log that it
+     * has. If any entry is appended before its vote request, even a metadata entry, the others refuse it.
+     * Where both votes are needed, there is then no leader until Raft's own timeout.
+     */
+    private boolean awaitRest() {
+        long until = System.nanoTime() + REST_LIMIT.toNanos();
+        while (!isAtRest()) {
+            if (System.nanoTime() - until > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(REST_LOOK.toNanos());
+        }
+        return true;
+    }
+
+    private boolean isAtRest() {
+        var log = division.getRaftLog();
+        var last = log.getLastEntryTermIndex();
+        try {
+            return last != null && LogRest.isAtRest(last.getIndex(), log::get);
+        } catch (RaftLogIOException e) {
+            return false;
+        }
+    }
+
+    private Optional<RaftPeerId> peer(NodeName node) {
+        return peers.known().stream().map(RaftPeer::getId)
+                .filter(id -> VoterMarker.nodeOf(id.toString()).equals(node)).findFirst();
+    }
+
+    /** Transfers leadership, or just steps down if there is no target. Blocks until it succeeds or fails. */
+    private void transfer(Optional<RaftPeerId> target) {
+        if (!division.getInfo().isLeader() || target.filter(server.getId()::equals).isPresent()) {
+            return;
+        }
+        try {
+            server.transferLeadership(new TransferLeadershipRequest(client, server.getId(), group,
+                    calls.getAsLong(), target.orElse(null), TRANSFER_LIMIT.toMillis()));
+        } catch (IOException | RuntimeException e) {
+            LOG.info("leadership not handed to {}: {}", target.map(RaftPeerId::toString).orElse("anyone"),
+                    e.getMessage());
+        }
+    }
+}
