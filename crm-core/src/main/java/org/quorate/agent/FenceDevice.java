@@ -47,7 +47,7 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
     /**
      * Describes the first parameter that cannot be passed, because the agent reads one line per parameter.
      */
-    public Optional<String> untellable() {
+    public Optional<String> multilineProblem() {
         return parameters.entrySet().stream()
                 .filter(entry -> !entry.getKey().startsWith("pcmk_") && isMoreThanALine(entry.getKey(),
                         entry.getValue()))

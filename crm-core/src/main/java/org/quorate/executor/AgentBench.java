@@ -30,10 +30,10 @@ public final class AgentBench implements AutoCloseable {
     /** How agents log an error (ocf_log of resource-agents). */
     private static final Pattern ERROR = Pattern.compile("(?m)^.*\\bERROR: (.+)$");
     private static final int MOST_ERRORS = 3;
-    private static final Duration COLLECTION = Duration.ofSeconds(10);
-    private static final Duration LOOK = Duration.ofMillis(10);
+    private static final Duration REAP_LIMIT = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(10);
     /** Helpers of a service may end a moment after it. */
-    private static final Duration LAST_STEPS = Duration.ofSeconds(2);
+    private static final Duration EXIT_GRACE = Duration.ofSeconds(2);
 
     private final Path folder;
     private final ResourceCgroups cgroups;
@@ -53,7 +53,7 @@ public final class AgentBench implements AutoCloseable {
         Files.createDirectories(settings.work());
         Files.createDirectories(settings.folders().agentState());
         cgroups = ResourceCgroups.open(settings.nodeToken());
-        var output = new LeftOutput(settings.output());
+        var output = new OutputFolder(settings.output());
         launcher = new AgentLauncher(settings, cgroups, output, Vault.NONE);
         catalog = new InstalledAgents(new AgentLauncher(described, cgroups, output, Vault.NONE));
         traces = ResourceTraces.open(settings);
@@ -123,9 +123,9 @@ public final class AgentBench implements AutoCloseable {
     public int kill(String resource) {
         var pids = processes.find(resource);
         int killed = processes.kill(resource);
-        long deadline = System.nanoTime() + COLLECTION.toNanos();
+        long deadline = System.nanoTime() + REAP_LIMIT.toNanos();
         while (pids.stream().anyMatch(pid -> ProcessTable.stat(pid).isPresent())
-                && System.nanoTime() < deadline && run.pause(LOOK)) {
+                && System.nanoTime() < deadline && run.pause(POLL)) {
             // Wait for their new parent to reap them.
         }
         return killed;
@@ -134,8 +134,8 @@ public final class AgentBench implements AutoCloseable {
     /** The resource's processes that still run after a short wait, each as {@code PID (NAME)}. */
     public List<String> running(String resource) {
         var found = processes.find(resource);
-        long deadline = System.nanoTime() + LAST_STEPS.toNanos();
-        while (!found.isEmpty() && System.nanoTime() < deadline && run.pause(LOOK)) {
+        long deadline = System.nanoTime() + EXIT_GRACE.toNanos();
+        while (!found.isEmpty() && System.nanoTime() < deadline && run.pause(POLL)) {
             found = processes.find(resource);
         }
         return found.stream()

@@ -28,18 +28,18 @@ final class AgentLauncher {
     private final ExecutorSettings settings;
     private final AgentFiles files;
     private final AgentEnvironment environment;
-    private final LeftOutput output;
+    private final OutputFolder output;
     private final Unsealing unsealing;
-    private final StartedChecks checks;
+    private final StartedPlugins checks;
     private final AtomicLong number = new AtomicLong();
 
-    AgentLauncher(ExecutorSettings settings, ResourceCgroups cgroups, LeftOutput output, Vault vault) {
+    AgentLauncher(ExecutorSettings settings, ResourceCgroups cgroups, OutputFolder output, Vault vault) {
         this.settings = settings;
         this.files = new AgentFiles(settings);
         this.environment = new AgentEnvironment(settings, cgroups);
         this.output = output;
         this.unsealing = new Unsealing(vault);
-        this.checks = new StartedChecks(settings.folders().run().resolve("checks"));
+        this.checks = new StartedPlugins(settings.folders().run().resolve("checks"));
     }
 
     AgentFiles files() {
@@ -55,8 +55,8 @@ final class AgentLauncher {
         return switch (call.agent().standard()) {
             case "ocf" -> run(call, run, List.of(call.action().word()), status);
             case PLUGIN -> checks.run(call, run, look -> run(look, run,
-                    PluginWords.arguments(look.parameters()), status));
-            case "lsb", "service", "heartbeat" -> LsbWords.word(call.action())
+                    NagiosConvention.arguments(look.parameters()), status));
+            case "lsb", "service", "heartbeat" -> LsbConvention.word(call.action())
                     .map(word -> run(call, run, arguments(call, word), status))
                     .orElse(new AgentOutcome.Exited(ExitCode.UNIMPLEMENTED,
                             "a script has no " + call.action().word(), ""));
@@ -68,7 +68,7 @@ final class AgentLauncher {
     private static List<String> arguments(AgentCall call, String word) {
         var arguments = new ArrayList<String>();
         if (call.agent().standard().equals(HEARTBEAT)) {
-            arguments.addAll(HeartbeatWords.places(call.parameters()));
+            arguments.addAll(HeartbeatConvention.places(call.parameters()));
         }
         arguments.add(word);
         return arguments;
@@ -196,14 +196,14 @@ final class AgentLauncher {
 
     private static AgentOutcome exited(AgentCall call, int status, String out, String error) {
         if (call.agent().standard().equals(PLUGIN)) {
-            var meaning = PluginWords.meaning(status);
+            var meaning = NagiosConvention.meaning(status);
             return new AgentOutcome.Exited(meaning,
-                    meaning == ExitCode.OK ? "" : PluginWords.text(out, error), error + out);
+                    meaning == ExitCode.OK ? "" : NagiosConvention.text(out, error), error + out);
         }
         var meaning = switch (call.agent().standard()) {
             case "ocf" -> ExitCode.of(status);
-            case HEARTBEAT -> HeartbeatWords.meaning(call.action(), status, out + error);
-            default -> LsbWords.meaning(call.action(), status);
+            case HEARTBEAT -> HeartbeatConvention.meaning(call.action(), status, out + error);
+            default -> LsbConvention.meaning(call.action(), status);
         };
         return new AgentOutcome.Exited(meaning, reason(call, meaning, status, error), error + out);
     }

@@ -56,7 +56,7 @@ final class AgentOutput {
         return new String(tail(), StandardCharsets.UTF_8);
     }
 
-    /** Deletes the file. If a started service still writes to it, {@link LeftOutput} takes over. */
+    /** Deletes the file. If a started service still writes to it, {@link OutputFolder} takes over. */
     void close() {
         if (!Posix.hasWriter(file)) {
             delete(file);

@@ -23,9 +23,9 @@ final class AgentProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentProcess.class);
     /** How long to wait for a killed process to exit. */
-    private static final Duration DEATH = Duration.ofSeconds(5);
+    private static final Duration EXIT_LIMIT = Duration.ofSeconds(5);
     /** How often the output size of a running process is checked. */
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofSeconds(1);
     private static final String PROLOGUE = "umask 026; read -r stat </proc/self/stat; "
             + "{ echo \"$stat\" >\"$0\"; "
             + "[ -z \"$QUORATE_CGROUP\" ] || echo 0 >\"$QUORATE_CGROUP/cgroup.procs\"; } 2>/dev/null; "
@@ -130,12 +130,12 @@ final class AgentProcess {
         try {
             while (true) {
                 long left = deadline - System.nanoTime();
-                if (process.waitFor(Math.min(Math.max(left, 0), LOOK.toNanos()), TimeUnit.NANOSECONDS)) {
+                if (process.waitFor(Math.min(Math.max(left, 0), POLL.toNanos()), TimeUnit.NANOSECONDS)) {
                     return cancelled ? new End.Cancelled() : new End.Exited(process.exitValue());
                 }
                 if (left <= 0 || cancelled) {
                     kill();
-                    if (!process.waitFor(DEATH)) {
+                    if (!process.waitFor(EXIT_LIMIT)) {
                         LOG.warn("a killed process does not exit pid={}", process.pid());
                     }
                     return cancelled ? new End.Cancelled() : new End.OutOfTime();

@@ -29,7 +29,7 @@ public final class AlertRunner implements AutoCloseable {
             + " export CRM_alert_timestamp; exec \"$0\"";
 
     private final AgentLauncher launcher;
-    private final Turns turns = new Turns(AT_ONCE);
+    private final JobQueue jobs = new JobQueue(AT_ONCE);
     private final AtomicLong sequence = new AtomicLong();
     private final Set<AgentRun> open = ConcurrentHashMap.newKeySet();
 
@@ -49,10 +49,10 @@ public final class AlertRunner implements AutoCloseable {
         variables.put(PREFIX + "timestamp_usec", Integer.toString(at.get(ChronoField.MICRO_OF_SECOND)));
         var run = new AgentRun();
         open.add(run);
-        if (!turns.submit(Turns.Kind.OPERATION, alert.id() + " " + alert.recipient(),
+        if (!jobs.submit(JobQueue.Kind.OPERATION, alert.id() + " " + alert.recipient(),
                 () -> run(alert, variables, at, run))) {
             open.remove(run);
-            LOG.warn("alert {} dropped an event: {} events are already queued", alert.id(), Turns.LONGEST);
+            LOG.warn("alert {} dropped an event: {} events are already queued", alert.id(), JobQueue.LONGEST);
         }
     }
 

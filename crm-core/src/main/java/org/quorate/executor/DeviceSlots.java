@@ -13,7 +13,7 @@ import org.quorate.agent.FenceDevice;
 final class DeviceSlots {
 
     private static final int UNLIMITED = 10_000;
-    private static final long LOOK_MS = 100;
+    private static final long POLL_MS = 100;
 
     private record Key(String device, int limit) {}
 
@@ -25,7 +25,7 @@ final class DeviceSlots {
         var slot = slots.computeIfAbsent(new Key(device.id(), limit(device)),
                 key -> new Semaphore(key.limit(), true));
         while (!run.isCancelled()) {
-            if (slot.tryAcquire(LOOK_MS, TimeUnit.MILLISECONDS)) {
+            if (slot.tryAcquire(POLL_MS, TimeUnit.MILLISECONDS)) {
                 return slot;
             }
         }

@@ -31,7 +31,7 @@ final class ExplainedOperations implements Operations {
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
     /** The last monitor's status, whether the problem may be transient, and otherwise its warning. */
-    private record Seen(DrbdStatus status, boolean mayPass, String warning) {}
+    private record Seen(DrbdStatus status, boolean mayBeTransient, String warning) {}
 
     ExplainedOperations(AgentLauncher launcher) {
         this.launcher = launcher;
@@ -83,9 +83,9 @@ final class ExplainedOperations implements Operations {
 
     private Seen next(AgentCall call, AgentRun run, DrbdStatus status, @Nullable Seen last) {
         if (last != null && last.status().equals(status)) {
-            return last.mayPass() ? looked(call, run, status) : last;
+            return last.mayBeTransient() ? looked(call, run, status) : last;
         }
-        return status.mayPass() ? new Seen(status, true, "") : looked(call, run, status);
+        return status.mayBeTransient() ? new Seen(status, true, "") : looked(call, run, status);
     }
 
     private Seen looked(AgentCall call, AgentRun run, DrbdStatus status) {

@@ -54,9 +54,9 @@ final class FenceAttempts {
     }
 
     FenceOutcome run(FenceCall call, AgentMetadata metadata, AgentRun run) {
-        var untellable = call.device().untellable();
-        if (untellable.isPresent()) {
-            return new FenceOutcome.Failed(untellable.get(), "");
+        var multilineProblem = call.device().multilineProblem();
+        if (multilineProblem.isPresent()) {
+            return new FenceOutcome.Failed(multilineProblem.get(), "");
         }
         try {
             var slot = slots.take(call.device(), run);

@@ -21,7 +21,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardedWatchdog.class);
     private static final Duration ANSWER = Duration.ofSeconds(5);
-    private static final Duration LOOK = Duration.ofMillis(2);
+    private static final Duration POLL = Duration.ofMillis(2);
     private static final Pattern WORKS = Pattern.compile("(?:ready|armed \\d+) (\\d+)");
     /** The deadline value for a disarmed watchdog. */
     private static final long NEVER = 0;
@@ -146,7 +146,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
             if (wanted.matcher(said).matches()) {
                 return said;
             }
-            LockSupport.parkNanos(LOOK.toNanos());
+            LockSupport.parkNanos(POLL.toNanos());
         }
         return said;
     }

@@ -30,7 +30,7 @@ final class InstalledAgents implements AgentCatalog {
     private static final int PARALLEL = 4;
     /** Heartbeat scripts have positional parameters. */
     private static final List<AgentMetadata.Parameter> PLACES = IntStream
-            .rangeClosed(1, HeartbeatWords.MOST_PARAMETERS)
+            .rangeClosed(1, HeartbeatConvention.MOST_PARAMETERS)
             .mapToObj(
                     place -> new AgentMetadata.Parameter(Integer.toString(place), "string", "", "", Set.of(),
                             "argument " + place, ""))
@@ -108,7 +108,7 @@ final class InstalledAgents implements AgentCatalog {
         try {
             if (name.standard().equals("nagios")) {
                 return launcher.help(file, TIMEOUT) instanceof Ended.Ran(End.Exited _, var out, _)
-                        ? new Lookup.Found(PluginWords.metadata(name, out))
+                        ? new Lookup.Found(NagiosConvention.metadata(name, out))
                         : new Lookup.Unreadable(name + ": it does not answer --help");
             }
             return parse(name, name.isOcf()

@@ -19,7 +19,7 @@ import org.quorate.agent.check.Finding;
 import org.quorate.agent.check.CheckState;
 import org.quorate.agent.check.CheckState.Verdict;
 import org.quorate.agent.check.Subject;
-import org.quorate.executor.check.Looks;
+import org.quorate.executor.check.CheckRunner;
 import org.quorate.model.Problem;
 
 /**
@@ -42,7 +42,7 @@ final class LocalChecks implements Operations {
     private final Path folder;
     private final Commands commands;
     private final Bulletin bulletin;
-    private final Looks looks = new Looks();
+    private final CheckRunner checkRunner = new CheckRunner();
     /** A cache of the state files. */
     private final Map<String, CheckState> standings = new ConcurrentHashMap<>();
     private final Map<String, Shown> shown = new ConcurrentHashMap<>();
@@ -138,7 +138,7 @@ final class LocalChecks implements Operations {
         var timeout = settings.timeout().compareTo(call.timeout()) < 0 ? settings.timeout() : call.timeout();
         var finding = settings.subject() instanceof Subject.Script script
                 ? commands.run(script, timeout, run)
-                : looks.look(call.resource(), settings.subject(), timeout, run::isCancelled);
+                : checkRunner.look(call.resource(), settings.subject(), timeout, run::isCancelled);
         var standing = before.map(known -> known.after(finding, settings))
                 .orElseGet(() -> CheckState.first(finding, settings));
         if (run.isCancelled()) {

@@ -61,10 +61,10 @@ public final class LocalExecutor implements AutoCloseable {
                 : ResourceCgroups.none();
         timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("executor-timer").daemon().factory());
-        var output = new LeftOutput(settings.output());
+        var output = new OutputFolder(settings.output());
         var launcher = new AgentLauncher(settings, cgroups, output, vault);
-        var turns = new Turns(settings.parallel());
-        throttle = new Throttle(settings.parallel(), Throttle::loadOfThisMachine, turns::allow);
+        var jobs = new JobQueue(settings.parallel());
+        throttle = new Throttle(settings.parallel(), Throttle::loadOfThisMachine, jobs::allow);
         catalog = new InstalledAgents(launcher);
         validations = new Validations(launcher, catalog);
         alerts = new AlertRunner(launcher);
@@ -76,12 +76,12 @@ public final class LocalExecutor implements AutoCloseable {
                                 (attribute, value) -> bulletin.get().say(attribute, value))));
         traces = ResourceTraces.open(settings);
         processes = new ResourceProcesses(settings.nodeToken(), cgroups, traces);
-        monitors = new RecurringMonitors(operations, turns, timer,
+        monitors = new RecurringMonitors(operations, jobs, timer,
                 call -> launcher.files().isUnit(call.agent())
                         ? units.mainProcess(call)
                         : processes.leaders(call.resource()),
                 reports.monitors());
-        runner = new ProcessAgentRunner(new Reloads(operations, catalog), turns, monitors, traces,
+        runner = new ProcessAgentRunner(new Reloads(operations, catalog), jobs, monitors, traces,
                 reports.operations());
         fencing = new ProcessFenceRunner(attempts, reports.fencing());
         var _ = timer.scheduleWithFixedDelay(throttle::look, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);

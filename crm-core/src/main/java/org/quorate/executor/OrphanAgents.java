@@ -21,7 +21,7 @@ final class OrphanAgents {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrphanAgents.class);
     /** How long to wait for killed processes to exit. */
-    private static final Duration DEATH = Duration.ofSeconds(2);
+    private static final Duration EXIT_LIMIT = Duration.ofSeconds(2);
 
     private OrphanAgents() {}
 
@@ -53,9 +53,9 @@ final class OrphanAgents {
                 .filter(now -> !now.isZombie()).isPresent();
     }
 
-    /** Waits until all have exited, at most for {@link #DEATH}. */
+    /** Waits until all have exited, at most for {@link #EXIT_LIMIT}. */
     static void awaitEnd(List<Stat> killed) {
-        long deadline = System.nanoTime() + DEATH.toNanos();
+        long deadline = System.nanoTime() + EXIT_LIMIT.toNanos();
         try {
             while (killed.stream().anyMatch(OrphanAgents::isThere) && System.nanoTime() < deadline) {
                 Thread.sleep(Duration.ofMillis(2));

@@ -30,7 +30,7 @@ public final class PlainCheck {
     private static final String META = PARAMETER + "CRM_meta_";
     private static final Duration LONGEST = Duration.ofHours(1);
     /** The timeout of attrd_updater. */
-    private static final Duration TELLING = Duration.ofSeconds(15);
+    private static final Duration UPDATE_LIMIT = Duration.ofSeconds(15);
 
     private PlainCheck() {}
 
@@ -63,7 +63,8 @@ public final class PlainCheck {
         for (var each : List.of(settings.operations(), settings.output(), settings.work())) {
             Files.createDirectories(each);
         }
-        var launcher = new AgentLauncher(settings, ResourceCgroups.none(), new LeftOutput(settings.output()),
+        var launcher = new AgentLauncher(settings, ResourceCgroups.none(),
+                new OutputFolder(settings.output()),
                 Vault.NONE);
         var checks = new LocalChecks(state, LocalChecks.commands(launcher),
                 (attribute, value) -> tell(helpers, attribute, value, err));
@@ -101,7 +102,7 @@ public final class PlainCheck {
             var process = new ProcessBuilder(command).redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.INHERIT)
                     .start();
-            if (!process.waitFor(TELLING)) {
+            if (!process.waitFor(UPDATE_LIMIT)) {
                 process.destroyForcibly();
                 why = "attrd_updater hangs";
             } else if (process.exitValue() != 0) {

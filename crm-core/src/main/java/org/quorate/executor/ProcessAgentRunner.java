@@ -17,16 +17,16 @@ final class ProcessAgentRunner implements AgentRunner {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessAgentRunner.class);
 
     private final Reloads operations;
-    private final Turns turns;
+    private final JobQueue jobs;
     private final RecurringMonitors monitors;
     private final ResourceTraces traces;
     private final Consumer<AgentResult> report;
     private final Map<Long, AgentRun> open = new ConcurrentHashMap<>();
 
-    ProcessAgentRunner(Reloads operations, Turns turns, RecurringMonitors monitors,
+    ProcessAgentRunner(Reloads operations, JobQueue jobs, RecurringMonitors monitors,
             ResourceTraces traces, Consumer<AgentResult> report) {
         this.operations = operations;
-        this.turns = turns;
+        this.jobs = jobs;
         this.monitors = monitors;
         this.traces = traces;
         this.report = report;
@@ -41,8 +41,9 @@ final class ProcessAgentRunner implements AgentRunner {
         if (open.putIfAbsent(ticket, run) != null) {
             throw new IllegalStateException("ticket " + ticket + " is open already");
         }
-        if (!turns.submit(Turns.Kind.OPERATION.of(call), call.resource(), () -> perform(ticket, call, run))) {
-            var why = new AgentOutcome.CouldNotRun(Turns.LONGEST + " operations wait already");
+        if (!jobs.submit(JobQueue.Kind.OPERATION.of(call), call.resource(),
+                () -> perform(ticket, call, run))) {
+            var why = new AgentOutcome.CouldNotRun(JobQueue.LONGEST + " operations wait already");
             var now = Posix.bootTime();
             finish(new AgentResult(ticket, why, now, now));
         }

@@ -29,17 +29,17 @@ final class RecurringMonitors implements MonitorRunner {
     private static final Duration FIRST = Duration.ofMillis(500);
 
     private final TimedOperations operations;
-    private final Turns turns;
+    private final JobQueue jobs;
     private final ScheduledExecutorService timer;
     private final Consumer<AgentResult> report;
     private final ServiceExits exits;
     private final KernelEvents events = new KernelEvents(this::lookNow);
     private final Map<Long, Monitor> monitors = new ConcurrentHashMap<>();
 
-    RecurringMonitors(TimedOperations operations, Turns turns, ScheduledExecutorService timer,
+    RecurringMonitors(TimedOperations operations, JobQueue jobs, ScheduledExecutorService timer,
             Function<AgentCall, List<Long>> processes, Consumer<AgentResult> report) {
         this.operations = operations;
-        this.turns = turns;
+        this.jobs = jobs;
         this.timer = timer;
         this.report = report;
         exits = new ServiceExits(processes, resource -> lookNow(call -> call.resource().equals(resource)));
@@ -133,7 +133,7 @@ final class RecurringMonitors implements MonitorRunner {
         }
 
         private void queue() {
-            if (!turns.submit(Turns.Kind.MONITOR.of(call), call.resource(), this::perform)) {
+            if (!jobs.submit(JobQueue.Kind.MONITOR.of(call), call.resource(), this::perform)) {
                 scheduleNext(interval);
             }
         }

@@ -60,14 +60,14 @@ final class Rtnetlink {
 
     /** All addresses of this node. */
     static List<Told> addresses() throws IOException {
-        try (var kernel = new Conversation()) {
+        try (var kernel = new NetlinkSocket()) {
             return kernel.addresses();
         }
     }
 
     /** Removes these addresses, as far as they are there; returns how many. */
     static int remove(Set<NodeAddress> meant) throws IOException {
-        try (var kernel = new Conversation()) {
+        try (var kernel = new NetlinkSocket()) {
             int removed = 0;
             for (var told : kernel.addresses()) {
                 if (meant.contains(told.address())) {
@@ -99,18 +99,18 @@ final class Rtnetlink {
         for (short type : new short[]{IFA_LOCAL, IFA_ADDRESS, IFA_BROADCAST}) {
             body.putShort((short) 8).putShort(type).put(type == IFA_BROADCAST ? broadcast : ip);
         }
-        try (var kernel = new Conversation()) {
+        try (var kernel = new NetlinkSocket()) {
             return kernel.does(RTM_NEWADDR, CREATE_EXCLUSIVELY, body.flip());
         }
     }
 
-    private static final class Conversation implements AutoCloseable {
+    private static final class NetlinkSocket implements AutoCloseable {
 
         private final Arena arena = Arena.ofConfined();
         private final MemorySegment buffer = arena.allocate(LONGEST, Integer.BYTES);
         private final int socket;
 
-        Conversation() throws IOException {
+        NetlinkSocket() throws IOException {
             socket = Sockets.open(AF_NETLINK);
             if (socket < 0) {
                 arena.close();

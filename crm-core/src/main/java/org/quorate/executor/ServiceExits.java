@@ -20,7 +20,7 @@ final class ServiceExits implements AutoCloseable {
     /** The minimum time between extra monitors, because a service may replace processes constantly. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
     /** How long to wait for a zombie to be reaped. Agents may mistake it for a live process. */
-    private static final Duration BURIAL = Duration.ofMillis(100);
+    private static final Duration REAP_LIMIT = Duration.ofMillis(100);
     private static final int MOST_OF_ONE = 8;
     private static final int MOST = 4096;
 
@@ -82,14 +82,14 @@ final class ServiceExits implements AutoCloseable {
         if (before == null || now - before >= PAUSE.toNanos()) {
             asked.put(resource, now);
             Thread.ofVirtual().name("exit-" + resource).start(() -> {
-                awaitBurial(pid);
+                awaitReaped(pid);
                 ended.accept(resource);
             });
         }
     }
 
-    private static void awaitBurial(long pid) {
-        long until = System.nanoTime() + BURIAL.toNanos();
+    private static void awaitReaped(long pid) {
+        long until = System.nanoTime() + REAP_LIMIT.toNanos();
         try {
             while (ProcessTable.stat(pid).isPresent() && System.nanoTime() - until < 0) {
                 Thread.sleep(Duration.ofMillis(1));

@@ -45,7 +45,7 @@ final class Unfencing {
     Optional<String> refusal(AgentCall call, AgentRun run) {
         for (var device : call.admission().devices()) {
             if (isNeeded(device)) {
-                var refusal = letIn(call, device, run);
+                var refusal = unfence(call, device, run);
                 if (refusal.isPresent()) {
                     return refusal;
                 }
@@ -69,7 +69,7 @@ final class Unfencing {
     }
 
     /** Synchronized, so that one start unfences and the others find it done. */
-    private synchronized Optional<String> letIn(AgentCall call, FenceDevice device, AgentRun run) {
+    private synchronized Optional<String> unfence(AgentCall call, FenceDevice device, AgentRun run) {
         var mark = folder.resolve(device.id() + ".on");
         try {
             if (Files.exists(mark)) {

@@ -27,7 +27,7 @@ public final class Validations {
 
     private final AgentLauncher launcher;
     private final AgentCatalog catalog;
-    private final Semaphore turns = new Semaphore(AT_ONCE, true);
+    private final Semaphore permits = new Semaphore(AT_ONCE, true);
 
     Validations(AgentLauncher launcher, AgentCatalog catalog) {
         this.launcher = launcher;
@@ -45,11 +45,11 @@ public final class Validations {
 
     private Optional<Objection> inTurn(AgentCall call) {
         try {
-            if (turns.tryAcquire(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (permits.tryAcquire(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 try {
                     return validated(call);
                 } finally {
-                    turns.release();
+                    permits.release();
                 }
             }
         } catch (InterruptedException e) {

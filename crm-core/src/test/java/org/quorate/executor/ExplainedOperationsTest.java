@@ -47,7 +47,8 @@ class ExplainedOperationsTest {
         program("ocf/resource.d/linbit/drbd", "exit 8");
         program("helpers/drbdadm", "echo '    on n1 {'; echo '    on n2 {'");
         program("helpers/dmesg", "exit 0");
-        var launcher = new AgentLauncher(settings, ResourceCgroups.none(), new LeftOutput(settings.output()),
+        var launcher = new AgentLauncher(settings, ResourceCgroups.none(),
+                new OutputFolder(settings.output()),
                 Vault.NONE);
         operations = new ExplainedOperations(launcher);
     }

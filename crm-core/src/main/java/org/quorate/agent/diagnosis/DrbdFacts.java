@@ -36,7 +36,7 @@ public record DrbdFacts(String node, String resource, String name, String defini
     }
 
     /** The kernel log of this resource since the last successful handshake. */
-    String sinceTheyMet(List<DrbdStatus.Disk> disks) {
+    String sinceHandshake(List<DrbdStatus.Disk> disks) {
         var lines = kernel.lines().filter(line -> line.contains("drbd " + name + ":")
                 || line.contains("drbd " + name + " ") || line.contains("drbd " + name + "/")
                 || disks.stream().anyMatch(disk -> line.contains("drbd" + disk.minor() + ":"))).toList();

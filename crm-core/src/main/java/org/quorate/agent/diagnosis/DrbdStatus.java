@@ -115,7 +115,7 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
     }
 
     /** Whether the problem may be transient: a peer that has not answered yet. */
-    public boolean mayPass() {
+    public boolean mayBeTransient() {
         return disks.stream().noneMatch(Disk::isGone) && !links.isEmpty()
                 && links.stream().noneMatch(link -> link.connection() == Connection.GIVEN_UP);
     }

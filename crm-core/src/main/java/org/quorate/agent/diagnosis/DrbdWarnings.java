@@ -30,7 +30,7 @@ public final class DrbdWarnings {
     }
 
     private String text() {
-        var since = facts.sinceTheyMet(status.disks());
+        var since = facts.sinceHandshake(status.disks());
         boolean isApart = status.links().stream().noneMatch(Link::isUp);
         if (isApart && since.contains("Split-Brain detected")) {
             return splitBrain();
@@ -45,7 +45,7 @@ public final class DrbdWarnings {
         if (other().isEmpty()) {
             return "";
         }
-        return status.mayPass() ? unanswered() : disconnected();
+        return status.mayBeTransient() ? unanswered() : disconnected();
     }
 
     /** The missing peer. DRBD 9 names it; 8.4 has only one. */

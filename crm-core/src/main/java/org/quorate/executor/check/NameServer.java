@@ -25,13 +25,13 @@ final class NameServer {
     private NameServer() {}
 
     /** Passes even if the name has no such record. Fails if the name does not exist. */
-    static Finding look(Subject.Dns dns, Look look) {
+    static Finding look(Subject.Dns dns, CheckAttempt look) {
         var server = dns.server();
         int id = ThreadLocalRandom.current().nextInt(1 << 16);
         var question = question(id, dns);
         try (var socket = look.opened(new DatagramSocket())) {
             socket.setSoTimeout(look.limit());
-            socket.connect(Look.address(server));
+            socket.connect(CheckAttempt.address(server));
             socket.send(new DatagramPacket(question, question.length));
             var answer = new DatagramPacket(new byte[LONGEST], LONGEST);
             while (true) { // The timeout closes the socket and ends this loop.
@@ -47,7 +47,7 @@ final class NameServer {
         } catch (BufferUnderflowException e) {
             return new Finding.Failed(server + " does not speak DNS");
         } catch (IOException e) {
-            return Look.failed(server, e);
+            return CheckAttempt.failed(server, e);
         }
     }
 

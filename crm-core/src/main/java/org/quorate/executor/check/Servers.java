@@ -25,16 +25,16 @@ final class Servers {
 
     private Servers() {}
 
-    static Finding tcp(HostPort server, Look look) {
+    static Finding tcp(HostPort server, CheckAttempt look) {
         try (var _ = look.connect(server)) {
             return new Finding.Passed();
         } catch (IOException e) {
-            return Look.failed(server, e);
+            return CheckAttempt.failed(server, e);
         }
     }
 
     /** RFC 5321, section 3.1: a greeting, HELO, QUIT. */
-    static Finding smtp(Subject.Smtp smtp, Look look) {
+    static Finding smtp(Subject.Smtp smtp, CheckAttempt look) {
         try (var socket = look.connect(smtp.server());
                 var in = new BufferedReader(
                         new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))) {
@@ -48,7 +48,7 @@ final class Servers {
             out.write("QUIT\r\n".getBytes(StandardCharsets.US_ASCII));
             return welcome.startsWith("250") ? new Finding.Passed() : refused(smtp.server(), welcome);
         } catch (IOException e) {
-            return Look.failed(smtp.server(), e);
+            return CheckAttempt.failed(smtp.server(), e);
         }
     }
 
@@ -73,29 +73,31 @@ final class Servers {
         throw new IOException("it does not speak SMTP");
     }
 
-    static Finding udp(Subject.Udp udp, Look look) {
+    static Finding udp(Subject.Udp udp, CheckAttempt look) {
         var payload = HexFormat.of().parseHex(udp.payload());
         try (var socket = look.opened(new DatagramSocket())) {
             socket.setSoTimeout(udp.reply() == Subject.Reply.NEEDED ? look.limit() : silence(look));
-            socket.connect(Look.address(udp.server()));
+            socket.connect(CheckAttempt.address(udp.server()));
             socket.send(new DatagramPacket(payload, payload.length));
             socket.receive(new DatagramPacket(new byte[LONGEST_DATAGRAM], LONGEST_DATAGRAM));
             return new Finding.Passed();
         } catch (PortUnreachableException e) {
             return new Finding.Failed("nothing listens at " + udp.server());
         } catch (SocketTimeoutException e) {
-            return udp.reply() == Subject.Reply.NEEDED ? Look.failed(udp.server(), e) : new Finding.Passed();
+            return udp.reply() == Subject.Reply.NEEDED
+                    ? CheckAttempt.failed(udp.server(), e)
+                    : new Finding.Passed();
         } catch (IOException e) {
-            return Look.failed(udp.server(), e);
+            return CheckAttempt.failed(udp.server(), e);
         }
     }
 
     /** How long to wait for "port unreachable", in ms. It is shorter than the attempt's timeout. */
-    private static int silence(Look look) {
+    private static int silence(CheckAttempt look) {
         return Math.max(1, Math.min(look.limit() / 2, 200));
     }
 
-    static Finding ping(String host, Look look) {
+    static Finding ping(String host, CheckAttempt look) {
         try {
             return InetAddress.getByName(host).isReachable(look.limit())
                     ? new Finding.Passed()

@@ -31,7 +31,7 @@ final class WebServer {
 
     private WebServer() {}
 
-    static Finding look(Subject.Http http, Look look) {
+    static Finding look(Subject.Http http, CheckAttempt look) {
         // Close only the plain socket: closing the TLS socket would wait for the server.
         try (var plain = look.connect(http.server())) {
             var socket = http.secure() == Subject.Transport.TLS ? secured(plain, http) : plain;
@@ -48,7 +48,7 @@ final class WebServer {
             }
             return http.digest().isEmpty() ? new Finding.Passed() : compared(http, in);
         } catch (IOException e) {
-            return Look.failed(http.server(), e);
+            return CheckAttempt.failed(http.server(), e);
         }
     }
 
@@ -71,7 +71,7 @@ final class WebServer {
     /** SNI must not be an address (RFC 6066, section 3). */
     private static List<javax.net.ssl.SNIServerName> serverNames(String host) {
         try {
-            return Looks.isName(host) ? List.of(new SNIHostName(host)) : List.of();
+            return CheckRunner.isName(host) ? List.of(new SNIHostName(host)) : List.of();
         } catch (IllegalArgumentException e) {
             return List.of();
         }

@@ -108,7 +108,7 @@ class DrbdWarningsTest {
                 + "  peer connection:Connecting role:Unknown congested:no\n"
                 + "    volume:0 replication:Off peer-disk:DUnknown resync-suspended:no\n";
 
-        assertThat(DrbdStatus.of(status).mayPass()).isTrue();
+        assertThat(DrbdStatus.of(status).mayBeTransient()).isTrue();
         assertThat(warning("n1", status, "")).startsWith(
                 "n1 gets no answer from n2 for DRBD mysql, and nothing is copied. If n2 is up, type on n1:");
     }
@@ -117,7 +117,7 @@ class DrbdWarningsTest {
     void aDiskThatDoesNotWorkIsToldOfThoughTheOtherOneServes() {
         var status = linked("Primary", "Diskless", "Established");
 
-        assertThat(DrbdStatus.of(status).mayPass()).isFalse();
+        assertThat(DrbdStatus.of(status).mayBeTransient()).isFalse();
         assertThat(warning("n1", status, SPLIT)).startsWith("the disk of n1 under DRBD mysql is Diskless: ")
                 .contains("type on n1: 'drbdadm attach mysql'");
     }

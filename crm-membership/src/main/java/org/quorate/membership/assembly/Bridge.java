@@ -116,9 +116,9 @@ final class Bridge implements LogListener, LogControl {
     }
 
     @Override
-    public boolean isVouchedFor() {
+    public boolean isLogConfirmed() {
         var known = memory;
-        return known != null && known.isVouchedFor();
+        return known != null && known.isLogConfirmed();
     }
 
     @Override

@@ -30,7 +30,7 @@ import org.quorate.membership.heartbeat.AddressBook;
 import org.quorate.membership.heartbeat.BoottimeClock;
 import org.quorate.membership.heartbeat.HeartbeatSettings;
 import org.quorate.membership.heartbeat.Heartbeats;
-import org.quorate.membership.heartbeat.Recollection;
+import org.quorate.membership.heartbeat.ReplicaProgress;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.ratis.LogSettings;
 import org.quorate.membership.ratis.RatisAgreedLog;
@@ -43,8 +43,8 @@ import org.quorate.membership.setup.VoterMarker;
 public final class MembershipAssembly implements Membership {
 
     /** The longest wait at start-up for other voters to confirm this node's log. */
-    private static final Duration WORD_LIMIT = Duration.ofMillis(400);
-    private static final Duration WORD_LOOK = Duration.ofMillis(2);
+    private static final Duration CONFIRMATION_LIMIT = Duration.ofMillis(400);
+    private static final Duration CONFIRMATION_POLL = Duration.ofMillis(2);
 
     private final BootClock clock;
     private final Bridge bridge;
@@ -70,25 +70,25 @@ public final class MembershipAssembly implements Membership {
         var stored = StoredLog.check(logSettings);
         var marker = stored.marker();
         var key = ClusterKey.read(settings.security(), marker.cluster().toString());
-        var recollection = Recollection.open(settings.dataFolder(), marker.number(), stored.last());
+        var progress = ReplicaProgress.open(settings.dataFolder(), marker.number(), stored.last());
         var clock = new BoottimeClock();
         var bridge = new Bridge(settings.timings(), clock);
         var heartbeats = startHeartbeats(settings, heartbeatSettings(settings, listening, marker, key),
-                new Heartbeats.Ports(clock, InstantSource.system(), bridge, recollection, listener));
+                new Heartbeats.Ports(clock, InstantSource.system(), bridge, progress, listener));
         bridge.remembersBy(heartbeats);
-        long until = System.nanoTime() + WORD_LIMIT.toNanos();
+        long until = System.nanoTime() + CONFIRMATION_LIMIT.toNanos();
         try {
             var log = RatisAgreedLog.start(logSettings, stored, state, bridge);
-            awaitWord(heartbeats, recollection, until);
-            if (recollection.accusation().isPresent()) {
+            awaitConfirmation(heartbeats, progress, until);
+            if (progress.staleReason().isPresent()) {
                 log.close();
-                throw new LogStartFailed(recollection.accusation().get(), settings.dataFolder().toString(),
+                throw new LogStartFailed(progress.staleReason().get(), settings.dataFolder().toString(),
                         Advice.RETURN);
             }
             if (heartbeats.rejection().isPresent()) {
                 log.close();
                 throw new LogStartFailed(heartbeats.rejection().get(), settings.dataFolder().toString(),
-                        Advice.NAMESAKE);
+                        Advice.DUPLICATE_NAME);
             }
             bridge.connect(log, heartbeats);
             return new MembershipAssembly(clock, bridge, log, heartbeats);
@@ -99,10 +99,10 @@ public final class MembershipAssembly implements Membership {
     }
 
     /** Waits for other voters to report what they remember of this node's log. Usually they already have. */
-    private static void awaitWord(Heartbeats heartbeats, Recollection recollection, long until) {
-        while (!heartbeats.isVouchedFor() && recollection.accusation().isEmpty()
+    private static void awaitConfirmation(Heartbeats heartbeats, ReplicaProgress progress, long until) {
+        while (!heartbeats.isLogConfirmed() && progress.staleReason().isEmpty()
                 && heartbeats.rejection().isEmpty() && System.nanoTime() - until < 0) {
-            LockSupport.parkNanos(WORD_LOOK.toNanos());
+            LockSupport.parkNanos(CONFIRMATION_POLL.toNanos());
         }
     }
 

@@ -39,10 +39,10 @@ final class Contents {
                 int length = Math.min(bytes.length, LONGEST_TEXT);
                 to.put(OBJECTION).putShort((short) length).put(bytes, 0, length);
             }
-            case Frame.Core(var message, var recall) -> {
+            case Frame.Core(var message, var trailer) -> {
                 write(message, to);
-                if (to.remaining() >= Recall.BYTES + Wire.MAC_BYTES) {
-                    recall.write(to);
+                if (to.remaining() >= ReplicaTrailer.BYTES + Wire.MAC_BYTES) {
+                    trailer.write(to);
                 }
             }
         }
@@ -87,7 +87,7 @@ final class Contents {
             case CHALLENGE -> new Frame.Challenge(from.getLong());
             case ECHO -> new Frame.Echo(from.getLong());
             case OBJECTION -> new Frame.Objection(text(from));
-            default -> new Frame.Core(message(kind, from), Recall.read(from));
+            default -> new Frame.Core(message(kind, from), ReplicaTrailer.read(from));
         };
     }
 

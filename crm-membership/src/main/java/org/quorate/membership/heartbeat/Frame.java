@@ -21,7 +21,7 @@ record Frame(int link, NodeName from, NodeName to, long life, long toLife, long 
     sealed interface Content {}
 
     /** A message of the heartbeat core, with its trailer. */
-    record Core(Message message, Recall recall) implements Content {}
+    record Core(Message message, ReplicaTrailer trailer) implements Content {}
 
     /** Asks the receiver to prove that it is live by sending the nonce back. */
     record Challenge(long nonce) implements Content {}

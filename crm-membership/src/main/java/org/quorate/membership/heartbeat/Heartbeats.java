@@ -44,12 +44,12 @@ public final class Heartbeats implements AutoCloseable {
     private final LogControl log;
     private final Consumer<MembershipEvent> listener;
     private final HeartbeatCore core;
-    private final Recollection recollection;
-    private final Postman postman;
+    private final ReplicaProgress progress;
+    private final SecureTransport transport;
     private final Links links;
     private final PeerResolver resolver;
     private final Mailbox mailbox = new Mailbox();
-    private final Pulse pulse;
+    private final VitalsRecorder recorder;
     private final Queue<MembershipEvent> toTell = new ConcurrentLinkedQueue<>();
     /** How long incoming datagrams are batched. They arrive in bursts, and waking up is the main cost. */
     private final long gatherNanos;
@@ -69,19 +69,19 @@ public final class Heartbeats implements AutoCloseable {
         this.listener = ports.listener();
         this.links = links;
         this.resolver = new PeerResolver(links::wakeUp);
-        this.recollection = ports.recollection();
+        this.progress = ports.progress();
         this.core = new HeartbeatCore(settings.self(), settings.timings());
-        this.postman = new Postman(settings, links, ports, new SecureRandom());
+        this.transport = new SecureTransport(settings, links, ports, new SecureRandom());
         this.wakeAt = clock.nanos();
         this.lookedAt = wakeAt;
-        this.pulse = new Pulse(wakeAt);
+        this.recorder = new VitalsRecorder(wakeAt);
         this.gatherNanos = settings.timings().heartbeatPeriod().toNanos() / 50;
         this.state = HeartbeatState.begin(known, wakeAt);
         this.thread = Thread.ofPlatform().name("heartbeat").daemon().unstarted(this::run);
     }
 
     /** The dependencies of the heartbeat thread. */
-    public record Ports(BootClock clock, InstantSource wallClock, LogControl log, Recollection recollection,
+    public record Ports(BootClock clock, InstantSource wallClock, LogControl log, ReplicaProgress progress,
             Consumer<MembershipEvent> listener) {}
 
     /** Binds the links and starts the thread. */
@@ -89,7 +89,7 @@ public final class Heartbeats implements AutoCloseable {
             throws IOException, LogStartFailed {
         var heartbeats = new Heartbeats(settings, known, ports, Links.open(settings.listen()));
         var places = heartbeats.resolver.cached(settings.peers());
-        heartbeats.postman.peersAre(places);
+        heartbeats.transport.peersAre(places);
         heartbeats.thread.start();
         if (places.size() < settings.peers().size()) {
             heartbeats.peersAre(settings.peers());
@@ -133,13 +133,13 @@ public final class Heartbeats implements AutoCloseable {
 
     /** The timing statistics of this thread; from any thread. */
     public Vitals vitals() {
-        return pulse.vitals(timings().lease(), clock.nanos());
+        return recorder.vitals(timings().lease(), clock.nanos());
     }
 
     /** Reports a failure of this thread, because the node has no lease without it. */
     private void run() {
         var given = RealTime.askForThisThread(RealTime.Level.HEARTBEATS);
-        pulse.runsWith(given);
+        recorder.runsWith(given);
         LOG.info("heartbeats priority={} pauses={}", given, RealTime.askForVirtualMachine());
         try {
             turnUntilClosed();
@@ -162,7 +162,7 @@ public final class Heartbeats implements AutoCloseable {
                 return;
             }
             long now = clock.nanos();
-            pulse.woke(wakeAt, now);
+            recorder.woke(wakeAt, now);
             if (now - lastTurn > timings().failureDetection().toNanos()) {
                 afterPause(now - lastTurn);
             }
@@ -184,7 +184,7 @@ public final class Heartbeats implements AutoCloseable {
     private void afterPause(long pauseNanos) {
         step(new HeartbeatEvent.Tick());
         links.receive((_, _, _) -> {});
-        postman.paused(pauseNanos, clock.nanos());
+        transport.paused(pauseNanos, clock.nanos());
     }
 
     private void turn() {
@@ -194,7 +194,7 @@ public final class Heartbeats implements AutoCloseable {
             lookedAt = now;
             lookAtLog();
         }
-        resolver.take().ifPresent(postman::peersAre);
+        resolver.take().ifPresent(transport::peersAre);
         mailbox.drain().forEach(this::step);
         for (var event = toTell.poll(); event != null; event = toTell.poll()) {
             listener.accept(event);
@@ -203,20 +203,20 @@ public final class Heartbeats implements AutoCloseable {
         if (clock.nanos() >= wakeAt) {
             step(new HeartbeatEvent.Tick());
         }
-        recollection.keep(clock.nanos());
-        lookForNamesake();
+        progress.keep(clock.nanos());
+        checkDuplicateName();
     }
 
     /** Withdraws this node if it uses another node's name, so that the two do not both vote under it. */
-    private void lookForNamesake() {
+    private void checkDuplicateName() {
         if (!rejection.isEmpty()) {
             return;
         }
         var patience = timings().heartbeatPeriod().multipliedBy(3);
-        postman.namesakes().rejection(others -> state.isMajority(settings.self(), others), patience,
+        transport.duplicateNames().rejection(others -> state.isMajority(settings.self(), others), patience,
                 clock.nanos()).ifPresent(why -> {
                     rejection = "the other nodes refuse this one: " + why;
-                    listener.accept(new MembershipEvent.LogFailed(rejection + ". " + Advice.NAMESAKE));
+                    listener.accept(new MembershipEvent.LogFailed(rejection + ". " + Advice.DUPLICATE_NAME));
                 });
     }
 
@@ -227,7 +227,7 @@ public final class Heartbeats implements AutoCloseable {
 
     /** Whether a second process currently uses that node's name; from any thread. */
     public boolean isClaimedTwice(NodeName node) {
-        return postman.namesakes().isClaimedTwice(node, timings().failureDetection(), clock.nanos());
+        return transport.duplicateNames().isClaimedTwice(node, timings().failureDetection(), clock.nanos());
     }
 
     /** Polls the log. Runs when the log signals a change, and once per period because it misses some. */
@@ -239,22 +239,23 @@ public final class Heartbeats implements AutoCloseable {
         var leadership = log.leadership();
         if (!leadership.equals(state.leadership())) {
             step(new HeartbeatEvent.LeadershipKnown(leadership));
-            pulse.led(leadership);
+            recorder.led(leadership);
             listener.accept(new MembershipEvent.LeadershipChanged(leadership));
         }
     }
 
     private void receive(int link, SocketAddress source, ByteBuffer datagram) {
-        postman.open(link, source, datagram, clock.nanos()).ifPresent(letter -> {
-            pulse.heard(letter.from(), clock.nanos());
-            recollection.heard(letter.from(), letter.message(), letter.recall()).ifPresent(this::isForgetful);
-            step(new HeartbeatEvent.Received(letter.from(), letter.message()), link);
+        transport.open(link, source, datagram, clock.nanos()).ifPresent(verified -> {
+            recorder.heard(verified.from(), clock.nanos());
+            progress.heard(verified.from(), verified.message(), verified.trailer())
+                    .ifPresent(this::reportStaleLog);
+            step(new HeartbeatEvent.Received(verified.from(), verified.message()), link);
         });
     }
 
     /** This node's log has lost entries, so it must not vote. Tells the other nodes how to replace it. */
-    private void isForgetful(String why) {
-        postman.tellAll("this node is refused: " + why + "; type 'crm cluster replace " + settings.self()
+    private void reportStaleLog(String why) {
+        transport.tellAll("this node is refused: " + why + "; type 'crm cluster replace " + settings.self()
                 + "' here");
         listener.accept(new MembershipEvent.LogFailed(why + ". " + Advice.RETURN));
     }
@@ -263,22 +264,22 @@ public final class Heartbeats implements AutoCloseable {
      * Whether this node may vote in an election: a majority of voters, including this one, has reported what
      * it remembers of this node's log. May be called from any thread.
      */
-    public boolean isVouchedFor() {
-        return state.isMajority(settings.self(), recollection.vouchers());
+    public boolean isLogConfirmed() {
+        return state.isMajority(settings.self(), progress.confirmedBy());
     }
 
     /** The highest applied index that a node's replica has reported, or -1; from any thread. */
     public long remembered(NodeName node, int number) {
-        return recollection.of(node, number);
+        return progress.of(node, number);
     }
 
     /** Whether a node has said that it has applied the log up to this entry. From any thread. */
     public boolean hasApplied(NodeName node, long index) {
-        return recollection.hasApplied(node, index);
+        return progress.hasApplied(node, index);
     }
 
     private void step(HeartbeatEvent event) {
-        step(event, Postman.EVERY_LINK);
+        step(event, SecureTransport.EVERY_LINK);
     }
 
     private void step(HeartbeatEvent event, int link) {
@@ -291,9 +292,10 @@ public final class Heartbeats implements AutoCloseable {
     private void perform(HeartbeatEffect effect, int link) {
         switch (effect) {
             case HeartbeatEffect.Send(var to, var message) ->
-                postman.send(to, message, message instanceof Message.Reply ? link : Postman.EVERY_LINK);
+                transport.send(to, message,
+                        message instanceof Message.Reply ? link : SecureTransport.EVERY_LINK);
             case HeartbeatEffect.Tell(var event) -> {
-                pulse.told(event, timings().lease(), clock.nanos());
+                recorder.told(event, timings().lease(), clock.nanos());
                 listener.accept(event);
             }
             case HeartbeatEffect.StandForElection(var leader, var term) ->
@@ -320,6 +322,6 @@ public final class Heartbeats implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         links.close();
-        recollection.write();
+        progress.write();
     }
 }

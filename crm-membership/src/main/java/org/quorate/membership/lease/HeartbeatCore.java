@@ -20,38 +20,39 @@ public final class HeartbeatCore {
 
     /** One step at {@code now}, in boottime nanoseconds. */
     public Step step(HeartbeatState state, HeartbeatEvent event, long now) {
-        var turn = new HeartbeatStep(self, timings, state, now);
-        take(turn, event);
-        if (now >= turn.nextRenewAt) {
-            LeaseTurn.renew(turn);
+        var step = new HeartbeatStep(self, timings, state, now);
+        take(step, event);
+        if (now >= step.nextRenewAt) {
+            LeasePhase.renew(step);
         }
-        LookoutTurn.settle(turn);
-        TakeoverTurn.settle(turn);
-        LeaseTurn.settle(turn);
-        return new Step(turn.state(), turn.effects, turn.wakeAt);
+        DetectionPhase.settle(step);
+        TakeoverPhase.settle(step);
+        LeasePhase.settle(step);
+        return new Step(step.state(), step.effects, step.wakeAt);
     }
 
-    private void take(HeartbeatStep turn, HeartbeatEvent event) {
+    private void take(HeartbeatStep step, HeartbeatEvent event) {
         switch (event) {
             case HeartbeatEvent.Tick() -> {
             }
-            case HeartbeatEvent.Received(var from, var message) -> turn.receive(from, message);
-            case HeartbeatEvent.IncarnationTaken(var mine) -> LeaseTurn.take(turn, mine);
-            case HeartbeatEvent.StandingsApplied(var standings) -> LeaseTurn.take(turn, standings);
-            case HeartbeatEvent.LogApplied applied -> turn.applied = turn.applied.with(applied);
-            case HeartbeatEvent.TokenAgreed(var index) -> turn.applied = turn.applied.withToken(index);
+            case HeartbeatEvent.Received(var from, var message) -> step.receive(from, message);
+            case HeartbeatEvent.IncarnationTaken(var mine) -> LeasePhase.take(step, mine);
+            case HeartbeatEvent.StandingsApplied(var standings) -> LeasePhase.take(step, standings);
+            case HeartbeatEvent.LogApplied applied -> step.applied = step.applied.with(applied);
+            case HeartbeatEvent.TokenAgreed(var index) -> step.applied = step.applied.withToken(index);
             case HeartbeatEvent.LeadershipKnown(Leadership leadership) ->
-                turn.lookout = turn.lookout.led(leadership, turn.now);
+                step.detector = step.detector.led(leadership, step.now);
             case HeartbeatEvent.LogGrew(var end) -> {
-                if (turn.logEnd.equals(LogEnd.EMPTY)) {
-                    turn.lookout = turn.lookout.openedAt(turn.now);
+                if (step.logEnd.equals(LogEnd.EMPTY)) {
+                    step.detector = step.detector.openedAt(step.now);
                 }
-                turn.logEnd = end;
+                step.logEnd = end;
             }
-            case HeartbeatEvent.Watch(var members) -> turn.lookout = turn.lookout.watching(members, turn.now);
-            case HeartbeatEvent.HandOverAsked(var to) -> ContactTurn.handOver(turn, to);
-            case HeartbeatEvent.Asked(var question) -> TakeoverTurn.open(turn, question);
-            case HeartbeatEvent.Withdrawn(var id) -> turn.takeovers = Sorted.without(turn.takeovers, id);
+            case HeartbeatEvent.Watch(var members) ->
+                step.detector = step.detector.watching(members, step.now);
+            case HeartbeatEvent.HandOverAsked(var to) -> ContactPhase.handOver(step, to);
+            case HeartbeatEvent.Asked(var question) -> TakeoverPhase.open(step, question);
+            case HeartbeatEvent.Withdrawn(var id) -> step.takeovers = Sorted.without(step.takeovers, id);
         }
     }
 }

@@ -23,7 +23,7 @@ final class HeartbeatStep {
     Applied applied;
     VoterBook book;
     Contact contact;
-    Lookout lookout;
+    FailureDetector detector;
     LogEnd logEnd;
     SortedMap<Long, Takeover> takeovers;
     long nextRenewAt;
@@ -37,7 +37,7 @@ final class HeartbeatStep {
         this.applied = state.applied();
         this.book = state.book();
         this.contact = state.contact();
-        this.lookout = state.lookout();
+        this.detector = state.detector();
         this.logEnd = state.logEnd();
         this.takeovers = state.takeovers();
         this.nextRenewAt = state.nextRenewAt();
@@ -45,7 +45,7 @@ final class HeartbeatStep {
     }
 
     HeartbeatState state() {
-        return new HeartbeatState(holder, applied, book, contact, lookout, logEnd, takeovers, nextRenewAt);
+        return new HeartbeatState(holder, applied, book, contact, detector, logEnd, takeovers, nextRenewAt);
     }
 
     Standings standings() {
@@ -97,13 +97,13 @@ final class HeartbeatStep {
                 answer(from, renew);
                 keepStep(from);
             }
-            case Message.Answer answer -> LeaseTurn.take(this, from, answer);
+            case Message.Answer answer -> LeasePhase.take(this, from, answer);
             case Message.SilenceAsk ask -> send(from,
                     new Message.SilenceTell(ask.inquiry(), book.silentFor(ask.about(), now),
                             logEndFor(from, ask)));
-            case Message.SilenceTell tell -> LookoutTurn.take(this, from, tell);
+            case Message.SilenceTell tell -> DetectionPhase.take(this, from, tell);
             case Message.TakeoverAsk ask -> tellAges(from, ask);
-            case Message.TakeoverTell tell -> TakeoverTurn.take(this, from, tell);
+            case Message.TakeoverTell tell -> TakeoverPhase.take(this, from, tell);
         }
     }
 
@@ -122,7 +122,7 @@ final class HeartbeatStep {
         if (!ask.about().node().equals(asker)) {
             return logEnd;
         }
-        return switch (lookout.leadership()) {
+        return switch (detector.leadership()) {
             case Leadership.Leads _ -> LogEnd.EMPTY;
             case Leadership.Follows(var leader, _) -> leader.equals(asker) || isSilent(leader)
                     ? logEnd

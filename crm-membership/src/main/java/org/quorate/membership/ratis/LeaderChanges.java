@@ -26,7 +26,7 @@ final class LeaderChanges {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderChanges.class);
     private static final Duration TRANSFER_LIMIT = Duration.ofMillis(700);
     private static final Duration REST_LIMIT = Duration.ofMillis(500);
-    private static final Duration REST_LOOK = Duration.ofMillis(1);
+    private static final Duration REST_POLL = Duration.ofMillis(1);
 
     private final NodeName self;
     private final RaftServer server;
@@ -120,7 +120,7 @@ final class LeaderChanges {
             if (System.nanoTime() - until > 0) {
                 return false;
             }
-            LockSupport.parkNanos(REST_LOOK.toNanos());
+            LockSupport.parkNanos(REST_POLL.toNanos());
         }
         return true;
     }

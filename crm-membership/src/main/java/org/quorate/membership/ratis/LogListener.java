@@ -24,7 +24,7 @@ public interface LogListener {
     void failed(String why);
 
     /** Whether this voter may vote: a majority of voters remembers no entry that its log lacks. */
-    boolean isVouchedFor();
+    boolean isLogConfirmed();
 
     /** The highest applied index that a node's replica has reported, or -1. */
     long remembered(NodeName node, int number);

@@ -44,7 +44,7 @@ final class PeerTls {
     private PeerTls() {}
 
     /** The expected node at each address, and the receiver of notices about refused peers. */
-    record Calls(Whereabouts whereabouts, Consumer<String> notice) {}
+    record Calls(PeerAddresses peerAddresses, Consumer<String> notice) {}
 
     /** Validates this node's own files first. A failed handshake would only close the connection. */
     static GrpcTlsConfig of(Security.Secured files, UUID cluster, NodeName self, Calls calls)
@@ -227,7 +227,7 @@ final class PeerTls {
                 return;
             }
             var address = HostPort.parse(host + ":" + port);
-            var expected = calls.whereabouts().at(address);
+            var expected = calls.peerAddresses().at(address);
             if (!expected.isEmpty()
                     && expected.stream().noneMatch(node -> node.value().equals(nameOf(certificate)))) {
                 throw new CertificateException("it answers at " + address + ", the address of node "

@@ -64,7 +64,8 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         this.group = RaftGroupId.valueOf(marker.cluster());
         this.division = server.getDivision(group);
         this.peers = new RaftPeers(marker, server, division, client.getId(), adminCalls::getAndIncrement);
-        this.leaderChanges = new LeaderChanges(marker, server, peers, client.getId(), adminCalls::getAndIncrement);
+        this.leaderChanges = new LeaderChanges(marker, server, peers, client.getId(),
+                adminCalls::getAndIncrement);
         this.submitter = new Submitter(server, machine, client.getClientRpc(), client.getId(), group);
         machine.judgeCloseBy(peers::hasSelf);
     }
@@ -76,10 +77,10 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
             LogListener listener) throws LogStartFailed {
         var marker = stored.marker();
         StoredLog.checkPort(settings);
-        var whereabouts = new Whereabouts(settings.peers());
-        var parameters = parameters(settings, marker, new PeerTls.Calls(whereabouts, listener::notice));
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, new OwnMail(marker.peerId(),
-                new Ballot(listener, settings.timings())));
+        var peerAddresses = new PeerAddresses(settings.peers());
+        var parameters = parameters(settings, marker, new PeerTls.Calls(peerAddresses, listener::notice));
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, new RequestFilter(marker.peerId(),
+                new VoteGuard(listener, settings.timings())));
         var properties = RaftOptions.of(settings, REQUEST_TIMEOUT);
         long token = new SecureRandom().nextLong();
         var clientId = ClientId.randomId();
@@ -103,7 +104,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
                     .setProperties(properties).setParameters(parameters).build();
             var log = new RatisAgreedLog(marker, server, client,
                     new Started(machine, listener, token));
-            whereabouts.knownBy(log.peers::known);
+            peerAddresses.knownBy(log.peers::known);
             log.proposeToken();
             return log;
         } catch (IOException | RuntimeException e) {

@@ -13,7 +13,7 @@ public final class Advice {
             + " start'";
 
     /** The advice when two daemons use one node name. */
-    public static final String NAMESAKE = "Is this a copy of another node's folder? Each node needs the"
+    public static final String DUPLICATE_NAME = "Is this a copy of another node's folder? Each node needs the"
             + " one that was made for it. For a node that has moved to a new address type 'crm cluster"
             + " replace NODE LOG-ADDRESS HEARTBEAT-ADDRESS...' on a node that runs";
 

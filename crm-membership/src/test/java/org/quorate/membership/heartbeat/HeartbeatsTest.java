@@ -132,11 +132,11 @@ class HeartbeatsTest {
         var known = new Standings(-1, new TreeMap<>(), 0, new TreeSet<>(peers.keySet()));
         return Heartbeats.start(new HeartbeatSettings(N1, CLUSTER, peers, KEY, atSetUp), known,
                 new Heartbeats.Ports(new BoottimeClock(), InstantSource.system(),
-                        new NoLog(leadership), recollection(), events::add));
+                        new NoLog(leadership), progress(), events::add));
     }
 
-    private Recollection recollection() {
-        return Recollection.open(folder, 1, 7);
+    private ReplicaProgress progress() {
+        return ReplicaProgress.open(folder, 1, 7);
     }
 
     @AfterEach
@@ -165,7 +165,7 @@ class HeartbeatsTest {
 
     private byte[] renew() {
         return seal(wire, new Frame.Core(new Message.Renew(new Incarnation(3), sequence + 1, 0,
-                Message.Hearing.TWO_WAY), Recall.NONE), Instant.now());
+                Message.Hearing.TWO_WAY), ReplicaTrailer.NONE), Instant.now());
     }
 
     /** Reads what has come in; the first frame tells the other's life. */
@@ -230,7 +230,7 @@ class HeartbeatsTest {
         assertThat(events).noneMatch(MembershipEvent.LogFailed.class::isInstance);
         var renew = new Message.Renew(new Incarnation(3), 1, 0, Message.Hearing.TWO_WAY);
 
-        send(seal(wire, new Frame.Core(renew, new Recall(1, 1, 8)), Instant.now()));
+        send(seal(wire, new Frame.Core(renew, new ReplicaTrailer(1, 1, 8)), Instant.now()));
 
         await().atMost(LIMIT).until(() -> events.stream()
                 .anyMatch(event -> event instanceof MembershipEvent.LogFailed(var why)
@@ -361,7 +361,7 @@ class HeartbeatsTest {
         introduce();
 
         var ask = new Message.SilenceAsk(1, new Owner(N2, Incarnation.NONE));
-        send(seal(wire, new Frame.Core(ask, Recall.NONE),
+        send(seal(wire, new Frame.Core(ask, ReplicaTrailer.NONE),
                 Instant.now().minusSeconds(5)));
 
         await().atMost(LIMIT).until(() -> notices().stream()
@@ -405,7 +405,7 @@ class HeartbeatsTest {
         peers.put(N1, List.of(own));
         running = Optional.of(Heartbeats.start(
                 new HeartbeatSettings(N1, CLUSTER, peers, KEY, Timings.DEFAULT), known,
-                new Heartbeats.Ports(new BoottimeClock(), InstantSource.system(), broken, recollection(),
+                new Heartbeats.Ports(new BoottimeClock(), InstantSource.system(), broken, progress(),
                         events::add)));
 
         await().atMost(LIMIT)

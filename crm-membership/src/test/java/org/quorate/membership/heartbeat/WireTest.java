@@ -42,7 +42,7 @@ class WireTest {
     }
 
     private static Frame.Content core(Message message) {
-        return new Frame.Core(message, new Recall(2, 3, 4711));
+        return new Frame.Core(message, new ReplicaTrailer(2, 3, 4711));
     }
 
     static Stream<Frame.Content> contents() {
@@ -103,11 +103,11 @@ class WireTest {
     void aMessageWithNothingUnderItIsRead() {
         var message = new Message.SilenceAsk(3, OWNER);
         var buffer = ByteBuffer.allocate(Wire.LONGEST);
-        Contents.write(new Frame.Core(message, Recall.NONE), buffer);
+        Contents.write(new Frame.Core(message, ReplicaTrailer.NONE), buffer);
 
-        var read = Contents.read(buffer.flip().limit(buffer.limit() - Recall.BYTES));
+        var read = Contents.read(buffer.flip().limit(buffer.limit() - ReplicaTrailer.BYTES));
 
-        assertThat(read).isEqualTo(new Frame.Core(message, Recall.NONE));
+        assertThat(read).isEqualTo(new Frame.Core(message, ReplicaTrailer.NONE));
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.quorate.membership.setup.VoterMarker;
  * lost entries must get no vote. Either could elect a leader that lacks committed entries. A name that two
  * nodes use gets no vote either: the node that the others ignore could win, and would have no followers.
  */
-final class Ballot {
+final class VoteGuard {
 
     /** In units of D: how long a starting voter waits for others to confirm its log. Then it votes anyway. */
     private static final int PATIENCE = 4;
@@ -20,7 +20,7 @@ final class Ballot {
     private final long patienceNanos;
     private final long startedAt = System.nanoTime();
 
-    Ballot(LogListener listener, Timings timings) {
+    VoteGuard(LogListener listener, Timings timings) {
         this.listener = listener;
         patienceNanos = Duration.ofNanos(timings.failureDetection().toNanos()).multipliedBy(PATIENCE)
                 .toNanos();
@@ -40,7 +40,7 @@ final class Ballot {
         if (last < had) {
             return Optional.of(candidate + " had entries up to " + had + " and has none after " + last);
         }
-        return listener.isVouchedFor() || System.nanoTime() - startedAt > patienceNanos
+        return listener.isLogConfirmed() || System.nanoTime() - startedAt > patienceNanos
                 ? Optional.empty()
                 : Optional.of("the other voters have not confirmed this voter's log yet");
     }

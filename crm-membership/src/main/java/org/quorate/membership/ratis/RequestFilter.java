@@ -25,14 +25,14 @@ import org.quorate.membership.setup.VoterMarker;
  * under its old number would receive entries and count as the new voter expected at its address. Those
  * entries would be lost when the real new voter starts with an empty log.
  */
-final class OwnMail implements GrpcServices.Customizer, ServerInterceptor {
+final class RequestFilter implements GrpcServices.Customizer, ServerInterceptor {
 
     private final ByteString own;
-    private final Ballot ballot;
+    private final VoteGuard voteGuard;
 
-    OwnMail(String peerId, Ballot ballot) {
+    RequestFilter(String peerId, VoteGuard voteGuard) {
         own = ByteString.copyFromUtf8(peerId);
-        this.ballot = ballot;
+        this.voteGuard = voteGuard;
     }
 
     @Override
@@ -55,7 +55,7 @@ final class OwnMail implements GrpcServices.Customizer, ServerInterceptor {
                 }
                 var why = isForAnother(message)
                         ? Optional.of("another voter is at this address: " + own.toStringUtf8())
-                        : forged(message, sender).or(() -> ballot.refusal(message));
+                        : forged(message, sender).or(() -> voteGuard.refusal(message));
                 if (why.isPresent()) {
                     refused = true;
                     call.close(Status.FAILED_PRECONDITION.withDescription(why.get()), new Metadata());

@@ -11,13 +11,13 @@ import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.VoterMarker;
 
-class WhereaboutsTest {
+class PeerAddressesTest {
 
     private static final NodeName N2 = new NodeName("n2");
     private static final NodeName N3 = new NodeName("n3");
     private static final HostPort PLACE = new HostPort("10.0.0.3", 7480);
 
-    private final Whereabouts whereabouts = new Whereabouts(Map.of(N3, PLACE));
+    private final PeerAddresses peerAddresses = new PeerAddresses(Map.of(N3, PLACE));
 
     private static RaftPeer peer(NodeName node, HostPort at) {
         return RaftPeer.newBuilder().setId(VoterMarker.peerId(new UUID(1, 2), node, 1))
@@ -27,18 +27,18 @@ class WhereaboutsTest {
 
     @Test
     void theSettingsCountUntilTheLogKnows() {
-        assertThat(whereabouts.at(PLACE)).containsExactly(N3);
+        assertThat(peerAddresses.at(PLACE)).containsExactly(N3);
 
-        whereabouts.knownBy(() -> List.of(peer(N2, PLACE)));
+        peerAddresses.knownBy(() -> List.of(peer(N2, PLACE)));
 
-        assertThat(whereabouts.at(PLACE)).containsExactly(N2);
+        assertThat(peerAddresses.at(PLACE)).containsExactly(N2);
     }
 
     /** The log has peers, and does not have the one yet that is being taken in at the former one's place. */
     @Test
     void whoeverComesWhereAVoterWasIsNotTakenForIt() {
-        whereabouts.knownBy(() -> List.of(peer(N2, new HostPort("10.0.0.2", 7480))));
+        peerAddresses.knownBy(() -> List.of(peer(N2, new HostPort("10.0.0.2", 7480))));
 
-        assertThat(whereabouts.at(PLACE)).isEmpty();
+        assertThat(peerAddresses.at(PLACE)).isEmpty();
     }
 }

@@ -15,13 +15,13 @@ import org.quorate.agent.check.Finding;
 import org.quorate.membership.HostPort;
 
 /** One running attempt of a check. On timeout its sockets and files are closed, which ends it. */
-final class Look implements Closeable {
+final class CheckAttempt implements Closeable {
 
     private final Duration timeout;
     private final List<Closeable> open = new ArrayList<>();
     private boolean isOver;
 
-    Look(Duration timeout) {
+    CheckAttempt(Duration timeout) {
         this.timeout = timeout;
     }
 

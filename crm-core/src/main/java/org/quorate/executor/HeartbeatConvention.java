@@ -11,12 +11,12 @@ import org.quorate.agent.ExitCode;
  * The calling convention of Heartbeat 1 scripts. Parameters come before the action. The text printed by
  * {@code status} says whether the resource runs; its exit code means nothing.
  */
-final class HeartbeatWords {
+final class HeartbeatConvention {
 
     /** Parameters are named by their position, from 1. */
     static final int MOST_PARAMETERS = 20;
 
-    private HeartbeatWords() {}
+    private HeartbeatConvention() {}
 
     /** The arguments before the action. Gaps become empty arguments. */
     static List<String> places(Map<String, String> parameters) {
@@ -35,7 +35,7 @@ final class HeartbeatWords {
 
     static ExitCode meaning(AgentAction action, int status, String output) {
         if (action != AgentAction.MONITOR) {
-            return LsbWords.meaning(action, status);
+            return LsbConvention.meaning(action, status);
         }
         var said = output.toLowerCase(Locale.ROOT);
         boolean isStopped = said.contains("not running") || said.contains("stopped");

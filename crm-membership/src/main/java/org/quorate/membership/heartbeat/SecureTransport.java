@@ -16,7 +16,7 @@ import org.quorate.membership.lease.Message;
  * addressed to this life, and not a replay. Problems that an operator must fix are reported as notices. Only
  * the heartbeat thread uses this.
  */
-final class Postman {
+final class SecureTransport {
 
     static final int EVERY_LINK = -1;
 
@@ -31,31 +31,31 @@ final class Postman {
     private final Peers peers;
     private final Wire wire;
     private final Notices notices;
-    private final Recollection recollection;
-    private final Namesakes namesakes;
+    private final ReplicaProgress progress;
+    private final DuplicateNames duplicateNames;
     private final long life;
     private final ByteBuffer outgoing = ByteBuffer.allocate(Wire.LONGEST);
     private long sequence;
     private long nextObjectionAt = Long.MIN_VALUE;
 
     /** A verified message. */
-    record Letter(NodeName from, Message message, Recall recall) {}
+    record Verified(NodeName from, Message message, ReplicaTrailer trailer) {}
 
-    Postman(HeartbeatSettings settings, Links links, Heartbeats.Ports ports, SecureRandom random) {
+    SecureTransport(HeartbeatSettings settings, Links links, Heartbeats.Ports ports, SecureRandom random) {
         this.settings = settings;
         this.links = links;
         this.wallClock = ports.wallClock();
-        this.recollection = ports.recollection();
+        this.progress = ports.progress();
         this.life = random.nextLong() | 1;
         this.peers = new Peers(settings.self(), links.count(),
                 () -> new Session(life, links.count(), random::nextLong));
         this.wire = new Wire(settings.clusterKey(), settings.cluster());
         this.notices = new Notices(ports.listener());
-        this.namesakes = new Namesakes(settings.self());
+        this.duplicateNames = new DuplicateNames(settings.self());
     }
 
-    Namesakes namesakes() {
-        return namesakes;
+    DuplicateNames duplicateNames() {
+        return duplicateNames;
     }
 
     /** Replaces the peers. */
@@ -64,7 +64,7 @@ final class Postman {
     }
 
     void send(NodeName to, Message message, int link) {
-        var content = new Frame.Core(message, recollection.under(message, to));
+        var content = new Frame.Core(message, progress.under(message, to));
         peers.named(to).ifPresent(peer -> send(peer, peer.session().life(), content, link));
     }
 
@@ -84,7 +84,7 @@ final class Postman {
         links.send(link, address, outgoing);
     }
 
-    Optional<Letter> open(int link, SocketAddress source, ByteBuffer datagram, long now) {
+    Optional<Verified> open(int link, SocketAddress source, ByteBuffer datagram, long now) {
         return switch (wire.read(datagram)) {
             case Wire.Foreign() -> Optional.empty();
             case Wire.WrongKey() -> {
@@ -98,9 +98,9 @@ final class Postman {
         };
     }
 
-    private Optional<Letter> open(int link, SocketAddress source, Frame frame, long now) {
+    private Optional<Verified> open(int link, SocketAddress source, Frame frame, long now) {
         if (frame.from().equals(settings.self()) && frame.life() != life) {
-            objectToNamesake(link, source, frame, now);
+            objectToDuplicateName(link, source, frame, now);
             return Optional.empty();
         }
         var known = peers.named(frame.from());
@@ -110,7 +110,7 @@ final class Postman {
         var peer = known.get();
         if (!peer.addresses().get(link).equals(source)) {
             if (frame.life() != peer.session().life()) {
-                namesakes.heard(frame.from(), now);
+                duplicateNames.heard(frame.from(), now);
             }
             objectToPlace(link, source, frame, now);
             return Optional.empty();
@@ -121,18 +121,18 @@ final class Postman {
         }
         if (frame.content() instanceof Frame.Objection(var text) && forThisLife) {
             notices.tell("objection " + frame.from(), "node " + frame.from() + " says: " + text, now);
-            namesakes.objected(frame.from(), text, now);
+            duplicateNames.objected(frame.from(), text, now);
         }
         return admit(link, peer, frame, now);
     }
 
-    private Optional<Letter> admit(int link, Peers.Peer peer, Frame frame, long now) {
+    private Optional<Verified> admit(int link, Peers.Peer peer, Frame frame, long now) {
         switch (peer.session().admit(frame, now)) {
             case Session.Accepted() -> {
-                namesakes.accepted();
+                duplicateNames.accepted();
                 compareClocks(frame, now);
-                return frame.content() instanceof Frame.Core(var message, var recall)
-                        ? Optional.of(new Letter(frame.from(), message, recall))
+                return frame.content() instanceof Frame.Core(var message, var trailer)
+                        ? Optional.of(new Verified(frame.from(), message, trailer))
                         : Optional.empty();
             }
             case Session.Dropped() -> {
@@ -169,7 +169,7 @@ final class Postman {
     }
 
     /** Reports that another process sends under this node's name. */
-    private void objectToNamesake(int link, SocketAddress source, Frame frame, long now) {
+    private void objectToDuplicateName(int link, SocketAddress source, Frame frame, long now) {
         notices.tell("namesake", "another node runs under this node's name " + settings.self() + " at "
                 + Peers.text(source) + ": two nodes with one name", now);
         if (now < nextObjectionAt) {

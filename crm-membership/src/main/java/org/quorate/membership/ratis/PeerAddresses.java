@@ -13,12 +13,12 @@ import org.quorate.membership.setup.VoterMarker;
 /**
  * Maps log addresses to nodes. Uses the log's configuration, or the settings until that exists. Thread-safe.
  */
-final class Whereabouts {
+final class PeerAddresses {
 
     private final Map<NodeName, HostPort> atSetUp;
     private volatile Supplier<Collection<RaftPeer>> known = java.util.List::of;
 
-    Whereabouts(Map<NodeName, HostPort> atSetUp) {
+    PeerAddresses(Map<NodeName, HostPort> atSetUp) {
         this.atSetUp = atSetUp;
     }
 

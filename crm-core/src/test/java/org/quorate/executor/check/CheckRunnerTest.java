@@ -38,14 +38,14 @@ import org.quorate.agent.check.CheckSettings;
 import org.quorate.agent.check.Finding;
 
 /** Looks at real servers on loopback, and at files and processes of the test. */
-class LooksTest {
+class CheckRunnerTest {
 
     private static final Finding PASSED = new Finding.Passed();
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
     /** Enough for a busy machine. */
     private static final String PATIENT = "20s";
 
-    private final Looks looks = new Looks();
+    private final CheckRunner checkRunner = new CheckRunner();
     private final List<Closeable> open = new ArrayList<>();
 
     /** What one serves a client. */
@@ -69,7 +69,7 @@ class LooksTest {
         }
         return switch (CheckSettings.read("c", parameters)) {
             case CheckSettings.Read.Settings(var settings) ->
-                looks.look("c", settings.subject(), settings.timeout(), () -> false);
+                checkRunner.look("c", settings.subject(), settings.timeout(), () -> false);
             case CheckSettings.Read.Wrong(var problems) -> throw new AssertionError(problems);
         };
     }
@@ -327,7 +327,7 @@ class LooksTest {
         assertThat(why(look("http", "http://" + endless, "digest=00000000000000000000000000000000")))
                 .isEqualTo("the page is longer than 16 MiB");
         assertThat(why(look("smtp", endless))).contains("answers 'HTTP/1.1 200 OK'");
-        assertThat(why(looks.look("c", new org.quorate.agent.check.Subject.Tcp(
+        assertThat(why(checkRunner.look("c", new org.quorate.agent.check.Subject.Tcp(
                 org.quorate.membership.HostPort.parse("127.0.0.1:1")), Duration.ofSeconds(20), () -> true)))
                 .as("nobody waits").isNotEmpty();
     }

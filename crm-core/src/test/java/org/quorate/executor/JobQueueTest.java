@@ -6,18 +6,18 @@ import static org.awaitility.Awaitility.await;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.quorate.executor.Turns.Kind;
+import org.quorate.executor.JobQueue.Kind;
 
-class TurnsTest {
+class JobQueueTest {
 
-    private final Turns turns = new Turns(2);
+    private final JobQueue queue = new JobQueue(2);
     private final CountDownLatch end = new CountDownLatch(1);
     private final AtomicInteger begun = new AtomicInteger();
     private final AtomicInteger ended = new AtomicInteger();
 
     private void submit(int jobs) {
         for (int job = 0; job < jobs; job++) {
-            turns.submit(Kind.OPERATION, "r" + job, () -> {
+            queue.submit(Kind.OPERATION, "r" + job, () -> {
                 begun.incrementAndGet();
                 try {
                     end.await();
@@ -34,7 +34,7 @@ class TurnsTest {
         submit(8);
         await().until(() -> begun.get() == 2);
 
-        turns.allow(5);
+        queue.allow(5);
 
         await().until(() -> begun.get() == 5);
         end.countDown();
@@ -45,10 +45,10 @@ class TurnsTest {
     void fewerRunOnceOthersHaveEnded() {
         var most = new AtomicInteger();
         var now = new AtomicInteger();
-        turns.allow(1);
+        queue.allow(1);
 
         for (int job = 0; job < 20; job++) {
-            turns.submit(Kind.OPERATION, "r" + job, () -> {
+            queue.submit(Kind.OPERATION, "r" + job, () -> {
                 most.accumulateAndGet(now.incrementAndGet(), Math::max);
                 now.decrementAndGet();
                 ended.incrementAndGet();

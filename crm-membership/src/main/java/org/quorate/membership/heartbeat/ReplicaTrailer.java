@@ -10,16 +10,18 @@ import java.nio.ByteBuffer;
  * @param yourNumber the receiver's newest replica that the sender has heard of; 0 for none
  * @param yourIndex the highest index that this replica had applied; -1 for none
  */
-record Recall(int number, int yourNumber, long yourIndex) {
+record ReplicaTrailer(int number, int yourNumber, long yourIndex) {
 
-    static final Recall NONE = new Recall(0, 0, -1);
+    static final ReplicaTrailer NONE = new ReplicaTrailer(0, 0, -1);
     static final int BYTES = 2 * Integer.BYTES + Long.BYTES;
 
     void write(ByteBuffer to) {
         to.putInt(number).putInt(yourNumber).putLong(yourIndex);
     }
 
-    static Recall read(ByteBuffer from) {
-        return from.remaining() < BYTES ? NONE : new Recall(from.getInt(), from.getInt(), from.getLong());
+    static ReplicaTrailer read(ByteBuffer from) {
+        return from.remaining() < BYTES
+                ? NONE
+                : new ReplicaTrailer(from.getInt(), from.getInt(), from.getLong());
     }
 }

@@ -14,7 +14,7 @@ import org.quorate.membership.NodeName;
  * Other nodes talk to the one at the configured address. The log knows only names, so it must be told to
  * ignore the other one. Only the heartbeat thread uses this, except for {@link #isClaimedTwice}.
  */
-final class Namesakes {
+final class DuplicateNames {
 
     private final NodeName self;
     /** When each name was last used by a process other than the node at its configured address. */
@@ -24,7 +24,7 @@ final class Namesakes {
     private String objection = "";
     private boolean isAccepted;
 
-    Namesakes(NodeName self) {
+    DuplicateNames(NodeName self) {
         this.self = self;
     }
 

@@ -13,7 +13,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.model.AgentName;
 
 /** The calling convention of Nagios-compatible plugins (Monitoring Plugins Development Guidelines). */
-final class PluginWords {
+final class NagiosConvention {
 
     private static final Pattern OPTION = Pattern
             .compile("\\s+(?:-\\w,?\\s+)?--([A-Za-z][\\w-]*)(?:\\[?[= ]([^\\s\\]]+)]?)?\\s*");
@@ -23,7 +23,7 @@ final class PluginWords {
                     action.equals("monitor") ? Duration.ofSeconds(10) : Duration.ZERO, 0, ""))
             .toList();
 
-    private PluginWords() {}
+    private NagiosConvention() {}
 
     /** A one-letter name becomes a short option followed by its value. An empty value makes a flag. */
     static List<String> arguments(Map<String, String> parameters) {

@@ -13,15 +13,15 @@ import org.slf4j.LoggerFactory;
  * Manages the folder of output files. A service may keep writing to one after its agent has exited. Such
  * files are truncated, and removed once they have no writer, even if an earlier life created them.
  */
-final class LeftOutput {
+final class OutputFolder {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeftOutput.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OutputFolder.class);
 
     private final Path folder;
     private final Set<Path> inUse = ConcurrentHashMap.newKeySet();
     private final AtomicLong number = new AtomicLong(ProcessHandle.current().pid() << 32);
 
-    LeftOutput(Path folder) {
+    OutputFolder(Path folder) {
         this.folder = folder;
     }
 

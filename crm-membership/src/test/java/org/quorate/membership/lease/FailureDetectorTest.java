@@ -16,7 +16,7 @@ import org.quorate.membership.Owner;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standing;
 
-class LookoutTest {
+class FailureDetectorTest {
 
     private static Scene leadingY() {
         var y = Scene.settled(Y);

@@ -27,11 +27,11 @@ import org.slf4j.LoggerFactory;
  * acknowledged writes. The file {@code replicas} beside the log is written within a second, outside the
  * heartbeat thread and without fsync. It may be behind, but never ahead.
  */
-public final class Recollection {
+public final class ReplicaProgress {
 
     static final String FILE = "replicas";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Recollection.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaProgress.class);
     private static final long WRITE_EVERY = 1_000_000_000L;
     private static final long LONGEST = 1 << 16;
     private static final Pattern LINE = Pattern.compile("(\\S{1,64}) (\\d{1,9}) (\\d{1,18})");
@@ -39,16 +39,16 @@ public final class Recollection {
     private final Path file;
     private final int number;
     private final Map<NodeName, Replica> others = new ConcurrentHashMap<>();
-    private final Set<NodeName> vouchers = ConcurrentHashMap.newKeySet();
+    private final Set<NodeName> confirmedBy = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean writing = new AtomicBoolean();
     private volatile long reach;
     private volatile boolean changed;
-    private volatile Optional<String> accusation = Optional.empty();
+    private volatile Optional<String> staleReason = Optional.empty();
     private long writeAt = Long.MIN_VALUE;
 
     private record Replica(int number, long applied) {}
 
-    private Recollection(Path file, int number, long reach) {
+    private ReplicaProgress(Path file, int number, long reach) {
         this.file = file;
         this.number = number;
         this.reach = reach;
@@ -60,10 +60,10 @@ public final class Recollection {
      * @param number the number of this node's replica
      * @param reach the index of the last entry of its log on disk
      */
-    public static Recollection open(Path dataFolder, int number, long reach) {
-        var recollection = new Recollection(dataFolder.resolve(FILE), number, reach);
-        recollection.read();
-        return recollection;
+    public static ReplicaProgress open(Path dataFolder, int number, long reach) {
+        var progress = new ReplicaProgress(dataFolder.resolve(FILE), number, reach);
+        progress.read();
+        return progress;
     }
 
     private void read() {
@@ -81,19 +81,20 @@ public final class Recollection {
         } catch (NoSuchFileException e) {
             LOG.debug("no applied indexes of other replicas are saved yet");
         } catch (IOException e) {
-            LOG.warn("cannot read the applied indexes of other replicas: file={} why=\"{}\"", file, e.getMessage());
+            LOG.warn("cannot read the applied indexes of other replicas: file={} why=\"{}\"", file,
+                    e.getMessage());
         }
     }
 
     /** The trailer for an outgoing message. */
-    Recall under(Message message, NodeName to) {
+    ReplicaTrailer under(Message message, NodeName to) {
         if (message instanceof Message.Renew renew) {
             reach = Math.max(reach, renew.appliedIndex());
         }
         var known = others.get(to);
         return known == null
-                ? new Recall(number, 0, -1)
-                : new Recall(number, known.number(), known.applied());
+                ? new ReplicaTrailer(number, 0, -1)
+                : new ReplicaTrailer(number, known.number(), known.applied());
     }
 
     /**
@@ -101,30 +102,31 @@ public final class Recollection {
      *
      * @return the evidence that this node's replica is stale, only the first time that there is any
      */
-    Optional<String> heard(NodeName from, Message message, Recall recall) {
-        if (message instanceof Message.Renew renew && recall.number() > 0) {
-            remember(from, new Replica(recall.number(), renew.appliedIndex()));
+    Optional<String> heard(NodeName from, Message message, ReplicaTrailer trailer) {
+        if (message instanceof Message.Renew renew && trailer.number() > 0) {
+            remember(from, new Replica(trailer.number(), renew.appliedIndex()));
         }
-        if (recall.yourNumber() > number) {
-            return accuse("node " + from + " remembers voter " + recall.yourNumber()
+        if (trailer.yourNumber() > number) {
+            return markStale("node " + from + " remembers voter " + trailer.yourNumber()
                     + " of this node, and this is the folder of voter " + number);
         }
-        if (recall.yourNumber() == number && recall.yourIndex() > reach) {
-            return accuse("node " + from + " remembers that this node had entries up to " + recall.yourIndex()
+        if (trailer.yourNumber() == number && trailer.yourIndex() > reach) {
+            return markStale("node " + from + " remembers that this node had entries up to "
+                    + trailer.yourIndex()
                     + " of the log, and " + (reach < 0 ? "it has none" : "it has none after " + reach));
         }
         if (message instanceof Message.Answer) {
-            vouchers.add(from);
+            confirmedBy.add(from);
         }
         return Optional.empty();
     }
 
-    private Optional<String> accuse(String why) {
-        if (accusation.isPresent()) {
+    private Optional<String> markStale(String why) {
+        if (staleReason.isPresent()) {
             return Optional.empty();
         }
-        accusation = Optional.of(why);
-        return accusation;
+        staleReason = Optional.of(why);
+        return staleReason;
     }
 
     private void remember(NodeName node, Replica now) {
@@ -141,13 +143,13 @@ public final class Recollection {
     }
 
     /** The evidence that this node's replica is stale, if any. */
-    public Optional<String> accusation() {
-        return accusation;
+    public Optional<String> staleReason() {
+        return staleReason;
     }
 
     /** The nodes that have answered and remember no entry that this node lacks. */
-    Set<NodeName> vouchers() {
-        return accusation.isPresent() ? Set.of() : vouchers;
+    Set<NodeName> confirmedBy() {
+        return staleReason.isPresent() ? Set.of() : confirmedBy;
     }
 
     /** The highest applied index that a node's replica has reported, or -1. */
@@ -187,7 +189,8 @@ public final class Recollection {
             Files.writeString(successor, text, StandardCharsets.US_ASCII);
             Files.move(successor, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            LOG.warn("cannot save the applied indexes of other replicas: file={} why=\"{}\"", file, e.getMessage());
+            LOG.warn("cannot save the applied indexes of other replicas: file={} why=\"{}\"", file,
+                    e.getMessage());
         }
     }
 }

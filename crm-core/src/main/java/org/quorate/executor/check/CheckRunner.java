@@ -15,10 +15,10 @@ import org.quorate.agent.check.Subject;
 import org.quorate.model.Durations;
 
 /** Runs check attempts, each on its own thread and with a timeout. Thread-safe. */
-public final class Looks {
+public final class CheckRunner {
 
     /** How often cancellation is polled. */
-    private static final Duration HEED = Duration.ofMillis(20);
+    private static final Duration CANCEL_POLL = Duration.ofMillis(20);
 
     private final Processes processes = new Processes();
     /** The unfinished attempt of each check. It may already have been abandoned. */
@@ -37,7 +37,7 @@ public final class Looks {
         if (earlier != null && await(earlier, end, cancelled).isEmpty()) {
             return new Finding.Failed("an earlier look hangs");
         }
-        try (var look = new Look(timeout)) {
+        try (var look = new CheckAttempt(timeout)) {
             var task = new FutureTask<>(() -> seen(subject, look));
             open.put(who, task);
             var thread = maySleepInKernel(subject) ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
@@ -55,7 +55,7 @@ public final class Looks {
         for (long left = end - System.nanoTime(); left > 0 && !cancelled.getAsBoolean(); left = end
                 - System.nanoTime()) {
             try {
-                return Optional.of(task.get(Math.min(left, HEED.toNanos()), TimeUnit.NANOSECONDS));
+                return Optional.of(task.get(Math.min(left, CANCEL_POLL.toNanos()), TimeUnit.NANOSECONDS));
             } catch (TimeoutException e) {
                 // Keep waiting until the deadline.
             } catch (ExecutionException e) {
@@ -89,7 +89,7 @@ public final class Looks {
         return !host.contains(":") && !host.matches("[0-9.]+");
     }
 
-    private Finding seen(Subject subject, Look look) throws IOException {
+    private Finding seen(Subject subject, CheckAttempt look) throws IOException {
         return switch (subject) {
             case Subject.Tcp(var server) -> Servers.tcp(server, look);
             case Subject.Http http -> WebServer.look(http, look);
@@ -98,9 +98,10 @@ public final class Looks {
             case Subject.Udp udp -> Servers.udp(udp, look);
             case Subject.Ping(var host) -> Servers.ping(host, look);
             case Subject.Program program -> processes.look(program);
-            case Subject.File(var path) -> LocalThings.file(path, look);
-            case Subject.Interface(var name) -> LocalThings.networkInterface(name);
-            case Subject.Script _ -> throw new IllegalArgumentException("a script check must be run as a command");
+            case Subject.File(var path) -> LocalTargets.file(path, look);
+            case Subject.Interface(var name) -> LocalTargets.networkInterface(name);
+            case Subject.Script _ ->
+                throw new IllegalArgumentException("a script check must be run as a command");
         };
     }
 }

@@ -14,7 +14,7 @@ import org.quorate.agent.check.CheckSettings;
  * Monitors and checks have their own limits, so they delay no start if they hang. Each job runs on a virtual
  * thread. Thread-safe.
  */
-final class Turns {
+final class JobQueue {
 
     /** The capacity of the queue. */
     static final int LONGEST = 4096;
@@ -41,7 +41,7 @@ final class Turns {
     private final Set<String> busy = new HashSet<>();
     private final Map<Kind, Integer> running = new EnumMap<>(Kind.class);
 
-    Turns(int parallel) {
+    JobQueue(int parallel) {
         this.parallel = parallel;
     }
 
@@ -83,17 +83,17 @@ final class Turns {
         return kind == Kind.CHECK ? MOST_CHECKS : parallel;
     }
 
-    private void perform(Waiting turn) {
+    private void perform(Waiting waiting) {
         try {
-            turn.job().run();
+            waiting.job().run();
         } finally {
-            end(turn);
+            end(waiting);
         }
     }
 
-    private synchronized void end(Waiting turn) {
-        busy.remove(turn.resource());
-        running.merge(turn.kind(), -1, Integer::sum);
+    private synchronized void end(Waiting waiting) {
+        busy.remove(waiting.resource());
+        running.merge(waiting.kind(), -1, Integer::sum);
         startWhatMay();
     }
 }

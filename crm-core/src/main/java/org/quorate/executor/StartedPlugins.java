@@ -13,14 +13,14 @@ import org.quorate.agent.ExitCode;
  * Implements start and stop for Nagios plugins, which can only check. Start waits until the plugin succeeds.
  * A file marks the resource as running until its stop, so probes work even after a daemon restart.
  */
-final class StartedChecks {
+final class StartedPlugins {
 
     /** The pause between two attempts of a start. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Path folder;
 
-    StartedChecks(Path folder) {
+    StartedPlugins(Path folder) {
         this.folder = folder;
     }
 

@@ -9,15 +9,15 @@ import java.util.regex.Pattern;
 import org.quorate.agent.check.Finding;
 
 /** Files and network interfaces of this node. */
-final class LocalThings {
+final class LocalTargets {
 
     private static final int LONGEST = 64;
     private static final Pattern NUMBER = Pattern.compile("\\s*(-?\\d{1,9})(\\s.*)?", Pattern.DOTALL);
 
-    private LocalThings() {}
+    private LocalTargets() {}
 
     /** The number at the beginning of the file; an empty file has none, and counts as 0. */
-    static Finding file(String path, Look look) throws IOException {
+    static Finding file(String path, CheckAttempt look) throws IOException {
         try (var file = look.opened(new FileInputStream(path))) {
             var text = new String(file.readNBytes(LONGEST), StandardCharsets.UTF_8);
             var number = NUMBER.matcher(text);

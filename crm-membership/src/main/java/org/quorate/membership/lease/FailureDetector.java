@@ -16,33 +16,35 @@ import org.quorate.membership.Owner;
  * @param lastInquiry the id of the newest inquiry
  * @param gaveUpAt when this node last gave up leadership, or {@link Majority#NONE}
  */
-record Lookout(Leadership leadership, long since, SortedMap<Owner, Long> watchedSince,
+record FailureDetector(Leadership leadership, long since, SortedMap<Owner, Long> watchedSince,
         SortedMap<Owner, SilenceInquiry> inquiries, SortedMap<Owner, Stall> stalls, long lastInquiry,
         long gaveUpAt) {
 
     record Stall(long appliedIndex, long since) {}
 
-    static Lookout startedAt(long now) {
-        return new Lookout(new Leadership.NoLeader(), now, Sorted.empty(), Sorted.empty(), Sorted.empty(), 0,
+    static FailureDetector startedAt(long now) {
+        return new FailureDetector(new Leadership.NoLeader(), now, Sorted.empty(), Sorted.empty(),
+                Sorted.empty(), 0,
                 Majority.NONE);
     }
 
-    Lookout led(Leadership next, long now) {
+    FailureDetector led(Leadership next, long now) {
         return next.equals(leadership)
                 ? this
-                : new Lookout(next, now, watchedSince, Sorted.empty(), Sorted.empty(), lastInquiry,
+                : new FailureDetector(next, now, watchedSince, Sorted.empty(), Sorted.empty(), lastInquiry,
                         Majority.NONE);
     }
 
     /** Records when the log was opened. The leader cannot be known before that. */
-    Lookout openedAt(long now) {
-        return new Lookout(leadership, now, watchedSince, inquiries, stalls, lastInquiry, gaveUpAt);
+    FailureDetector openedAt(long now) {
+        return new FailureDetector(leadership, now, watchedSince, inquiries, stalls, lastInquiry, gaveUpAt);
     }
 
-    Lookout watching(SortedSet<Owner> members, long now) {
+    FailureDetector watching(SortedSet<Owner> members, long now) {
         var known = new TreeMap<Owner, Long>();
         members.forEach(member -> known.put(member, watchedSince.getOrDefault(member, now)));
-        return new Lookout(leadership, since, Collections.unmodifiableSortedMap(known), inquiries, stalls,
+        return new FailureDetector(leadership, since, Collections.unmodifiableSortedMap(known), inquiries,
+                stalls,
                 lastInquiry, gaveUpAt);
     }
 
@@ -51,22 +53,23 @@ record Lookout(Leadership leadership, long since, SortedMap<Owner, Long> watched
         return watchedSince.getOrDefault(about, Majority.NONE);
     }
 
-    Lookout with(SilenceInquiry inquiry) {
-        return new Lookout(leadership, since, watchedSince, Sorted.with(inquiries, inquiry.about(), inquiry),
+    FailureDetector with(SilenceInquiry inquiry) {
+        return new FailureDetector(leadership, since, watchedSince,
+                Sorted.with(inquiries, inquiry.about(), inquiry),
                 stalls, Math.max(lastInquiry, inquiry.id()), gaveUpAt);
     }
 
-    Lookout withoutInquiry(Owner about) {
-        return new Lookout(leadership, since, watchedSince, Sorted.without(inquiries, about), stalls,
+    FailureDetector withoutInquiry(Owner about) {
+        return new FailureDetector(leadership, since, watchedSince, Sorted.without(inquiries, about), stalls,
                 lastInquiry,
                 gaveUpAt);
     }
 
-    Lookout with(SortedMap<Owner, Stall> next) {
-        return new Lookout(leadership, since, watchedSince, inquiries, next, lastInquiry, gaveUpAt);
+    FailureDetector with(SortedMap<Owner, Stall> next) {
+        return new FailureDetector(leadership, since, watchedSince, inquiries, next, lastInquiry, gaveUpAt);
     }
 
-    Lookout gaveUp(long at) {
-        return new Lookout(leadership, since, watchedSince, inquiries, stalls, lastInquiry, at);
+    FailureDetector gaveUp(long at) {
+        return new FailureDetector(leadership, since, watchedSince, inquiries, stalls, lastInquiry, at);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.VoterMarker;
 
-class OwnMailTest {
+class RequestFilterTest {
 
     private static final RequestVoteRequestProto FROM_N2 = RequestVoteRequestProto.newBuilder()
             .setServerRequest(RaftRpcRequestProto.newBuilder().setRequestorId(ByteString.copyFromUtf8(
@@ -20,9 +20,9 @@ class OwnMailTest {
 
     @Test
     void aCertificateVouchesForTheNodeThatItNamesAlone() {
-        assertThat(OwnMail.forged(FROM_N2, Optional.of("n2"))).isEmpty();
-        assertThat(OwnMail.forged(FROM_N2, Optional.of("n1"))).hasValue("node n1 speaks as n2");
-        assertThat(OwnMail.forged(FROM_N2, Optional.empty())).isEmpty();
-        assertThat(OwnMail.forged("what a client sends", Optional.of("n1"))).isEmpty();
+        assertThat(RequestFilter.forged(FROM_N2, Optional.of("n2"))).isEmpty();
+        assertThat(RequestFilter.forged(FROM_N2, Optional.of("n1"))).hasValue("node n1 speaks as n2");
+        assertThat(RequestFilter.forged(FROM_N2, Optional.empty())).isEmpty();
+        assertThat(RequestFilter.forged("what a client sends", Optional.of("n1"))).isEmpty();
     }
 }

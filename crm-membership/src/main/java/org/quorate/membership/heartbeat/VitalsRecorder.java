@@ -14,7 +14,7 @@ import org.quorate.membership.Urgency;
 import org.quorate.membership.Vitals;
 
 /** Collects the {@link Vitals}. Only the heartbeat thread writes; any thread may read. */
-final class Pulse {
+final class VitalsRecorder {
 
     private static final long NOT_HELD = Long.MIN_VALUE;
 
@@ -30,7 +30,7 @@ final class Pulse {
 
     private record Heard(long at, RecentWorst gap) {}
 
-    Pulse(long now) {
+    VitalsRecorder(long now) {
         lateness = new RecentWorst(now);
         leaseUsed = new RecentWorst(now);
     }

@@ -5,9 +5,9 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
 
 /** Maps OCF actions and exit codes to those of init scripts (LSB core 5.0, "Init Script Actions"). */
-final class LsbWords {
+final class LsbConvention {
 
-    private LsbWords() {}
+    private LsbConvention() {}
 
     static Optional<String> word(AgentAction action) {
         return switch (action) {

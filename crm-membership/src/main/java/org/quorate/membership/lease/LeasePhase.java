@@ -1,0 +1,88 @@
+package org.quorate.membership.lease;
+
+import org.quorate.membership.Incarnation;
+import org.quorate.membership.Lease;
+import org.quorate.membership.MembershipEvent;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.Owner;
+import org.quorate.membership.Standing;
+import org.quorate.membership.Standings;
+
+/** The part of a step that asks for the lease, holds it and ends it. */
+final class LeasePhase {
+
+    private LeasePhase() {}
+
+    static void renew(HeartbeatStep step) {
+        step.nextRenewAt = step.now + step.period();
+        var hearing = step.contact.hearing(step.self, step.standings(), step.timings().lease(), step.now);
+        step.sendToVoters(new Message.Renew(step.holder.holding().mine(), step.now, step.applied.index(),
+                hearing));
+    }
+
+    static void take(HeartbeatStep step, NodeName voter, Message.Answer answer) {
+        step.contact = step.contact.answered(voter, answer, step.now);
+        if (answer.sentAt() <= step.now) {
+            step.holder = step.holder.with(step.holder.holding().answered(voter, answer, step.standings()));
+        }
+    }
+
+    static void take(HeartbeatStep step, Incarnation mine) {
+        if (mine.equals(step.holder.holding().mine())) {
+            return;
+        }
+        if (step.holder.isHeld()) {
+            step.tell(new MembershipEvent.LeaseEnded(step.holder.holding().mine(),
+                    "this node took incarnation " + mine));
+        }
+        step.holder = Holder.of(LeaseHolding.of(mine));
+        step.nextRenewAt = step.now;
+    }
+
+    /**
+     * Applies new standings. The node renews at once if it has just become a member or the timings have
+     * changed. On the old schedule it might renew only after the new failure detection has expired. If the
+     * log declares the node lost, that takes effect without a voter's answer.
+     */
+    static void take(HeartbeatStep step, Standings standings) {
+        var me = new Owner(step.self, step.holder.holding().mine());
+        var before = step.standings().of(me);
+        var list = step.standings().list();
+        var timings = step.timings();
+        step.applied = step.applied.with(standings);
+        step.holder = step.holder.under(list, step.standings().list());
+        step.takeovers = TakeoverPhase.under(step, list);
+        if (step.standings().of(me) == Standing.LOST && !me.incarnation().equals(Incarnation.NONE)) {
+            step.holder = step.holder.with(step.holder.holding().lost());
+        }
+        boolean joined = before != Standing.MEMBER && step.standings().of(me) == Standing.MEMBER;
+        if (joined || !step.timings().equals(timings)) {
+            step.nextRenewAt = step.now;
+        }
+    }
+
+    /** Reports changes of the lease since the last report. */
+    static void settle(HeartbeatStep step) {
+        var holder = step.holder;
+        var holding = holder.holding();
+        var lease = step.timings().lease();
+        long until = holder.until(step.standings(), lease);
+        boolean held = until != Lease.NONE && step.now < until;
+        if (held && until != holder.toldUntil()) {
+            step.tell(new MembershipEvent.LeaseHeld(holding.mine(), until, lease));
+        } else if (!held && holder.isHeld()) {
+            step.tell(new MembershipEvent.LeaseEnded(holding.mine(), holding.isLost()
+                    ? "a voter says that this node was declared lost"
+                    : "no majority of voters has confirmed this node for "
+                            + lease.toMillis() + " ms"));
+        }
+        if (holding.isLost() && !holder.toldLost()) {
+            step.tell(new MembershipEvent.DeclaredLost(holding.mine()));
+        }
+        step.holder = held ? holder.told(until, lease) : holder.toldOver();
+        if (held) {
+            step.wakeBy(until);
+        }
+        step.wakeBy(step.nextRenewAt);
+    }
+}

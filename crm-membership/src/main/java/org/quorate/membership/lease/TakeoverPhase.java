@@ -1,0 +1,77 @@
+package org.quorate.membership.lease;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.membership.MembershipEvent;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.TakeoverQuestion;
+import org.quorate.membership.VoterList;
+
+/** The part of a step that finds out whether a role with other possible owners may be started here. */
+final class TakeoverPhase {
+
+    /** More open questions than any cluster has resources. */
+    static final int MOST_OPEN = 1024;
+
+    private TakeoverPhase() {}
+
+    static void open(HeartbeatStep step, TakeoverQuestion question) {
+        if (step.takeovers.size() >= MOST_OPEN) {
+            step.tell(new MembershipEvent.Notice("takeover question " + question.id() + " was dropped: "
+                    + MOST_OPEN + " are open"));
+            return;
+        }
+        step.takeovers = Sorted.with(step.takeovers, question.id(), Takeover.of(question, step.now));
+    }
+
+    static void take(HeartbeatStep step, NodeName voter, Message.TakeoverTell tell) {
+        var takeover = step.takeovers.get(tell.question());
+        if (takeover != null) {
+            step.takeovers = Sorted.with(step.takeovers, tell.question(),
+                    takeover.told(voter, tell, step.standings(), step.now));
+        }
+    }
+
+    /** The open questions after a change of the voters. */
+    static SortedMap<Long, Takeover> under(HeartbeatStep step, VoterList before) {
+        var now = step.standings().list();
+        if (now.version() == before.version()) {
+            return step.takeovers;
+        }
+        var changed = new TreeMap<>(step.takeovers);
+        changed.replaceAll((_, takeover) -> takeover.under(before, now));
+        return Collections.unmodifiableSortedMap(changed);
+    }
+
+    static void settle(HeartbeatStep step) {
+        for (var takeover : step.takeovers.values()) {
+            ask(step, takeover);
+        }
+        for (var takeover : step.takeovers.values()) {
+            long id = takeover.question().id();
+            long clearedAt = takeover.clearedAt(step.standings());
+            if (clearedAt != Majority.NONE && clearedAt <= step.now) {
+                step.tell(new MembershipEvent.TakeoverCleared(id));
+                step.takeovers = Sorted.without(step.takeovers, id);
+            } else {
+                step.wakeBy(clearedAt == Majority.NONE ? takeover.nextAskAt() : clearedAt);
+            }
+        }
+    }
+
+    /** Asks the voters that have not confirmed, again and again until a majority has. */
+    private static void ask(HeartbeatStep step, Takeover takeover) {
+        if (step.now < takeover.nextAskAt() || takeover.clearedAt(step.standings()) != Majority.NONE) {
+            return;
+        }
+        var question = takeover.question();
+        step.takeovers = Sorted.with(step.takeovers, question.id(),
+                takeover.askedAt(step.now, step.period()));
+        for (var voter : step.standings().voters()) {
+            if (!takeover.readyAt().containsKey(voter)) {
+                step.send(voter, new Message.TakeoverAsk(question.id(), question.owners()));
+            }
+        }
+    }
+}
