@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import org.quorate.agent.AgentMetadata;
 
 /**
- * An agent with what it is to be run with.
+ * An agent and the values to run it with.
  *
- * @param metadata   what it says of itself, such as how long its actions take
- * @param parameters as OCF_RESKEY_name
- * @param meta       as OCF_RESKEY_CRM_meta_name
+ * @param metadata the agent's metadata, including its advised timeouts
+ * @param parameters passed as OCF_RESKEY_name
+ * @param meta passed as OCF_RESKEY_CRM_meta_name
  */
 public record ConfiguredAgent(AgentMetadata metadata, SortedMap<String, String> parameters,
         SortedMap<String, String> meta) {
@@ -20,7 +20,7 @@ public record ConfiguredAgent(AgentMetadata metadata, SortedMap<String, String> 
         meta = Collections.unmodifiableSortedMap(new TreeMap<>(meta));
     }
 
-    /** Whether it is to be led through the promoted role too. */
+    /** Whether the test should include promotion. */
     public boolean isPromotable() {
         return meta.getOrDefault("promotable", "").equals("true");
     }

@@ -13,10 +13,7 @@ import org.quorate.executor.AgentBench;
 import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.model.AgentName;
 
-/**
- * The agents that this machine has, asked directly. What was started for a trial does not outlive this
- * process, however it ends.
- */
+/** Runs this machine's agents directly. Anything a test starts ends with this process, even on a kill. */
 public final class LocalAgents implements AgentKnowledge, AutoCloseable {
 
     private final AgentBench bench;
@@ -29,9 +26,9 @@ public final class LocalAgents implements AgentKnowledge, AutoCloseable {
     }
 
     /**
-     * Those in the folders where this distribution's daemon looks for them.
+     * Uses the same agent folders as this distribution's daemon.
      *
-     * @param run that daemon's run folder, whether or not it is there
+     * @param run the daemon's run folder, which need not exist
      */
     public static LocalAgents ofThisMachine(Path run) {
         var home = System.getProperty("quorate.home", "");
@@ -41,7 +38,7 @@ public final class LocalAgents implements AgentKnowledge, AutoCloseable {
                 usual.ourAgents(), usual.helpers(), usual.fenceAgents(), run.resolve("agents"), run));
     }
 
-    /** Those of other folders; nothing is written to these. */
+    /** Uses the agents in the given folders, without writing there. */
     public static LocalAgents in(Folders folders) {
         try {
             return new LocalAgents(AgentBench.open(folders));
@@ -60,12 +57,12 @@ public final class LocalAgents implements AgentKnowledge, AutoCloseable {
         return lookup(agent) instanceof Lookup.Found(var metadata) ? Optional.of(metadata) : Optional.empty();
     }
 
-    /** The same, or why there is nothing to tell. */
+    /** The agent's metadata, or the reason why it is unavailable. */
     public Lookup lookup(AgentName agent) {
         return bench.catalog().metadata(agent);
     }
 
-    /** Lets agents call back the daemon that listens there. */
+    /** Lets agents call the daemon on that socket. */
     public void reach(Path socket) {
         try {
             bench.reach(socket);
@@ -74,7 +71,7 @@ public final class LocalAgents implements AgentKnowledge, AutoCloseable {
         }
     }
 
-    /** An agent to run. */
+    /** Prepares an agent for a test. */
     public TriedAgent subject(ConfiguredAgent candidate) {
         return new LocalSubject(bench, candidate);
     }
@@ -84,7 +81,7 @@ public final class LocalAgents implements AgentKnowledge, AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {
-            // The program is being ended, and the hook runs.
+            // The JVM is shutting down, so the hook is already running.
             return;
         }
         bench.close();

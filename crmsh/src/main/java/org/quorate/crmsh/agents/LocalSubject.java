@@ -12,9 +12,9 @@ import org.quorate.executor.AgentBench;
 /** An agent of this machine, run as a cluster of one node would run it. */
 final class LocalSubject implements TriedAgent {
 
-    /** The resource that it is, as agents see it. */
+    /** The resource id that the agent sees. */
     private static final String RESOURCE = "trial";
-    /** Where an agent advises no timeout. */
+    /** The timeout if the agent advises none. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String INTERVAL_MS = "10000";
 
@@ -37,7 +37,7 @@ final class LocalSubject implements TriedAgent {
                 meta(action), metadata.timeout(action).orElse(TIMEOUT)));
     }
 
-    /** A monitor of what was not started is a probe, which has no interval. */
+    /** A monitor before the start is a probe, so it has no interval. */
     private SortedMap<String, String> meta(AgentAction action) {
         var meta = new TreeMap<>(candidate.meta());
         if (candidate.isPromotable()) {

@@ -1,5 +1,5 @@
 /**
- * Runs agents of this machine for the person who names them. No cluster is asked, and none need run.
+ * Runs local agents on request, without a cluster.
  *
  * <p>Kind: edge.
  */

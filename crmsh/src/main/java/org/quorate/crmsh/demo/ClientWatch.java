@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.quorate.crmsh.lab.Poller;
 
-/** Tells what a client that asks every 10 ms lives through. Not for use by several threads. */
+/** Reports the outages and answers that the polling client sees. Not thread-safe. */
 final class ClientWatch {
 
     private final Poller poller;
@@ -24,7 +24,7 @@ final class ClientWatch {
         this.events = events;
     }
 
-    /** Looks at what came since the last call. */
+    /** Reports the answers received since the last call. */
     void look() {
         for (var answer : poller.since(seen)) {
             seen = answer.nanos() + 1;

@@ -8,8 +8,8 @@ import org.quorate.crmsh.client.Reply;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * Watches a cluster through the API of whichever daemon answers, and tells what changes, as it changes.
- * One thread of its own; {@link #view} may be called from any.
+ * Follows the cluster's status through any daemon that answers, and reports each change. It runs on its own
+ * thread. Any thread may call {@link #view}.
  */
 final class ClusterWatch implements AutoCloseable {
 
@@ -52,7 +52,7 @@ final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    /** Until the daemon there does not answer any more. */
+    /** Follows that node's daemon until it stops answering. */
     private void follow(LabNode node) {
         try (var api = new ApiClient(cluster.socket(node))) {
             var query = "/v1/status";
@@ -61,14 +61,14 @@ final class ClusterWatch implements AutoCloseable {
                 query = "/v1/status?since=" + status.whole("revision", 0) + "&limit=" + PATIENCE.toSeconds()
                         + "s";
                 var next = View.of(status);
-                // A daemon that has only started knows less than what was seen already.
+                // A daemon that has just started may report an outdated status.
                 if (next.isQuorate() || !view.isQuorate()) {
                     tell(view, next);
                     view = next;
                 }
             }
         } catch (IllegalStateException _) {
-            // The node died between two looks at it.
+            // The node died between two requests.
         }
     }
 

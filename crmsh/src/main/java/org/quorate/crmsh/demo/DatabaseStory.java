@@ -14,15 +14,14 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.MachineNode;
 
 /**
- * {@code crm demo mysql}: the machine that serves a database loses its power while a client writes, the other
- * one takes over, and every row is there. Each part fails with an IOException that says what was awaited in
- * vain.
+ * {@code crm demo mysql}: cuts the database machine's power during writes, and checks that no row is lost
+ * in the failover. A step that times out throws an IOException that names the awaited condition.
  */
 final class DatabaseStory {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final List<String> ARBITERS = List.of("arb");
-    /** Rows before the power goes, and after the database has come back. */
+    /** The number of rows to write before the power cut, and again after the recovery. */
     private static final int SOME = 50;
 
     private final Display display;
@@ -35,13 +34,13 @@ final class DatabaseStory {
         this.database = database;
     }
 
-    /** A part of it that is played on a cluster that serves. */
+    /** The steps to run once the database is up. */
     private interface Play {
 
         void on(DatabaseStory story) throws IOException;
     }
 
-    /** Tells it; the cluster runs on. */
+    /** Runs the demo and leaves the cluster running. */
     static LabCluster tell(Lab lab, Path home, Display display) throws IOException {
         return play(lab, home, display, story -> {
             story.explain(story.powerOff());
@@ -50,7 +49,7 @@ final class DatabaseStory {
         });
     }
 
-    /** Takes the numbers of docs/measurements.md. */
+    /** Measures the figures for docs/measurements.md. */
     static void measure(Display table, Path home, int runs) throws IOException {
         try (var lab = Lab.open(MysqlDrbd.plan())) {
             play(lab, home, new SilentDisplay(), story -> story.measure(table, runs));

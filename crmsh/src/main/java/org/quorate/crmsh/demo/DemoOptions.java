@@ -2,11 +2,11 @@ package org.quorate.crmsh.demo;
 
 import java.util.List;
 
-/** What the words after {@code crm demo} ask for. */
+/** The parsed arguments of {@code crm demo}. */
 sealed interface DemoOptions {
 
     int RUNS = 20;
-    /** Of what takes a minute. */
+    /** The default number of runs for measurements that take a minute each. */
     int FEW_RUNS = 10;
     int MOST_RUNS = 1000;
 
@@ -15,12 +15,12 @@ sealed interface DemoOptions {
         WEB, MYSQL
     }
 
-    /** How it looks. */
+    /** The output style. */
     enum Looks {
         AS_ALLOWED, PLAIN
     }
 
-    /** What comes after the story. */
+    /** Whether the demo ends at a prompt. */
     enum End {
         PROMPT, QUIT
     }

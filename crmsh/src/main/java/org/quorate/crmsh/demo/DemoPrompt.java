@@ -9,8 +9,8 @@ import java.util.List;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * Leaves the user at the prompt of a {@code crm} of its own, until that ends. It dies with this process
- * (PR_SET_PDEATHSIG), since its cluster does.
+ * Runs an interactive {@code crm} on the demo cluster and waits for it. Like the cluster, it dies with this
+ * process (PR_SET_PDEATHSIG).
  */
 final class DemoPrompt {
 
@@ -19,7 +19,7 @@ final class DemoPrompt {
 
     private DemoPrompt() {}
 
-    /** Where the operator sits. */
+    /** The node on which the prompt runs. */
     static LabNode node(LabCluster cluster) {
         return cluster.seats().getFirst();
     }
@@ -30,8 +30,7 @@ final class DemoPrompt {
                 cluster.home().resolve("bin/crm").toString())).inheritIO();
         builder.environment().put("QUORATE_SOCKET", cluster.socket(node).toString());
         var crm = builder.start();
-        // Ctrl-C at the prompt is meant for the prompt. Children inherit what is ignored: so only
-        // from now on.
+        // Ctrl-C belongs to the prompt. Children inherit ignored signals, so ignore it only now.
         var before = setInterruptAction(IGNORE);
         try {
             crm.waitFor();
@@ -43,7 +42,7 @@ final class DemoPrompt {
         }
     }
 
-    /** signal(2): returns the action so far. */
+    /** Calls signal(2) and returns the previous action. */
     @SuppressWarnings("restricted")
     private static MemorySegment setInterruptAction(MemorySegment action) throws IOException {
         var linker = Linker.nativeLinker();

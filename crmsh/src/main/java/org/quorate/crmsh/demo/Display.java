@@ -7,36 +7,33 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Where the story is told: lines that stay, each with its time, and where it is a terminal a table that
- * changes.
- */
+/** The demo's output: timestamped lines and, on a terminal, a live table. */
 sealed interface Display extends AutoCloseable permits LiveDisplay, PlainDisplay, SilentDisplay {
 
     int WIDTH = 80;
 
-    /** One for the place this program writes to. */
+    /** Opens the display that suits stdout. */
     static Display open(boolean isTerminal) {
         var out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
         return isTerminal ? new LiveDisplay(out) : new PlainDisplay(out);
     }
 
-    /** A line without time: what comes next, what was found. */
+    /** Prints a line without a timestamp. */
     void say(String text);
 
-    /** What begins now; stands out. */
+    /** Prints a highlighted heading. */
     void heading(String text);
 
-    /** What has happened just now. */
+    /** Prints an event with its timestamp. */
     void event(String who, String what);
 
-    /** What is the case; shown at the foot of the screen until it is replaced. */
+    /** Replaces the status table at the bottom of the screen. */
     void table(List<String> lines);
 
     @Override
     void close();
 
-    /** Seconds since the beginning, before whom and what. */
+    /** Formats an event, prefixed with the seconds since the start. */
     static String stamped(long startNanos, String who, String what) {
         return String.format(Locale.ROOT, "%7.2f  %-7s %s", (System.nanoTime() - startNanos) / 1e9, who,
                 what);

@@ -34,14 +34,14 @@ public final class LabCluster {
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(60);
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(2);
     private static final int PORT = 7480;
-    /** Apart from what else may run on this machine's loopback. */
+    /** An unusual port, to avoid other services on the loopback interface. */
     private static final int LOOPBACK_PORT = 17480;
 
     /**
-     * How to set it up.
+     * The settings for the set-up.
      *
      * @param home the distribution, {@code target/quorate} of a checkout
-     * @param arbiters nodes of the lab that only vote
+     * @param arbiters the lab nodes that only vote
      */
     public record Plan(String cluster, Path home, List<String> arbiters, Security security) {
 
@@ -51,7 +51,7 @@ public final class LabCluster {
         }
     }
 
-    /** How the nodes know each other. */
+    /** How nodes authenticate each other. */
     public enum Security {
         TLS, INSECURE
     }
@@ -65,7 +65,7 @@ public final class LabCluster {
         this.plan = plan;
     }
 
-    /** Makes keys, settings and identities as an operator would, and takes each node's part to it. */
+    /** Runs {@code quorated setup} and copies each node's folder to that node. */
     public static LabCluster setUp(Lab lab, Plan plan) throws IOException {
         var cluster = new LabCluster(lab, plan);
         cluster.setUp();
@@ -124,23 +124,23 @@ public final class LabCluster {
         return plan.home().resolve("bin").resolve(name).toString();
     }
 
-    /** Settings, keys and data of a node, as the node names it. */
+    /** The folder with a node's settings, keys and data, as a path inside the node. */
     public Path folder(LabNode node) {
         return node.disk().resolve("quorate");
     }
 
-    /** What the daemon of a node says, over all its lives; as the node names it. */
+    /** The daemon's log file, as a path inside the node. Restarts append to it. */
     public Path log(LabNode node) {
         return node.disk().resolve("quorated.log");
     }
 
-    /** The socket of a node's daemon, as this JVM reaches it; it need not be there. */
+    /** The daemon's socket, as a path for this JVM. It may not exist yet. */
     public Path socket(LabNode node) {
         var run = isOnLoopback() ? node.disk().resolve(LoopbackNode.RUN) : Path.of("/run/quorate");
         return node.seenFromHere(run).resolve("quorate.sock");
     }
 
-    /** Starts the daemon of a node; it is not waited for. */
+    /** Starts a node's daemon without waiting for it. */
     public LabProcess startDaemon(LabNode node) throws IOException {
         return startDaemon(node, environment(node));
     }
@@ -177,12 +177,12 @@ public final class LabCluster {
         return lab.nodes().stream().filter(this::isUp).toList();
     }
 
-    /** The same with machines last: there each command takes seconds. */
+    /** Like {@link #up}, with virtual machines last, because commands take seconds there. */
     public List<LabNode> seats() {
         return up().stream().sorted(Comparator.comparing(MachineNode.class::isInstance)).toList();
     }
 
-    /** Runs {@code crm} as a person on that node would. */
+    /** Runs {@code crm} on that node. */
     public Output crm(LabNode node, String... words) throws IOException {
         var command = new ArrayList<>(
                 List.of("env", "QUORATE_SETTINGS=" + folder(node).resolve("quorated.conf")));
@@ -192,7 +192,7 @@ public final class LabCluster {
         return node.exec(command, COMMAND_LIMIT);
     }
 
-    /** What a node says of the cluster; empty when its daemon does not answer. */
+    /** The status from that node, or empty if its daemon does not answer. */
     public Optional<JsonAt> status(LabNode node) {
         return isUp(node) ? get(node, "/v1/status") : Optional.empty();
     }
@@ -210,7 +210,7 @@ public final class LabCluster {
         }
     }
 
-    /** The last lines of a node's log, to say why something did not work. */
+    /** The last lines of a node's log, for error messages. */
     public String lastWords(LabNode node, int lines) {
         try {
             var all = Files.readAllLines(node.seenFromHere(log(node)));

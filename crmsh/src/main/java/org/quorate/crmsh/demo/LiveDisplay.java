@@ -3,10 +3,7 @@ package org.quorate.crmsh.demo;
 import java.io.PrintStream;
 import java.util.List;
 
-/**
- * A terminal: lines scroll up, the table stays below them and is drawn anew in its place. Only lines that
- * changed are written. Safe for use by several threads.
- */
+/** The display for a terminal. Lines scroll up, and the table is redrawn below them. Thread-safe. */
 final class LiveDisplay implements Display {
 
     private static final String CLEAR_BELOW = "\033[J";
@@ -76,7 +73,7 @@ final class LiveDisplay implements Display {
         out.flush();
     }
 
-    /** Takes the table away and gives the cursor back. */
+    /** Removes the table and restores the cursor. */
     @Override
     public synchronized void close() {
         if (isOpen) {

@@ -18,12 +18,12 @@ import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.Poller;
 
-/** Takes the numbers of docs/measurements.md, and prints each as soon as it is known. */
+/** Measures the figures for docs/measurements.md, and prints each as soon as it is known. */
 final class Measurement {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration IDLE = Duration.ofSeconds(60);
-    /** Without news from the client for so long, what was measured is over. */
+    /** A measurement ends when the client has seen no change for this long. */
     private static final Duration QUIET = Duration.ofMillis(300);
     private static final int COLD_STARTS = 5;
     private static final int COMMITS = 100;
@@ -171,7 +171,7 @@ final class Measurement {
         print("planned move: from the command to the other node's answer", takes);
     }
 
-    /** The check reads a file of its node, so that nothing but the verdict changes. */
+    /** The check reads a local file, so that only its result changes and the service stays healthy. */
     private void failedChecks() throws IOException {
         stage.crm("configure", "primitive", "measured", "ocf:quorate:Check", "params", "kind=file",
                 "target=/run/measured", "op", "monitor", "interval=100ms");
@@ -203,9 +203,8 @@ final class Measurement {
     }
 
     /**
-     * Left alone, the DC hands the lead to a node without services. For a leader that serves, every node
-     * is made busy with a Dummy of its own, so that no better place is left, and the service is moved to
-     * the leader.
+     * The DC normally hands leadership to a node without services. To get a leader that serves, this gives
+     * every node a Dummy and moves the service to the leader.
      */
     private void kill(Leads leads) throws IOException {
         if (leads == Leads.YES) {
@@ -271,7 +270,7 @@ final class Measurement {
                 Thread.currentThread().interrupt();
                 throw new java.io.InterruptedIOException("interrupted");
             }
-            // The first one reads the disk.
+            // The first run is discarded, because it reads from disk.
             samples = run == 0 ? samples : samples.and(Duration.ofNanos(System.nanoTime() - begun));
         }
         print("`crm status`: wall time", samples);
@@ -296,7 +295,7 @@ final class Measurement {
         print("commit of a configuration change", samples);
     }
 
-    // ----- doing nothing
+    // ----- idle cost
 
     private void idle() throws IOException {
         awaitSettled();

@@ -19,13 +19,13 @@ import org.quorate.crmsh.lab.Poller;
 import org.quorate.crmsh.lab.BundledScript;
 
 /**
- * The example {@code config-examples/mysql-drbd} on two machines of a lab and an arbiter: its very files,
- * with the names of the lab's disk and folders put in.
+ * Runs {@code config-examples/mysql-drbd} on two virtual machines and an arbiter. It uses the example's own
+ * files, with the lab's disk and folder names substituted.
  */
 public final class MysqlDrbd implements Service {
 
     public static final String ADDRESS = "10.77.0.100";
-    /** The shortest that a watchdog of one second suits; machines of a lab are slow, too. */
+    /** The shortest failure detection that allows a watchdog timeout of one second. */
     public static final Duration DETECTION = Duration.ofSeconds(7);
 
     private static final String FOLDER = "config-examples/mysql-drbd";
@@ -62,14 +62,14 @@ public final class MysqlDrbd implements Service {
         return LabPlan.of("n1", "n2", "arb").withMachines("n1", "n2");
     }
 
-    /** All a cluster needs once, up to the start of its daemons; they are not waited for. */
+    /** Sets up the cluster and starts its daemons without waiting for them. */
     public void start(LabCluster cluster) throws IOException {
         var nodes = cluster.lab().nodes();
         install(cluster);
         for (var node : nodes) {
             prepare(node);
         }
-        // The others begin while the first machine makes the database: it has enough to do.
+        // The other daemons start while the first machine is busy creating the database.
         var maker = nodes.getFirst();
         for (var node : nodes) {
             if (!node.equals(maker)) {
@@ -80,7 +80,7 @@ public final class MysqlDrbd implements Service {
         cluster.startDaemon(maker);
     }
 
-    /** Once, before the first daemon starts: puts the files on the disks, and lets the watchdogs be used. */
+    /** Installs the files and enables the watchdogs. Call it once, before the first daemon starts. */
     private void install(LabCluster cluster) throws IOException {
         for (var node : cluster.lab().nodes()) {
             var disk = node.seenFromHere(node.disk());
@@ -89,7 +89,7 @@ public final class MysqlDrbd implements Service {
             }
             Files.writeString(disk.resolve("clients.sql"), CLIENTS);
             var settings = node.seenFromHere(cluster.folder(node));
-            // As a daemon leaves it that was restarted after the option was set.
+            // This has the same effect as setting the option and restarting the daemon.
             Files.createDirectories(settings.resolve("data"));
             Files.writeString(settings.resolve("data/failure-detection"), DETECTION.toSeconds() + "s");
             if (node instanceof MachineNode) {
@@ -99,7 +99,7 @@ public final class MysqlDrbd implements Service {
         }
     }
 
-    /** Each time that a machine has booted: what it had outside its disk is gone. */
+    /** Call this after each boot, because a machine loses everything outside its disk. */
     public void prepare(LabNode node) throws IOException {
         if (node instanceof MachineNode) {
             run(node, """
@@ -116,7 +116,7 @@ public final class MysqlDrbd implements Service {
         }
     }
 
-    /** Once, while both machines are prepared and nothing uses their disks. */
+    /** Creates the database. Both machines must be prepared, and their disks unused. */
     private void makeDatabase(Lab lab) throws IOException {
         var machines = lab.nodes().stream().filter(MachineNode.class::isInstance).toList();
         for (var machine : machines) {
@@ -143,15 +143,15 @@ public final class MysqlDrbd implements Service {
         return Duration.ofSeconds(1);
     }
 
-    /** Where {@link #install} has put it. */
+    /** Returns the file that {@link #install} wrote. */
     @Override
     public Path writeTo(LabNode node) {
         return node.disk().resolve("mysql-drbd.crm");
     }
 
     /**
-     * A client outside the cluster that writes a row after the other through the address. The number of good
-     * answers is that of the last row that was acknowledged; their text is the name of the node that served.
+     * Starts a client that inserts rows through the service address. The count of good answers equals the
+     * last acknowledged row. Each answer names the node that served it.
      */
     @Override
     public Poller poll(Lab lab) throws IOException {
@@ -163,7 +163,7 @@ public final class MysqlDrbd implements Service {
         return lab.poll(words);
     }
 
-    /** Those of the rows from 1 to the given one that the database does not have. */
+    /** The rows from 1 to {@code last} that are missing from the database. */
     public static SortedSet<Integer> missingUpTo(Lab lab, int last) throws IOException {
         var words = new ArrayList<>(client());
         words.add("--execute=select row from written where row <= " + last);

@@ -3,7 +3,7 @@ package org.quorate.crmsh.demo;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Lines, for files and pipes. Safe for use by several threads. */
+/** The display for files and pipes. Thread-safe. */
 final class PlainDisplay implements Display {
 
     private final PrintStream out;

@@ -7,14 +7,14 @@ import java.util.Map;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * What a client and the cluster lived through when the machine lost its power that served a database.
+ * The timings of one failover after a power cut.
  *
- * @param outage from the last row that was acknowledged before to the first one after
- * @param after how long after the power went each step was done
+ * @param outage the time between the last row acknowledged before the cut and the first after it
+ * @param after the time from the cut to the end of each step
  */
 record PowerOff(Duration outage, Map<Step, Duration> after) {
 
-    /** The way to the next row, in its order. */
+    /** The steps of the recovery, in order. */
     enum Step {
 
         NOTICED("the cluster gives the machine up"), PROMOTED("the disk is promoted"), MOUNTED(
@@ -26,7 +26,7 @@ record PowerOff(Duration outage, Map<Step, Duration> after) {
             this.text = text;
         }
 
-        /** Whether a cluster is there, but for the last step, which is the client's. */
+        /** Whether the status shows this step as done. Only the client can see the last step. */
         boolean isDone(View view, LabNode lost) {
             return switch (this) {
                 case NOTICED -> !view.isMember(lost.name());

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * What {@code /proc} says of one process, from proc(5).
+ * The resource use of one process, from proc(5).
  *
  * @param pssKib its proportional share of memory
- * @param cpu its own, user and system
- * @param childrenCpu of the children it has waited for
- * @param writtenBytes what it made the storage layer write
+ * @param cpu its own user and system time
+ * @param childrenCpu the time of the children it has reaped
+ * @param writtenBytes the bytes it sent to the storage layer
  */
 record ProcessFigures(long pssKib, Duration cpu, Duration childrenCpu, long writtenBytes) {
 
@@ -23,7 +23,7 @@ record ProcessFigures(long pssKib, Duration cpu, Duration childrenCpu, long writ
     static ProcessFigures of(long pid) throws IOException {
         var folder = Path.of("/proc/" + pid);
         var stat = Files.readString(folder.resolve("stat"));
-        // After the name, which may hold anything: field 3 is the first.
+        // The name can contain any character, so parsing starts after it, at field 3.
         var fields = Arrays.asList(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
         return new ProcessFigures(number(folder.resolve("smaps_rollup"), "Pss:\\s+(\\d+) kB"),
                 ticks(fields, 14),

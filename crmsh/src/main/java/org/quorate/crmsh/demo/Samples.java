@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Durations of one kind, at least one where a figure is asked for. */
+/** Measured durations of one kind. The statistics need at least one. */
 record Samples(List<Duration> all) {
 
     Samples {
@@ -21,7 +21,7 @@ record Samples(List<Duration> all) {
         return new Samples(more);
     }
 
-    /** Of an even number of samples, the upper of the two in the middle. */
+    /** The median. For an even count it is the upper middle sample. */
     Duration median() {
         return all.stream().sorted().toList().get(all.size() / 2);
     }

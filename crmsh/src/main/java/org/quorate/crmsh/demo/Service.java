@@ -7,19 +7,19 @@ import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
-/** What a demonstration has its cluster run, and how a client sees it. */
+/** The service that a demo runs, and its client. */
 interface Service {
 
-    /** The primitive that speaks with clients. */
+    /** The primitive that serves clients. */
     String server();
 
-    /** What clients ask, as it is shown. */
+    /** The service address, for display. */
     String place();
 
-    /** Shorter silences of the client are hiccups of a busy machine, not worth a line. */
+    /** Outages shorter than this are noise from a busy machine and are not reported. */
     Duration hiccup();
 
-    /** A client that asks again and again. */
+    /** Starts a client that polls the service. */
     Poller poll(Lab lab) throws IOException;
 
     /** Puts the configuration on a node's disk and returns its path there. */

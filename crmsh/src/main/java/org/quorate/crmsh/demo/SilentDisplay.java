@@ -2,7 +2,7 @@ package org.quorate.crmsh.demo;
 
 import java.util.List;
 
-/** For those who want only the numbers. */
+/** A display that prints nothing, for measurements. */
 record SilentDisplay() implements Display {
 
     @Override

@@ -11,8 +11,8 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * The cluster, its client and those who watch both, while the story goes on. What changes is told by a
- * thread of its own, ten times a second; the rest is for one thread.
+ * Holds the demo's cluster, client and watchers. A background thread reports changes ten times a second.
+ * The methods are for one thread.
  */
 final class Stage implements AutoCloseable {
 
@@ -63,14 +63,14 @@ final class Stage implements AutoCloseable {
         return lab().node(place);
     }
 
-    /** A living node that does not serve: where the operator sits. */
+    /** A running node without the service. The demo runs its commands there. */
     LabNode bystander() {
         var serves = view().places().getOrDefault(service.server(), "");
         return cluster.seats().stream().filter(node -> !node.name().equals(serves)).findFirst()
                 .orElseGet(() -> cluster.seats().getFirst());
     }
 
-    /** Types a command on a bystander, where all can see it. */
+    /** Shows a command and runs it on a bystander. */
     void crm(String... words) throws IOException {
         crmOn(bystander(), words);
     }
@@ -90,13 +90,13 @@ final class Stage implements AutoCloseable {
         crmOn(node, "configure", "load", "update", service.writeTo(node).toString());
     }
 
-    /** What is waited for; to find out may fail. */
+    /** A condition whose test can fail with an I/O error. */
     interface Condition {
 
         boolean holds() throws IOException;
     }
 
-    /** Waits until a condition holds; the failure names what was awaited and what a daemon said last. */
+    /** Waits for a condition. On timeout, the exception names it and quotes the daemon logs. */
     void await(String what, Duration limit, Condition condition) throws IOException {
         var deadline = System.nanoTime() + limit.toNanos();
         while (!condition.holds()) {

@@ -8,15 +8,12 @@ import java.util.Locale;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
-/**
- * What the demo shows, in its order. Each part fails with an IOException that says what was awaited in
- * vain.
- */
+/** The steps of the web demo. A step that times out throws an IOException that names the condition. */
 final class Story {
 
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(20);
-    /** How long the client is watched after something that should not touch it. */
+    /** How long to watch the client after an event that should not affect it. */
     private static final Duration CALM = Duration.ofSeconds(1);
 
     /** A line of the summary. */
@@ -27,7 +24,7 @@ final class Story {
     private final int breathMs;
     private final List<Finding> findings = new ArrayList<>();
 
-    /** @param breathMs a pause after the failover and between later parts, for those who watch */
+    /** @param breathMs the pause between steps that gives viewers time to read */
     Story(Display display, Stage stage, int breathMs) {
         this.display = display;
         this.stage = stage;

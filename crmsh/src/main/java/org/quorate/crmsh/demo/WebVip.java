@@ -10,8 +10,8 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * The example {@code config-examples/web-vip} as this lab can run it: the very file, with the program's
- * path put in; on loopback, where no address can move, with a Dummy in the place of the address.
+ * Adapts {@code config-examples/web-vip} to the lab by substituting the server's path. On loopback no
+ * address can move, so a Dummy replaces it.
  */
 public record WebVip(String address, int port, String configuration) implements Service {
 

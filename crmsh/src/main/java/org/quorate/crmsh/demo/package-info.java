@@ -1,5 +1,5 @@
 /**
- * The demonstration: a small cluster on this machine that fails over before your eyes.
+ * {@code crm demo}: a small local cluster that shows a failover.
  *
  * <p>Kind: edge.
  */

@@ -14,22 +14,23 @@ import org.quorate.model.Problem;
 import org.quorate.model.Suggestion;
 
 /**
- * What {@code ha.cf} says about resources; its other directives are told with what does their work here.
+ * The settings in {@code ha.cf} that affect resources. Other directives are reported with their
+ * replacement.
  *
- * @param nodes in the order they are named
- * @param failback whether a group goes back to its node when that returns
- * @param fencing what had to happen before the services of a lost node were taken over
- * @param pinged hosts by whose answers {@code ipfail} compares nodes; empty without {@code ipfail}
+ * @param nodes the nodes in file order
+ * @param failback whether a group moves back when its node returns
+ * @param fencing whether a takeover required fencing
+ * @param pinged the hosts that {@code ipfail} pings; empty without {@code ipfail}
  */
 record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<String> pinged,
         List<Problem> leftOut, List<Problem> problems) {
 
-    /** Whether lost nodes were turned off. */
+    /** Whether Heartbeat fenced lost nodes. */
     enum Fencing {
         DEVICES, NONE
     }
 
-    /** Whether a group goes back. */
+    /** Whether a group moves back to its preferred node. */
     enum Failback {
         BACK, STAYS
     }
@@ -85,7 +86,7 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
         return reader.done();
     }
 
-    /** Collects what the directives say, one after the other. */
+    /** Collects the directives in order. */
     private static final class Reader {
 
         private final List<NodeName> nodes = new ArrayList<>();
@@ -104,7 +105,7 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
                 case "node" -> rest.forEach(this::node);
                 case "auto_failback" -> value(name, rest, Map.of("on", Failback.BACK, "off", Failback.STAYS,
                         "legacy", Failback.BACK));
-                // Its older name, with the opposite meaning.
+                // This is the older name of auto_failback, with the opposite meaning.
                 case "nice_failback" -> value(name, rest, Map.of("on", Failback.STAYS, "off", Failback.BACK));
                 case "ping", "ping6" -> ping(name, rest);
                 case "ping_group" -> ping(name, rest.isEmpty() ? rest : rest.subList(1, rest.size()));
@@ -170,7 +171,7 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
                         + Suggestion.hint(name.text(), DIRECTIVES)));
             } else if (name.text().startsWith("stonith")) {
                 fencing = Fencing.DEVICES;
-                // Passwords are among its words.
+                // The arguments contain passwords, so they are not shown.
                 leaveOut(name, List.of(), advice);
             } else {
                 leaveOut(words, advice);

@@ -34,16 +34,16 @@ import org.quorate.model.Score;
 import org.quorate.model.Suggestion;
 
 /**
- * Reads {@code haresources}. Each line is a group that prefers the node it begins with: it starts from left
- * to right and stops in reverse. A DRBD disk among it becomes a promotable clone, and the group runs where
- * that is promoted, after the promotion.
+ * Imports {@code haresources}. Each line becomes a group that prefers the line's node, starts from left to
+ * right and stops in reverse. A DRBD disk becomes a promotable clone. The group then starts on the promoted
+ * node, after the promotion.
  */
 public final class Haresources {
 
     private static final Score PREFERENCE = new Score(100);
-    /** More than the preference: a group that has moved stays. */
+    /** A stickiness above the node preference, so that a group does not move back. */
     private static final String STAYS = "1000";
-    /** For each host that answers, more than what keeps a group where it is. */
+    /** The score per reachable ping host. It outweighs the stickiness. */
     private static final int PING_POINTS = 10_000;
     private static final String PING_ATTRIBUTE = "pingd";
 
@@ -51,7 +51,7 @@ public final class Haresources {
     private final Primitives primitives;
     private final List<Resource> resources = new ArrayList<>();
     private final List<Constraint> constraints = new ArrayList<>();
-    /** In the order of the lines, so one list with what is wrong with single resources. */
+    /** Errors in lines and in single resources share this list, which keeps them in line order. */
     private final List<Problem> problems;
     private final Map<String, Word> seen = new TreeMap<>();
     private final Map<String, ResourceId> disks = new TreeMap<>();
@@ -66,10 +66,10 @@ public final class Haresources {
     }
 
     /**
-     * The configuration that does what the two files said.
+     * Returns the configuration equivalent to the two files.
      *
-     * @param haCf may say nothing
-     * @param agents what is installed; where nothing is known of it, every script is taken to be there
+     * @param haCf may be empty
+     * @param agents the installed agents; if unknown, every script is assumed to exist
      */
     public static Imported read(SavedText haresources, SavedText haCf, AgentKnowledge agents) {
         var settings = HaCf.read(haCf);
@@ -150,8 +150,8 @@ public final class Haresources {
     }
 
     /**
-     * Heartbeat without stonith took over at once. Here a lost node kills what it ran, and for a script that
-     * is taken for enough; a file system still waits for fencing.
+     * Heartbeat without stonith took over at once. To match that, killing is declared sufficient isolation
+     * for scripts. A file system still waits for fencing.
      */
     private Primitive asWithoutFencing(ResourceItem item, Primitive primitive) {
         if (settings.fencing() == HaCf.Fencing.DEVICES || primitive.agent().isOcf()) {
@@ -229,7 +229,7 @@ public final class Haresources {
                 new ResourceAction(top, OrderedAction.START), Constraint.Symmetry.SYMMETRICAL));
     }
 
-    /** What ipfail did: a group goes where more of the pinged hosts answer, and stays where as many do. */
+    /** Replaces ipfail: a group moves to a node that reaches more ping hosts, and stays on a tie. */
     private void ping() {
         if (settings.pinged().isEmpty()) {
             return;

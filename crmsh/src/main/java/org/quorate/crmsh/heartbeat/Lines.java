@@ -5,7 +5,7 @@ import java.util.List;
 import org.quorate.crmsh.imported.SavedText;
 import org.quorate.crmsh.imported.Word;
 
-/** The lines of a file of Heartbeat. */
+/** Splits Heartbeat's files into lines and words. */
 final class Lines {
 
     private static final char COMMENT = '#';
@@ -14,8 +14,8 @@ final class Lines {
     private Lines() {}
 
     /**
-     * The words of each line that has any. What follows a {@code #} is a comment, and a line that ends in a
-     * backslash goes on in the next; a comment does not.
+     * The words of each non-empty line. {@code #} starts a comment. A trailing backslash continues a line,
+     * but not a comment.
      */
     static List<List<Word>> of(SavedText file) {
         var lines = new ArrayList<List<Word>>();

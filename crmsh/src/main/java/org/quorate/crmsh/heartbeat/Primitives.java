@@ -17,7 +17,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 
-/** Makes a primitive of each resource of haresources. Heartbeat looked after none; these are monitored. */
+/** Turns each haresources entry into a primitive. Unlike Heartbeat, it adds a monitor. */
 final class Primitives {
 
     /** Heartbeat waited for its scripts without limit. */
@@ -39,12 +39,12 @@ final class Primitives {
         return problems;
     }
 
-    /** An id that nothing has yet. */
+    /** Returns an unused id. */
     ResourceId freeId(String wanted) {
         return ids.like(wanted);
     }
 
-    /** Empty where it is left out or wrong, which is told. */
+    /** Creates the primitive. A skipped or invalid entry is reported and gives an empty result. */
     Optional<Primitive> make(ResourceItem item) {
         if (item.isAddress()) {
             return address(item);
@@ -88,8 +88,8 @@ final class Primitives {
     }
 
     /**
-     * As Heartbeat looked for them: a script of resource.d, else an init script; what systemd runs today is
-     * its unit. Class {@code heartbeat} judges {@code status} by its text, as Heartbeat did.
+     * Searches resource.d and then the init scripts, as Heartbeat does. A service that systemd runs uses
+     * its unit. The class {@code heartbeat} reads the text of {@code status}, like Heartbeat.
      */
     private Optional<Primitive> script(ResourceItem item) {
         var name = AgentName.parse("heartbeat:" + item.script());
@@ -99,7 +99,7 @@ final class Primitives {
         }
         var installed = Set.copyOf(agents.agents());
         var unit = AgentName.parse("systemd:" + item.script());
-        // Init scripts count as Heartbeat's, too, and beside a unit they only pass on to it.
+        // The heartbeat class also lists init scripts. If a unit exists, they only forward to it.
         boolean isOwnScript = installed.contains(name.get())
                 && AgentName.parse("lsb:" + item.script()).filter(installed::contains).isEmpty();
         if (item.arguments().isEmpty() && !isOwnScript && unit.filter(installed::contains).isPresent()) {
@@ -128,7 +128,7 @@ final class Primitives {
                         operation("monitor", Map.of("interval", "10s", "timeout", "1min"))));
     }
 
-    /** The disk that {@code drbddisk} made writable: on every node, and promoted on one. */
+    /** Replaces {@code drbddisk} with a DRBD resource that runs on every node and is promoted on one. */
     Primitive disk(String resource) {
         return new Primitive(freeId("drbd-" + resource), AgentName.ocf("linbit", "drbd"),
                 List.of(NvSet.of(Map.of("drbd_resource", resource))), List.of(),
@@ -142,7 +142,7 @@ final class Primitives {
                                 Map.of("interval", "20s", "role", "Unpromoted", "timeout", "20s"))));
     }
 
-    /** Tells each node how many of the hosts answer it. */
+    /** Creates the resource that counts each node's reachable hosts. */
     Primitive ping(List<String> hosts, int pointsEach) {
         return new Primitive(freeId("ping"), AgentName.ocf("pacemaker", "ping"),
                 List.of(NvSet.of(Map.of("host_list", String.join(" ", hosts), "multiplier",
@@ -193,7 +193,7 @@ final class Primitives {
             }
         }
 
-        /** The length that a mask such as 255.255.255.0 stands for; the mask itself where it has gaps. */
+        /** The prefix length of a mask such as 255.255.255.0. A non-contiguous mask is returned as it is. */
         private static String ones(IpAddress mask) {
             int bits = mask.bits().intValue();
             int ones = Integer.numberOfLeadingZeros(~bits);

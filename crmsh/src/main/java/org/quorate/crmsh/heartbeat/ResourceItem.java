@@ -32,7 +32,7 @@ record ResourceItem(Word word, String script, List<String> arguments) {
         var script = text.substring(0, end);
         var rest = text.substring(end + SEPARATOR.length());
         if (script.equals("IPv6addr")) {
-            // An address may have two colons in a row itself.
+            // An IPv6 address can itself contain "::".
             return new ResourceItem(word, ADDRESS, List.of(rest));
         }
         var arguments = new ArrayList<>(List.of(rest.split(SEPARATOR, -1)));

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.model.AgentName;
 
-/** The agents that do the work of Heartbeat's own scripts, and the names of the scripts' arguments. */
+/** Maps Heartbeat's bundled scripts to agents, and their arguments to parameters. */
 final class ScriptAgents {
 
-    /** @param parameters the names of the arguments, by their places */
+    /** @param parameters the parameter name for each positional argument */
     record Known(AgentName agent, List<String> parameters) {}
 
     private static final Map<String, Known> KNOWN = known();
 
-    /** Scripts whose work is done without them, or is not done; with what to do instead. */
+    /** Scripts that are unnecessary or unsupported, each with advice. */
     private static final Map<String, String> NEEDLESS = Map.of(
             "SendArp", "an address is announced to the neighbours as soon as it is there",
             "LVSSyncDaemonSwap",
@@ -51,8 +51,8 @@ final class ScriptAgents {
     }
 
     /**
-     * The agent of a script. Without arguments {@code apache} and {@code ldirectord} are init scripts, which
-     * know their own files.
+     * The agent for a script. Without arguments, {@code apache} and {@code ldirectord} are init scripts
+     * that find their own configuration.
      */
     static Optional<Known> find(ResourceItem item) {
         return item.arguments().isEmpty() ? Optional.empty() : Optional.ofNullable(KNOWN.get(item.script()));

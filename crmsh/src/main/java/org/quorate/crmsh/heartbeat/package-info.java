@@ -1,5 +1,5 @@
 /**
- * The files of Heartbeat 1, haresources and ha.cf, read as a configuration of this cluster.
+ * Imports Heartbeat 1's haresources and ha.cf.
  *
  * <p>Kind: pure.
  */

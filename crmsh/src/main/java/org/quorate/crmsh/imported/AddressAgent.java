@@ -3,12 +3,12 @@ package org.quorate.crmsh.imported;
 import java.util.Map;
 import org.quorate.model.AgentName;
 
-/** Which agent puts an address on a node. */
+/** Chooses the agent for an imported address. */
 public final class AddressAgent {
 
     private AddressAgent() {}
 
-    /** Ours needs neither a label nor a broadcast address; scripts of the user may look for them. */
+    /** Our agent sets no label or broadcast address, but the user's scripts may depend on them. */
     public static AgentName of(Map<String, String> parameters) {
         return parameters.containsKey("iflabel") || parameters.containsKey("broadcast")
                 ? AgentName.ocf("heartbeat", "IPaddr2")

@@ -4,14 +4,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.model.ResourceId;
 
-/** Gives each thing that is made an id of its own, like the word that names it in the file. */
+/** Generates unique ids that resemble the names in the imported file. */
 public final class FreeIds {
 
     private static final int LONGEST = 100;
 
     private final Set<String> taken = new TreeSet<>();
 
-    /** An id that nothing has yet. */
+    /** Returns an unused id. */
     public ResourceId like(String wanted) {
         var plain = wanted.replaceAll("[^A-Za-z0-9_.-]+", "-");
         var begun = plain.matches("[A-Za-z_].*") ? plain : "r-" + plain;

@@ -5,11 +5,11 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 
 /**
- * What became of files of another cluster manager.
+ * The result of importing another cluster manager's files.
  *
- * @param configuration what does the same here
- * @param leftOut what has no place in it, each with its line and what to do instead
- * @param problems what cannot be understood; the configuration lacks it
+ * @param configuration the equivalent configuration
+ * @param leftOut the lines that have no equivalent, each with advice
+ * @param problems the lines that could not be understood and were not imported
  */
 public record Imported(Configuration configuration, List<Problem> leftOut, List<Problem> problems) {
 

@@ -5,13 +5,10 @@ import java.util.regex.Pattern;
 import org.quorate.crmsh.language.Places;
 import org.quorate.model.Problem;
 
-/** A file that someone saved: its name, for messages, and what it says, with plain line feeds. */
+/** An input file: its name for messages, and its text with LF line ends. */
 public record SavedText(String name, String text) {
 
-    /**
-     * A problem of what was made of files, with the line that says the word it blames; unchanged where none
-     * does.
-     */
+    /** Adds the source line to a problem, if some line contains the word that the problem names. */
     public static Problem locate(Problem problem, Collection<SavedText> files) {
         var blamed = Places.blamed(problem);
         if (blamed.isEmpty()) {

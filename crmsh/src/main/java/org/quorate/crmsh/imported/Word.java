@@ -2,7 +2,7 @@ package org.quorate.crmsh.imported;
 
 import org.quorate.model.Problem;
 
-/** A word of a file and the line it stands on, from 1. */
+/** A word and its position. Lines count from 1. */
 public record Word(String text, String file, int line) {
 
     public Problem problem(String message) {
@@ -14,7 +14,7 @@ public record Word(String text, String file, int line) {
         return file + ", line " + line;
     }
 
-    /** Another word in its place. */
+    /** A different word at the same position. */
     public Word with(String other) {
         return new Word(other, file, line);
     }

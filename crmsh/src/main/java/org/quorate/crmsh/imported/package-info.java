@@ -1,5 +1,5 @@
 /**
- * What the imports from all other cluster managers share.
+ * Types shared by the importers.
  *
  * <p>Kind: pure.
  */

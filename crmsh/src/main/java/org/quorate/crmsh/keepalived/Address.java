@@ -16,7 +16,7 @@ record Address(Word word, String ip, String length, String device, String label,
 
     private static final Map<String, String> NEEDLESS = Map.of("scope", "", "use_vmac", "", "no_track", "");
 
-    /** Empty where it is none, which is told. */
+    /** Parses an address. An invalid one is reported and gives an empty result. */
     static Optional<Address> read(Statement line, Findings findings) {
         var parts = line.keyword().text().split("/", 2);
         var wrong = IpAddress.problem(parts[0]);
@@ -53,7 +53,7 @@ record Address(Word word, String ip, String length, String device, String label,
                 said.getOrDefault("scope", "")));
     }
 
-    /** @param nic the interface on all nodes; empty where that differs: then the network tells */
+    /** @param nic the interface, or empty if it differs by node; the agent then finds it by network */
     Map<String, String> parameters(String nic) {
         var parameters = new TreeMap<>(Map.of("ip", ip));
         if (!nic.isEmpty()) {

@@ -16,11 +16,11 @@ import org.quorate.model.Durations;
 import org.quorate.model.IpAddress;
 import org.quorate.model.ResourceId;
 
-/** Makes a check, on all nodes, of each thing that is tracked; once, however many routers track it. */
+/** Creates one cloned check for each tracked object, however many routers track it. */
 final class Checks {
 
     private static final String SOON = "1s";
-    /** Keepalived is told of these by the kernel. */
+    /** The monitor interval for objects that keepalived watches through kernel events. */
     private static final String AT_ONCE = "200ms";
     private static final Pattern PROCESS = Pattern
             .compile("(?:\\S*/)?(?:killall\\s+-0|pidof|pgrep\\s+-x)\\s+([\\w.@/-]+)");
@@ -31,7 +31,7 @@ final class Checks {
     private final List<NodeConf> machines;
     private final Drafts drafts;
     private final Findings findings;
-    /** By kind, name, and for a file its weight. */
+    /** The checks created so far, keyed by kind, name and, for files, weight. */
     private final Map<String, ResourceId> made = new LinkedHashMap<>();
     /** The {@code bfd_instance} of each node attribute. */
     private final Map<ResourceId, Statement> neighbours = new LinkedHashMap<>();
@@ -42,7 +42,7 @@ final class Checks {
         this.findings = findings;
     }
 
-    /** The check of this thing, whose node attribute has its name. */
+    /** The check for a tracked object. Its node attribute has the same name. */
     ResourceId of(Tracked tracked) {
         boolean isScore = tracked.kind() == Kind.FILE && tracked.weight() != 0;
         return made.computeIfAbsent(
@@ -51,7 +51,7 @@ final class Checks {
                 _ -> make(tracked));
     }
 
-    /** The check of what is defined by that name; empty where nothing is, which is told. */
+    /** The check for a named definition. An undefined name is reported and gives an empty result. */
     Optional<ResourceId> named(Kind kind, Word name) {
         if (machines.stream().allMatch(machine -> machine.named(kind.definition(), name.text()).isEmpty())) {
             findings.refuse(name, "there is no " + kind.definition() + " '" + name + "'");
@@ -60,7 +60,7 @@ final class Checks {
         return Optional.of(of(new Tracked(kind, name, 0, Sense.PLAIN)));
     }
 
-    /** One resource for all neighbours that were asked for, with the times of the first. */
+    /** Adds one BFD resource for all tracked neighbours, with the timers of the first. */
     void addNeighbours() {
         if (neighbours.isEmpty()) {
             return;
@@ -107,7 +107,7 @@ final class Checks {
         return id;
     }
 
-    /** That of the first node that has one; another one elsewhere is told. */
+    /** The definition from the first node that has one. Differences on other nodes are reported. */
     private Statement definition(Tracked tracked) {
         var found = machines.stream()
                 .flatMap(
@@ -133,7 +133,7 @@ final class Checks {
         return isShort ? "100ms" : interval;
     }
 
-    /** What only asks for a process or a port is asked without one. */
+    /** A script that only tests a process or port becomes a built-in check. */
     private void script(Statement definition, String interval, Map<String, String> parameters) {
         var command = definition.last("script").map(Statement::text).orElse("").strip();
         if (command.isEmpty()) {

@@ -14,7 +14,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
 import org.quorate.model.ResourceId;
 
-/** What comes and goes with the addresses, behind them in a group: routes, calls of scripts, and mail. */
+/** Creates the resources that follow the addresses in a group: routes, notify scripts and mail. */
 final class Companions {
 
     private static final AgentName ROUTE = AgentName.ocf("heartbeat", "Route");
@@ -24,7 +24,7 @@ final class Companions {
             "notify_stop", "notify_deleted", "notify");
     private static final AgentName RULE = AgentName.ocf("quorate", "IPrule");
     private static final String RARELY = "10s";
-    /** Words of a route that its agent knows too. */
+    /** Maps route keywords to the agent's parameters. */
     private static final Map<String, String> ROUTE_WORDS = Map.of("via", "gateway", "gw", "gateway", "dev",
             "device",
             "src", "source", "table", "table", "to", "destination");
@@ -57,7 +57,7 @@ final class Companions {
                 unit.routers().stream().flatMap(router -> router.onNodes().values().stream()));
     }
 
-    /** @param faults the checks without which a node is in FAULT */
+    /** @param faults the checks whose failure puts a node in FAULT */
     List<ResourceId> of(Unit unit, List<ResourceId> faults) {
         var made = new ArrayList<ResourceId>();
         for (var router : unit.routers()) {
@@ -98,7 +98,7 @@ final class Companions {
                         RARELY).id());
     }
 
-    /** Something whose changes are told to scripts. */
+    /** An instance or sync group with notify scripts. */
     private record Called(String kind, String name, SequencedMap<NodeName, Statement> blocks) {}
 
     private Optional<ResourceId> calls(Called called, Unit unit, List<ResourceId> faults) {

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.model.Problem;
 
-/** Makes statements of lines: words, quotes and braces. */
+/** Parses lines into statements, handling quotes and braces. */
 final class ConfParser {
 
-    /** A block that has begun and has not ended. */
+    /** A block whose closing brace has not been read yet. */
     private record Open(Word keyword, List<Word> arguments, List<Statement> statements) {}
 
     private final Deque<Open> open = new ArrayDeque<>();
     private final List<Problem> problems = new ArrayList<>();
-    /** The line that is being read; a block that begins now is its. */
+    /** The words of the current line. A block that opens now belongs to them. */
     private final List<Word> words = new ArrayList<>();
 
-    /** The statements outside all blocks, and what is wrong with the braces. */
+    /** The top-level statements, and any errors in the braces. */
     record Parsed(List<Statement> statements, List<Problem> problems) {}
 
     static Parsed parse(List<ConfText.Line> lines) {
@@ -83,7 +83,7 @@ final class ConfParser {
         return Optional.ofNullable(open.peek()).orElseThrow();
     }
 
-    /** With their quotes; a brace that touches a word is one of its own. */
+    /** Splits a line into words, keeping quotes. A brace is always a separate word. */
     private static List<Word> words(ConfText.Line line) {
         var words = new ArrayList<Word>();
         var word = new StringBuilder();
@@ -112,7 +112,7 @@ final class ConfParser {
         return words;
     }
 
-    /** Double quotes hold a text together and go; single ones within them are for the shell. */
+    /** Removes double quotes. Single quotes inside them are kept for the shell. */
     private static Word unquoted(Word word) {
         var text = word.text();
         char outer = text.startsWith("'") ? '\'' : '"';

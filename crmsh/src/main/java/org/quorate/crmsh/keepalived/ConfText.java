@@ -11,12 +11,12 @@ import org.quorate.crmsh.imported.Word;
 import org.quorate.model.Problem;
 
 /**
- * The lines of a file as keepalived reads them on one node: without comments, with the files that it
- * includes, with parameters replaced, and only those that are meant for that node.
+ * Preprocesses a file as keepalived does on one node. It removes comments, expands includes and parameters,
+ * and drops lines meant for other nodes.
  */
 final class ConfText {
 
-    /** Files within files, and parameters within parameters. */
+    /** The nesting limit for includes and parameters. */
     private static final int DEEPEST = 16;
     private static final int MOST_LINES = 100_000;
 
@@ -31,7 +31,7 @@ final class ConfText {
     private final List<Line> lines = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
-    /** What a file includes. */
+    /** Resolves includes. */
     @FunctionalInterface
     public interface Files {
 
@@ -39,7 +39,7 @@ final class ConfText {
         List<SavedText> matching(String from, String pattern);
     }
 
-    /** A line that says something, and where it stands. */
+    /** A non-empty line and its position. */
     record Line(String text, String file, int number) {
 
         Problem problem(String message) {
@@ -47,7 +47,7 @@ final class ConfText {
         }
     }
 
-    /** What was read, and what could not be. */
+    /** The preprocessed lines and any errors. */
     record Read(List<Line> lines, List<Problem> problems) {}
 
     private ConfText(String node, Files files) {
@@ -56,7 +56,7 @@ final class ConfText {
         parameters.putAll(Map.of("_INSTANCE", node, "_HASH", "#", "_BANG", "!"));
     }
 
-    /** The node is also the name that keepalived was started with (its option -i). */
+    /** Reads a file. The node name also serves as keepalived's config id (option -i). */
     static Read read(SavedText file, String node, Files files) {
         var text = new ConfText(node, files);
         text.file(file, 0);
@@ -103,7 +103,7 @@ final class ConfText {
         return line;
     }
 
-    /** Many write {@code // so}; keepalived ignores such words too, though for another reason. */
+    /** Users often write {@code //} comments. They work because keepalived ignores those words. */
     private static boolean isRemark(String line, int at) {
         return line.startsWith("//", at) && (at == 0 || Character.isWhitespace(line.charAt(at - 1)));
     }
@@ -156,7 +156,7 @@ final class ConfText {
         parameters.put("_PWD", String.valueOf(folder));
     }
 
-    /** A parameter of several lines makes several of this one. What is not defined stays as it is. */
+    /** Expands parameters. A multi-line value gives several lines. Undefined names are kept. */
     private void replaced(Line line, int depth) {
         var text = PARAMETER.matcher(line.text()).replaceAll(found -> {
             var name = found.group(1) == null ? found.group(2) : found.group(1);

@@ -16,10 +16,10 @@ public final class Confs {
     private Confs() {}
 
     /**
-     * Reads each once.
+     * Reads each file once.
      *
      * @param confs the file of each node
-     * @param files gives what they include
+     * @param files resolves their includes
      */
     public static Confs read(SequencedMap<NodeName, SavedText> confs, ConfText.Files files) {
         var read = new Confs();
@@ -37,7 +37,7 @@ public final class Confs {
         return machines;
     }
 
-    /** What could not be read. */
+    /** The errors found while reading. */
     List<Problem> problems() {
         return problems;
     }

@@ -16,7 +16,7 @@ import org.quorate.model.Resource.Clone;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 
-/** The resources and constraints that are made, in order, each with an id of its own. */
+/** Collects the generated resources and constraints in order, with unique ids. */
 final class Drafts {
 
     private final FreeIds ids = new FreeIds();
@@ -39,7 +39,7 @@ final class Drafts {
         constraints.add(constraint);
     }
 
-    /** An id that nothing has yet. */
+    /** Returns an unused id. */
     ResourceId id(String wanted) {
         return ids.like(wanted);
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.quorate.model.Durations;
 import org.quorate.model.Problem;
 
-/** What is told beside the configuration, in the order in which it was found; each thing once. */
+/** Collects the import's warnings and errors in order, without duplicates. */
 final class Findings {
 
     private static final Pattern TIME = Pattern.compile("\\d{1,7}(\\.\\d{1,9})?");
@@ -37,7 +37,7 @@ final class Findings {
         }
     }
 
-    /** The whole number after a keyword; the usual one where it is missing or wrong. */
+    /** The integer after a keyword, or the default if it is missing or invalid. */
     int whole(Statement block, String keyword, int usual, int least, int most) {
         var line = block.last(keyword);
         if (line.isEmpty()) {
@@ -54,7 +54,7 @@ final class Findings {
         return usual;
     }
 
-    /** The seconds after a keyword, which may have a fraction, as the crm language writes them. */
+    /** Converts the possibly fractional seconds after a keyword to a crm duration. */
     String seconds(Statement block, String keyword, String usual) {
         return block.value(keyword).map(word -> {
             if (!TIME.matcher(word.text()).matches()) {

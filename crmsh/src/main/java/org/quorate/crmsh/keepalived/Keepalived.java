@@ -25,13 +25,13 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 
 /**
- * Reads the files of all nodes as one configuration. The addresses of an instance become a group, its
- * priorities scores of its nodes, and what it tracks checks that rules read. A sync group is one group.
+ * Converts the keepalived files of all nodes into one configuration. An instance or sync group becomes a
+ * resource group. Priorities become location scores. Tracked objects become checks with location rules.
  */
 public final class Keepalived {
 
     private static final int USUAL_PRIORITY = 100;
-    /** More than all priorities and weights that come together. */
+    /** A stickiness above any sum of priorities and weights. */
     private static final String STAYS = "10000";
     private static final String SOON = "1s";
 
@@ -47,7 +47,7 @@ public final class Keepalived {
         preferences = new Preferences(drafts, checks);
     }
 
-    /** The configuration that does what the files say. */
+    /** Returns the equivalent configuration. */
     public static Imported read(Confs confs) {
         var reader = new Keepalived(confs.machines());
         if (confs.problems().isEmpty()) {
@@ -106,7 +106,7 @@ public final class Keepalived {
         return List.copyOf(members);
     }
 
-    /** All of it is read, also where it comes to nothing: what is wrong is told at once. */
+    /** Reads the whole unit even if it yields no resource, so that all errors are reported together. */
     private void take(Unit unit) {
         var addresses = unit.routers().stream().flatMap(router -> addresses(router).stream()).toList();
         var priorities = priorities(unit);
@@ -125,7 +125,7 @@ public final class Keepalived {
         delay(unit).ifPresent(seconds -> preferences.delay(resource, seconds));
     }
 
-    /** How many seconds a better node waits before it takes over, at most over all nodes. */
+    /** The longest preempt delay of any node, in seconds. */
     private Optional<Integer> delay(Unit unit) {
         return stays(unit)
                 ? Optional.empty()
@@ -136,7 +136,7 @@ public final class Keepalived {
                         .filter(seconds -> seconds > 0).max(Integer::compare);
     }
 
-    /** An address with the interface that it has on all nodes; empty where that differs. */
+    /** An address and its interface. The interface is empty if it differs by node. */
     private record Placed(Address address, String nic) {}
 
     private List<Placed> addresses(VirtualRouter router) {
@@ -210,7 +210,7 @@ public final class Keepalived {
         return parameters;
     }
 
-    /** As keepalived does, which heeds nopreempt only where the instance begins as a backup. */
+    /** Whether nopreempt applies. Keepalived honours it only if the instance starts as BACKUP. */
     private boolean stays(Unit unit) {
         boolean stays = false;
         for (var instance : unit.nodes().values()) {
@@ -280,7 +280,7 @@ public final class Keepalived {
         return tracked;
     }
 
-    /** Of one thing that stands there twice, the strictest counts. */
+    /** Removes duplicates, keeping the strictest entry. */
     private static List<Tracked> distinct(Collection<Tracked> all) {
         var byThing = new LinkedHashMap<String, Tracked>();
         all.forEach(one -> byThing.merge(one.kind() + " " + one.name(), one,
@@ -288,7 +288,7 @@ public final class Keepalived {
         return List.copyOf(byThing.values());
     }
 
-    /** A member of a sync group cannot leave it for a weight; keepalived ignores such a thing. */
+    /** Keepalived ignores weighted tracking on a member of a sync group. */
     private boolean counts(Unit unit, Tracked one) {
         boolean counts = unit.groups().isEmpty() || one.weight() == 0;
         if (!counts) {

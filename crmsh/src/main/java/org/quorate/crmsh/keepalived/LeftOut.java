@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.quorate.crmsh.imported.Word;
 import org.quorate.model.Suggestion;
 
-/** Names each line that becomes nothing here, with what does its work: once a file for each keyword. */
+/** Reports keywords that are not imported, with their replacement, once per file. */
 final class LeftOut {
 
     private static final String LVS = "ocf:quorate:VirtualServer, which spreads clients over real servers,"
@@ -22,7 +22,7 @@ final class LeftOut {
     private static final String MAIL = "mail goes out by the mail program of the node";
     private static final String NEEDLESS = "it needs no counterpart";
 
-    /** Read elsewhere, or without a meaning of its own. */
+    /** Keywords that other classes read, or that need no translation. */
     private static final Set<String> READ = Set.of("vrrp_instance", "vrrp_sync_group", "vrrp_script",
             "vrrp_track_process", "track_process", "vrrp_track_file", "track_file", "global_defs", "state",
             "interface", "virtual_router_id", "priority", "nopreempt", "preempt", "virtual_ipaddress",

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.crmsh.imported.Word;
 
-/** The check that a balancer makes by itself: a connection or one page, the same of all real servers. */
+/** Translates a check that the balancer can run itself: the same port or page on all real servers. */
 record Looks(Findings findings) {
 
     private static final int LONGEST = 60;
 
-    /** As parameters of the balancer; empty where it takes more than that. */
+    /** The check as balancer parameters, or empty if the balancer cannot run it. */
     Optional<Map<String, String>> of(Statement service) {
         var servers = service.all("real_server").toList();
         var first = servers.getFirst();
@@ -29,7 +29,7 @@ record Looks(Findings findings) {
         return Optional.of(parameters);
     }
 
-    /** The first look that failed, and the retries. */
+    /** The failure threshold: the first failure plus the retries. */
     static Optional<String> fall(Statement check, Findings findings) {
         var retries = check.has("nb_get_retry") ? "nb_get_retry" : "retry";
         return check.last(retries).map(_ -> Integer.toString(findings.whole(check, retries, 1, 0, 999) + 1));

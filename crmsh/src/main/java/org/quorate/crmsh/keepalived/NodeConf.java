@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 
-/** What keepalived is told on one node. */
+/** The keepalived configuration of one node. */
 record NodeConf(NodeName node, String file, List<Statement> statements) {
 
     NodeConf {

@@ -22,10 +22,10 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
 
-/** Priorities and what is tracked, as locations: their scores add up as keepalived's priorities do. */
+/** Translates priorities and tracking into locations, whose scores add up like keepalived's. */
 final class Preferences {
 
-    /** More than all priorities and weights could make up for. */
+    /** A score above any sum of priorities and weights. */
     private static final Score STEADY = new Score(10_000);
 
     private final Drafts drafts;
@@ -44,8 +44,8 @@ final class Preferences {
     }
 
     /**
-     * A node that has come back is worse than any other until its loopback interface has been seen for so
-     * long, which is as long as the node has been there; when none has been there so long, all are alike.
+     * Delays preemption with a check of the loopback interface. A returning node scores lowest until that
+     * check has passed for the given time. If it has passed on no node yet, it favours none.
      */
     void delay(ResourceId resource, int seconds) {
         var steady = drafts.id(resource + "-steady");
@@ -58,10 +58,10 @@ final class Preferences {
                 new Preference.ByRules(List.of(new Rule("", STEADY, "", is(steady.value(), "1"))))));
     }
 
-    /** What a failure does, apart from the nodes on which it does it. */
+    /** The effect of a failed check, independent of the node. */
     private record Effect(ResourceId check, Kind kind, int weight, Sense sense) {}
 
-    /** @param tracked what the resource heeds on each of its nodes */
+    /** @param tracked the objects that the resource tracks on each node */
     void heed(ResourceId resource, SequencedMap<NodeName, List<Tracked>> tracked) {
         var effects = new LinkedHashMap<Effect, SequencedSet<NodeName>>();
         tracked.forEach((node, list) -> list.forEach(one -> effects
@@ -87,14 +87,14 @@ final class Preferences {
                 new Expression.Combined(Junction.AND, parts));
     }
 
-    /** Whether all nodes of a resource track the same. */
+    /** Whether all nodes of a resource track the same object. */
     private enum Reach {
         ALL_NODES, SOME
     }
 
     /**
-     * What a failure takes away is given for the contrary, where that comes to the same: a node whose sum is
-     * negative would get nothing, and under keepalived it always had a priority left.
+     * Turns a penalty for failure into a bonus for success where the two are equivalent. A negative total
+     * would ban the node, while keepalived always leaves it a priority.
      */
     private static Rule rule(Effect effect, Reach reach) {
         var attribute = effect.check().value();
@@ -112,7 +112,7 @@ final class Preferences {
                 : new Rule("", new Score(-gain), "", is(attribute, isReverse ? "1" : "0"));
     }
 
-    /** Nobody has said that it passes. */
+    /** True unless the check is known to pass. */
     private static Expression isNot(String attribute) {
         return new Expression.Combined(Junction.OR, List.of(new Expression.NotDefined(attribute),
                 new Compare(attribute, Comparison.LT, ValueType.DEFAULT, "1")));

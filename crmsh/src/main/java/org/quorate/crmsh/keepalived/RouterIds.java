@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.quorate.model.Problem;
 
-/** Ids that two have and one should: they meant trouble under keepalived, and tell of a line copied whole. */
+/** Finds duplicate router ids. They cause trouble in keepalived and usually come from a copied line. */
 public final class RouterIds {
 
     private RouterIds() {}
@@ -28,7 +28,7 @@ public final class RouterIds {
         return findings;
     }
 
-    /** Two instances on one interface that have one id answer each other. */
+    /** Finds instances that share an interface and an id, and would answer each other. */
     private static List<Problem> instances(NodeConf machine) {
         var findings = new ArrayList<Problem>();
         var seen = new TreeMap<String, Word>();

@@ -9,13 +9,13 @@ import org.quorate.agent.check.CheckSettings;
 import org.quorate.crmsh.imported.Word;
 import org.quorate.model.ResourceId;
 
-/** Makes checks on all nodes of those checkers of a real server that its balancer cannot do by itself. */
+/** Creates cloned checks for the real-server checkers that the balancer cannot run itself. */
 final class ServerChecks {
 
     /** The checkers of keepalived. */
     static final List<String> KINDS = List.of("TCP_CHECK", "HTTP_GET", "SSL_GET", "SMTP_CHECK", "MISC_CHECK",
             "PING_CHECK", "UDP_CHECK", "DNS_CHECK", "BFD_CHECK", "FILE_CHECK");
-    /** The lines of their blocks that are read. */
+    /** The supported keywords in a checker's block. */
     static final Set<String> READ = Set.of("connect_ip", "connect_port", "connect_timeout", "retry",
             "nb_get_retry",
             "url", "path", "status_code", "digest", "virtualhost", "enable_sni", "helo_name", "host",
@@ -79,7 +79,7 @@ final class ServerChecks {
                 "server_name", said("virtualhost", url, check, server, service));
     }
 
-    /** By the first of the blocks that has the keyword; empty where none has. */
+    /** The keyword's value in the first block that has it, or empty. */
     private static String said(String keyword, Statement... blocks) {
         return Stream.of(blocks).flatMap(block -> block.last(keyword).stream()).findFirst()
                 .map(Statement::text)

@@ -26,12 +26,12 @@ record Statement(Word keyword, List<Word> arguments, List<Statement> block) {
         return block.stream().filter(line -> line.is(word));
     }
 
-    /** The last of them: it is the one that counts. */
+    /** The last line with that keyword, which overrides earlier ones. */
     Optional<Statement> last(String word) {
         return all(word).reduce((_, later) -> later);
     }
 
-    /** What follows that keyword. */
+    /** The value after that keyword. */
     Optional<Word> value(String word) {
         return last(word).flatMap(line -> line.argument(0));
     }
@@ -50,7 +50,7 @@ record Statement(Word keyword, List<Word> arguments, List<Statement> block) {
         return Stream.concat(Stream.of(keyword), arguments.stream()).toList();
     }
 
-    /** What a list in its block names: one each line, or several. */
+    /** The names in a nested list. A line can hold several. */
     List<Word> names(String list) {
         return all(list).flatMap(found -> Stream.concat(found.arguments().stream(),
                 found.block().stream().flatMap(line -> line.words().stream()))).toList();

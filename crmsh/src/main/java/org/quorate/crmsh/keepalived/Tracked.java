@@ -5,14 +5,14 @@ import java.util.List;
 import org.quorate.crmsh.imported.Word;
 
 /**
- * Something that a virtual router heeds.
+ * An object that a virtual router tracks.
  *
- * @param weight 0: the router gives up its addresses while it fails
- * @param sense  whether a failure counts as one
+ * @param weight 0 means that the router gives up its addresses while the object fails
+ * @param sense whether the result is reversed
  */
 record Tracked(Kind kind, Word name, int weight, Sense sense) {
 
-    /** How it is tracked. */
+    /** Whether the result is reversed. */
     enum Sense {
         PLAIN, REVERSE
     }
@@ -37,7 +37,7 @@ record Tracked(Kind kind, Word name, int weight, Sense sense) {
         }
     }
 
-    /** What the lists of an instance or a sync group name; what is not defined is refused. */
+    /** The objects that an instance or sync group tracks. An undefined name is an error. */
     static List<Tracked> in(Statement block, NodeConf machine, Findings findings) {
         var tracked = new ArrayList<Tracked>();
         for (var kind : Kind.values()) {
@@ -61,7 +61,7 @@ record Tracked(Kind kind, Word name, int weight, Sense sense) {
         return tracked;
     }
 
-    /** With the weight that stands beside the name in the list. */
+    /** Applies the weight given after the name in the list. */
     private static Tracked of(Kind kind, Statement line, Tracked usual, Findings findings) {
         int at = line.arguments().stream().map(Word::text).toList().indexOf("weight");
         if (at < 0) {

@@ -6,13 +6,13 @@ import java.util.SequencedMap;
 import org.quorate.membership.NodeName;
 
 /**
- * What moves as one: a sync group, or an instance alone.
+ * A sync group or a single instance, which moves as a whole.
  *
- * @param groups the sync group as each node has it; none for an instance alone
+ * @param groups each node's definition of the sync group; empty for a single instance
  */
 record Unit(String name, List<VirtualRouter> routers, SequencedMap<NodeName, Statement> groups) {
 
-    /** Where all of it can run, with the first instance there. */
+    /** The nodes that can run the whole unit, each with its first instance. */
     SequencedMap<NodeName, Statement> nodes() {
         var nodes = new LinkedHashMap<>(routers.getFirst().onNodes());
         nodes.keySet()

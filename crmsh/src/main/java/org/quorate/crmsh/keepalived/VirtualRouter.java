@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import org.quorate.membership.NodeName;
 
-/** A {@code vrrp_instance} as each node has it: the same by its name, else by its router id. */
+/** Each node's definition of one {@code vrrp_instance}, matched by name or else by router id. */
 record VirtualRouter(String name, SequencedMap<NodeName, Statement> onNodes) {
 
     private static final String ID = "virtual_router_id";

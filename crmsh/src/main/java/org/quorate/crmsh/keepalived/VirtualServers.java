@@ -17,19 +17,19 @@ import org.quorate.model.AgentName;
 import org.quorate.model.IpAddress;
 
 /**
- * Makes a clone of each {@code virtual_server}: as under keepalived every node has it ready, and clients come
- * to the one with the address. Nodes should say the same of it; what the first says counts.
+ * Turns each {@code virtual_server} into a clone. As with keepalived, it runs on every node, and clients
+ * reach the one with the address. If the nodes' definitions differ, the first is used.
  */
 final class VirtualServers {
 
     private static final AgentName AGENT = AgentName.ocf("quorate", "VirtualServer");
     private static final int PORTS = 65_535;
     private static final int LONGEST_PERSISTENCE = 2_678_400;
-    /** What keepalived takes where only the keyword stands. */
+    /** Keepalived's default when the keyword has no value, in seconds. */
     private static final String USUAL_PERSISTENCE = "360";
     private static final String INTERVAL = "5s";
 
-    /** Lines of the blocks that are read; others are told. */
+    /** The supported keywords. Others are reported. */
     private static final Set<String> READ = Set.of("delay_loop", "lb_algo", "lvs_sched", "lb_kind",
             "lvs_method", "persistence_timeout", "protocol", "real_server", "sorry_server", "quorum",
             "weight", "inhibit_on_failure", "alpha", "omega", "hysteresis", "quorum_up", "quorum_down",
@@ -77,7 +77,7 @@ final class VirtualServers {
                         INTERVAL).id());
     }
 
-    /** The words of a block without their places. */
+    /** The words of a block without their positions, for comparison. */
     private static List<Object> said(Statement statement) {
         var all = new ArrayList<Object>(statement.words().stream().map(Word::text).toList());
         statement.block().forEach(line -> all.add(said(line)));
@@ -177,7 +177,7 @@ final class VirtualServers {
         return place.isPresent();
     }
 
-    /** {@code ADDRESS PORT} as the agent reads it; empty where it is none, which is told. */
+    /** Formats {@code ADDRESS PORT} for the agent. Invalid input is reported and gives an empty result. */
     private Optional<String> place(Statement line, List<Word> words) {
         var address = words.isEmpty() ? "" : words.getFirst().text();
         var port = words.size() < 2 ? "" : words.get(1).text();
@@ -193,7 +193,7 @@ final class VirtualServers {
         return Optional.of((address.contains(":") ? "[" + address + "]" : address) + ":" + port);
     }
 
-    /** Whether a mark of the firewall says which clients are meant; then servers may have no port. */
+    /** Whether a firewall mark selects the traffic. If so, servers need no port. */
     private enum Marked {
         YES, NO
     }
@@ -220,7 +220,7 @@ final class VirtualServers {
                 .map(Word::text);
     }
 
-    /** Once for each keyword. */
+    /** Reports each unsupported keyword once. */
     private void tellRest(Statement block, Set<String> told) {
         for (var line : block.block()) {
             var keyword = line.keyword().text();

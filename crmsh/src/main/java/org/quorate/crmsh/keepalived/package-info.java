@@ -1,5 +1,5 @@
 /**
- * The configuration files of keepalived, one of each node, read as a configuration of this cluster.
+ * Imports keepalived's configuration files, one per node.
  *
  * <p>Kind: pure.
  */

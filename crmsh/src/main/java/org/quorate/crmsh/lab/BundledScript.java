@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Programs in other languages that lie in this jar. */
+/** Loads the non-Java programs in this jar. */
 public final class BundledScript {
 
     private BundledScript() {}
 
-    /** The text of the one of that name that lies beside a class. */
+    /** Reads the named resource from that class's package. */
     public static String of(Class<?> neighbour, String name) {
         try (var stream = neighbour.getResourceAsStream(name)) {
             if (stream == null) {

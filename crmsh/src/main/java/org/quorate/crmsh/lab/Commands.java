@@ -12,14 +12,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Starts and awaits the system's own programs. */
+/** Runs system programs. */
 final class Commands {
 
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private Commands() {}
 
-    /** Runs to the end; one still running after the limit is killed and reported. */
+    /** Runs a command to completion. On timeout it kills the command and throws. */
     static Output run(List<String> command, Duration limit) throws IOException {
         var process = builder(command, Map.of()).redirectErrorStream(true).start();
         process.getOutputStream().close();
@@ -61,7 +61,7 @@ final class Commands {
         }
     }
 
-    /** A child left behind may keep the pipe open: then there is no end of the output to wait for. */
+    /** The wait is limited, because a surviving child can keep the pipe open. */
     private static String get(CompletableFuture<String> text, Duration limit, List<String> command)
             throws IOException {
         try {

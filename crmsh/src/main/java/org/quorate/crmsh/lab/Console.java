@@ -19,17 +19,17 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /**
- * The console of a machine: takes what its kernel says, and speaks with the machine's {@code console.pl},
- * which runs programs. Works whatever becomes of the network. Safe for use by several threads.
+ * A virtual machine's console. It collects kernel messages and runs programs through the machine's {@code
+ * console.pl}. It works without the network. Thread-safe.
  */
 final class Console {
 
-    /** Of what the kernel says, the last so many lines are kept. */
+    /** The number of kernel message lines to keep. */
     private static final int KEPT = 5000;
-    /** What a program whose machine lost its power "exits" with, like one killed by SIGKILL. */
+    /** The exit status of a program whose machine lost power. It equals that of SIGKILL. */
     private static final int KILLED = 137;
 
-    /** Lines of a kernel's stack trace: they tell less than what stands before them. */
+    /** Matches kernel stack trace lines, which are less useful than the message before them. */
     private static final Pattern STACK = Pattern.compile("\\[<|[0-9a-f]{8} ");
 
     /** A program on the machine. */
@@ -43,8 +43,7 @@ final class Console {
     /** @param machine whose standard input and output are the console */
     Console(Process machine) {
         this.machine = machine;
-        // To read a pipe blocks the thread below a virtual one, and there are no more of those than
-        // processors.
+        // Reading a pipe would block a virtual thread's carrier, and there is only one per processor.
         Thread.ofPlatform().name("console").daemon().start(this::listen);
     }
 
@@ -63,7 +62,7 @@ final class Console {
         }
     }
 
-    /** Runs what the file of that number says. */
+    /** Runs the command file with that number. */
     Call run(int number) throws IOException {
         var call = new Call(new CompletableFuture<>(), new CompletableFuture<>());
         calls.put(number, call);
@@ -74,12 +73,12 @@ final class Console {
         return call;
     }
 
-    /** Signals a process; with a negative number its group; with -1 all but process 1. */
+    /** Signals a process. A negative pid means its group, and -1 means all except PID 1. */
     void signal(String name, long pid) throws IOException {
         write("signal " + name + " " + pid);
     }
 
-    /** What the kernel and process 1 have said, oldest first. */
+    /** The messages of the kernel and PID 1, oldest first. */
     List<String> said() {
         synchronized (said) {
             return new ArrayList<>(said);

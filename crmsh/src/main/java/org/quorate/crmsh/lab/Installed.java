@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** What has to be installed on this machine, and how a Debian names it. */
+/** A required file and the Debian package that provides it. */
 public record Installed(String file, String debianPackage) {
 
-    /** Where programs are. */
+    /** The folders to search for programs. */
     private static final List<Path> FOLDERS = List.of(Path.of("/usr/sbin"), Path.of("/usr/bin"),
             Path.of("/sbin"), Path.of("/bin"), Path.of("/usr/local/sbin"), Path.of("/usr/local/bin"));
 
-    /** Those of the list that are not there. */
+    /** Returns the entries that are not installed. */
     public static List<Installed> missing(List<Installed> wanted) {
         return wanted.stream().filter(each -> !each.isThere()).toList();
     }
 
-    /** A sentence's end that names what is missing and the command that brings it. */
+    /** The end of an error message: the missing files and the command that installs them. */
     public static String say(List<Installed> missing) {
         var files = new ArrayList<String>();
         var packages = new TreeSet<String>();

@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What this machine allows us in order to keep the lab's nodes apart from it. */
+/** How the lab's nodes can be separated from the host. */
 public sealed interface Isolation {
 
-    /** Namespaces of our own; {@code asRoot} without a user namespace around them. */
+    /** Nodes get namespaces. With {@code asRoot} they need no user namespace. */
     record Namespaces(boolean asRoot) implements Isolation {
 
-        /** The start of a command that puts what follows into a new world inside this one. */
+        /** The command prefix that runs a program in new, nested namespaces. */
         List<String> unshare() {
             var command = new ArrayList<>(List.of("setsid", "unshare"));
             if (!asRoot) {
@@ -25,12 +25,10 @@ public sealed interface Isolation {
         }
     }
 
-    /**
-     * No namespaces: nodes are processes on loopback addresses, there is no link to cut, no address to move.
-     */
+    /** Nodes are plain processes on loopback addresses. Links cannot be cut and addresses cannot move. */
     record LoopbackOnly(String reason) implements Isolation {}
 
-    /** Tries it: the rules (sysctls, AppArmor, seccomp) are too many to read. */
+    /** Tries to create namespaces, because too many settings (sysctls, AppArmor, seccomp) can forbid it. */
     static Isolation detect() {
         var choice = new Namespaces(isPrivileged());
         var command = new ArrayList<>(choice.unshare());

@@ -4,14 +4,13 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A few nodes and a client on one network, alive no longer than this JVM: when it closes the lab, exits or
- * is killed with SIGKILL, every process in the lab dies and the kernel removes the network and the disks
- * kept in memory. Not for use by several threads at once, except {@link LabNode#exec}, {@link LabNode#start}
- * and the {@link Poller}.
+ * A few nodes and a client on one network. All their processes, links and memory disks disappear when the
+ * lab is closed or this JVM exits, even by SIGKILL. Only {@link LabNode#exec}, {@link LabNode#start} and
+ * the {@link Poller} are thread-safe.
  */
 public sealed interface Lab extends AutoCloseable permits NamespaceLab, LoopbackLab {
 
-    /** What this machine allows; takes some milliseconds, changes nothing. */
+    /** Detects the isolation that this host allows. It takes milliseconds and changes nothing. */
     static Isolation detect() {
         return Isolation.detect();
     }
@@ -43,7 +42,7 @@ public sealed interface Lab extends AutoCloseable permits NamespaceLab, Loopback
                 .orElseThrow(() -> new IllegalArgumentException("no node " + name + " in this lab"));
     }
 
-    /** A machine on the same network that is no node of the cluster: run clients here. */
+    /** A host on the same network, outside the cluster, for running clients. */
     LabNode client();
 
     /** Probes {@code http://address:port/} from the client every 10 ms until the poller is closed. */
@@ -51,10 +50,10 @@ public sealed interface Lab extends AutoCloseable permits NamespaceLab, Loopback
         return poll(Poller.command(address, port));
     }
 
-    /** The same with a client of another kind, which prints its answers as {@code poller.pl} does. */
+    /** Polls with a custom client, which must print its answers as {@code poller.pl} does. */
     Poller poll(List<String> client) throws IOException;
 
-    /** Kills everything in the lab and waits, 10 s at most, until the kernel has taken it away. */
+    /** Kills everything in the lab and waits up to 10 s for it to disappear. */
     @Override
     void close();
 }

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public sealed interface LabNode permits PluggedNode, LoopbackNode {
 
-    /** Host name inside, too ({@code uname -n}), where the lab has namespaces. */
+    /** The node's name. With namespaces it is also its host name ({@code uname -n}). */
     String name();
 
     /** IPv4 address on the lab's network: 10.77.0.N in namespaces, 127.77.0.N on loopback. */
@@ -19,7 +19,7 @@ public sealed interface LabNode permits PluggedNode, LoopbackNode {
     /** The folder that survives {@link #kill9()}, as a path that is valid inside the node. */
     Path disk();
 
-    /** How this JVM reaches a path of the node; for {@link #disk()} also while the node is dead. */
+    /** Translates a path inside the node for this JVM. {@link #disk()} is reachable even on a dead node. */
     Path seenFromHere(Path inside);
 
     boolean isAlive();
@@ -46,12 +46,12 @@ public sealed interface LabNode permits PluggedNode, LoopbackNode {
 
     void healLink() throws IOException;
 
-    /** Loses silently whatever this node sends to the other; the other direction still works. */
+    /** Silently drops this node's packets to the other. The opposite direction still works. */
     void cutTowards(LabNode other) throws IOException;
 
     void healTowards(LabNode other) throws IOException;
 
-    /** Stops every process of the node where it stands (SIGSTOP), like a virtual machine that is paused. */
+    /** Pauses every process of the node with SIGSTOP. */
     void pause() throws IOException;
 
     void resume() throws IOException;

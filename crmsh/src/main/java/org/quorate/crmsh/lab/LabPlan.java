@@ -7,23 +7,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to build: node names (1 to 9, each a short host name), which of them are whole machines with a kernel
- * of their own, and where their disks are.
+ * Describes a lab.
  *
- * @param machines nodes that need a kernel: for DRBD, a watchdog, a power switch; the others share this one's
- * @param disks folder of this machine that holds a folder per node; absent: a disk in memory that vanishes
- *        with the lab
- * @param init process 1 of the machines
+ * @param nodes 1 to 9 short host names
+ * @param machines the nodes that need their own kernel, for DRBD, a watchdog or a power switch
+ * @param disks the host folder with one subfolder per node, or null for disks in memory
+ * @param init the machines' PID 1
  */
 public record LabPlan(List<String> nodes, List<String> machines, @Nullable Path disks, Init init) {
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,11}");
 
-    /** What a machine has for process 1. */
+    /** A virtual machine's PID 1. */
     public enum Init {
-        /** Nothing but the lab's commands: it boots fastest. */
+        /** Runs only the lab's commands, and boots fastest. */
         LAB,
-        /** With D-Bus; of the units that are installed here none is started. */
+        /** Runs systemd with D-Bus, and starts none of the host's units. */
         SYSTEMD
     }
 
@@ -57,12 +56,12 @@ public record LabPlan(List<String> nodes, List<String> machines, @Nullable Path 
         return new LabPlan(nodes, machines, folder.toAbsolutePath(), init);
     }
 
-    /** The same nodes, these of them with a kernel of their own. */
+    /** A copy in which the named nodes have their own kernel. */
     public LabPlan withMachines(String... names) {
         return new LabPlan(nodes, List.of(names), disks, init);
     }
 
-    /** The same, whose machines have systemd. */
+    /** A copy in which the machines run systemd. */
     public LabPlan withSystemd() {
         return new LabPlan(nodes, machines, disks, Init.SYSTEMD);
     }

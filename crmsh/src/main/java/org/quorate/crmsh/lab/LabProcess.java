@@ -16,10 +16,10 @@ public final class LabProcess {
 
     private static final Duration START_LIMIT = Duration.ofSeconds(10);
 
-    /** How to find the program, and to reach it. */
+    /** Where the program runs. */
     private sealed interface Place {}
 
-    /** It is the child of what this JVM started: a wrapper (nsenter, keeper.pl). */
+    /** The program is the child of a wrapper (nsenter, keeper.pl) that this JVM started. */
     private record Here(Process wrapper) implements Place {}
 
     private record InMachine(Console console, CompletableFuture<Long> pid) implements Place {}
@@ -37,12 +37,12 @@ public final class LabProcess {
         return new LabProcess(new InMachine(console, call.pid()), call.exit());
     }
 
-    /** A program whose wrapper ends with it and with its exit status. */
+    /** A program whose wrapper exits with it and passes on its status. */
     static LabProcess ofWrapper(Process outer) {
         return new LabProcess(new Here(outer), outer.onExit().thenApply(Process::exitValue));
     }
 
-    /** A program whose wrapper may outlive it and tells of its exit. */
+    /** A program whose wrapper reports its exit and may outlive it. */
     static LabProcess of(Process outer, CompletableFuture<Integer> exit) {
         return new LabProcess(new Here(outer), exit);
     }
@@ -51,10 +51,7 @@ public final class LabProcess {
         return !exit.isDone();
     }
 
-    /**
-     * The program's process id as this JVM sees it, or, on a machine with a kernel of its own, as that one
-     * does; fails if it has ended.
-     */
+    /** The pid as this JVM sees it, or as its virtual machine does. Throws if the program has exited. */
     public long pid() throws IOException {
         return switch (place) {
             case Here(var wrapper) -> childOf(wrapper);

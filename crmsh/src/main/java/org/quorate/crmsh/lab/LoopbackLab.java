@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes as processes of this machine on addresses of the loopback net: links and addresses stay put. */
+/** A lab whose nodes are host processes on loopback addresses. Links and addresses cannot change. */
 public final class LoopbackLab implements Lab {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -18,7 +18,7 @@ public final class LoopbackLab implements Lab {
     private final Isolation isolation;
     private final List<LabNode> nodes = new ArrayList<>();
     private final LoopbackNode client;
-    /** Removes the disks when told to, or when this JVM is gone; null where they are to stay. */
+    /** Removes the disks on request or when this JVM exits. Null if the disks are to be kept. */
     private final @Nullable Process janitor;
 
     private LoopbackLab(LabPlan plan, Isolation isolation) throws IOException {

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 /** A node that is only a set of processes with a loopback address; each is kept by a {@code keeper.pl}. */
 public final class LoopbackNode implements LabNode {
 
-    /** The folder of a node's disk that stands for its /run. */
+    /** The folder on a node's disk that replaces /run. */
     public static final String RUN = "run";
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -103,7 +103,7 @@ public final class LoopbackNode implements LabNode {
         alive = true;
     }
 
-    /** What a machine keeps in memory is gone with its power: its agents' state files above all. */
+    /** Simulates the loss of tmpfs at power-off, which removes the agents' state files. */
     private static void empty(Path memory) throws IOException {
         if (!Files.isDirectory(memory)) {
             return;
@@ -153,7 +153,7 @@ public final class LoopbackNode implements LabNode {
         return new IOException("node " + name + " is on loopback: it has no link to cut");
     }
 
-    /** The number the keeper names, or 127 if it ends without naming one. */
+    /** The exit status that the keeper reports, or 127 if it reports none. */
     private static int exitOf(Process keeper) {
         try (var lines = new BufferedReader(
                 new InputStreamReader(keeper.getInputStream(), StandardCharsets.UTF_8))) {

@@ -12,16 +12,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that is a whole machine: a Linux kernel of its own (User Mode Linux), so that it can have DRBD and a
- * watchdog, and lose its power. Every program installed here is there, too; what it writes is lost with the
- * power, but for its disk and for its block device {@code /dev/loop0}, which is empty at first.
+ * A node with its own kernel (User Mode Linux), for DRBD, watchdogs and power cuts. It sees all programs of
+ * the host. Only its disk and its initially empty block device {@code /dev/loop0} survive a power cut.
  */
 public final class MachineNode extends PluggedNode {
 
-    /**
-     * What a JVM is to be started with here, where each page of memory that is touched costs dearly: the
-     * cache of a program's classes makes it touch many.
-     */
+    /** The environment for JVMs. It turns off the class cache, because page faults are expensive here. */
     public static final Map<String, String> FOR_JAVA = Map.of("QUORATE_JAVA_OPTS",
             "-XX:AOTMode=off -XX:-BytecodeVerificationRemote");
 
@@ -38,7 +34,7 @@ public final class MachineNode extends PluggedNode {
         room = new MachineRoom(lab.holder(), init);
     }
 
-    /** Nothing but the disk is seen from outside: another path leads to where no file ever is. */
+    /** Only the disk is visible from outside. Any other path maps to one that does not exist. */
     @Override
     public Path seenFromHere(Path inside) {
         return inside.startsWith(DISK)
@@ -57,7 +53,7 @@ public final class MachineNode extends PluggedNode {
         awaitBoot();
     }
 
-    /** Power on; the boot is not waited for. */
+    /** Powers on without waiting for the boot. */
     void switchOn() throws IOException {
         if (isAlive()) {
             throw new IOException("machine " + name() + " is on");
@@ -79,7 +75,7 @@ public final class MachineNode extends PluggedNode {
         }
     }
 
-    /** Power off: the kernel has no time to write anything. A machine that is off already stays so. */
+    /** Cuts the power before the kernel can write anything. Does nothing if the machine is off. */
     @Override
     public void kill9() throws IOException {
         var machine = power;
@@ -95,7 +91,7 @@ public final class MachineNode extends PluggedNode {
         lab().unplug(cable());
     }
 
-    /** Stops every process but not the kernel, which goes on to answer pings and to replicate: a hang. */
+    /** Simulates a hang. All processes stop, but the kernel still answers pings and replicates. */
     @Override
     public void pause() throws IOException {
         console().signal("STOP", -1);
@@ -106,7 +102,7 @@ public final class MachineNode extends PluggedNode {
         console().signal("CONT", -1);
     }
 
-    /** What the kernel has said since the power came on; also when it is off again. */
+    /** The kernel messages since power-on. They stay available after power-off. */
     public List<String> kernelLog() {
         return console == null ? List.of() : console.said();
     }

@@ -10,13 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Where the lab's holder keeps what machines need: per machine its block device and the files of its calls,
- * and for all the memory they run in. All of it ends with the lab.
- */
+/** Holds the virtual machines' block devices, command files and memory, until the lab closes. */
 final class MachineRoom {
 
-    /** Where a machine finds the files of its calls. */
+    /** The folder of command files inside a machine. */
     static final Path CALLS = Path.of("/run/calls");
     private static final Path ROOM = Path.of("/run/machines");
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -31,7 +28,7 @@ final class MachineRoom {
         this.init = init;
     }
 
-    /** Makes the room ready, or says what is missing on this machine. */
+    /** Prepares the storage, or throws an exception that names what the host lacks. */
     void open(boolean asRoot, List<String> machines) throws IOException {
         var missing = missing();
         if (!missing.isEmpty()) {
@@ -58,7 +55,7 @@ final class MachineRoom {
                 LIMIT);
     }
 
-    /** What would have to be installed first. */
+    /** The requirements that are not installed. */
     private List<Installed> missing() {
         var wanted = new ArrayList<>(List.of(new Installed("linux.uml", "user-mode-linux"),
                 new Installed("/usr/lib/uml/modules", "user-mode-linux"), new Installed("insmod", "kmod"),
@@ -112,7 +109,7 @@ final class MachineRoom {
                 "ro", "init=" + ROOM.resolve("machine-init.sh"), "con=null", "con0=fd:0,fd:1",
                 "vec0:transport=raw,ifname=" + plug(place.name()) + ",depth=128,gro=1,mac=02:00:00:00:77:0"
                         + place.number(),
-                // Its own reboot ends it: whoever runs the lab decides when the power comes back.
+                // A reboot powers it off, so that the lab's user decides when it returns.
                 "noreboot", "panic=-1", "loglevel=7",
                 "lab_name=" + place.name(), "lab_number=" + place.number(), "lab_disk=" + place.disk(),
                 "lab_calls=" + own.resolve("calls"),

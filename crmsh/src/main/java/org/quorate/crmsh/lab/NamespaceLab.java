@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Nodes as namespaces. One holder world contains the switch (a bridge), the memory disks and, nested in it,
- * a world per node; the holder's process 1 lives only as long as this JVM.
+ * A lab whose nodes are namespaces. One outer {@link World}, the holder, contains the bridge, the memory
+ * disks and a nested world per node. The holder's PID 1 exits with this JVM.
  */
 public final class NamespaceLab implements Lab {
 
@@ -96,7 +96,7 @@ public final class NamespaceLab implements Lab {
         holder.close();
     }
 
-    /** Runs {@code ip} at the switch; many commands cost one process. */
+    /** Runs a batch of {@code ip} commands in the bridge's namespace. */
     void atSwitch(String... commands) throws IOException {
         var words = holder.enter(isRoot(), List.of("--net"),
                 List.of("sh", "-c", "printf '%s\\n' \"$@\" | ip -batch -", "sh"));
@@ -105,7 +105,7 @@ public final class NamespaceLab implements Lab {
         Commands.require(all, STEP);
     }
 
-    /** Removes a cable; the kernel may have done so already, with the node at its other end. */
+    /** Removes a veth pair. The kernel may already have removed it with its node. */
     void unplug(String cable) throws IOException {
         var script = "ip link delete \"$1\" 2>/dev/null || ! ip link show \"$1\" 2>/dev/null";
         Commands.require(holder.enter(isRoot(), List.of("--net"), List.of("sh", "-c", script, "sh", cable)),

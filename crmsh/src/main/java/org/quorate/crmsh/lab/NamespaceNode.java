@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A node as a world of its own, nested in the lab's; it shares this machine's kernel. */
+/** A node that is a nested set of namespaces on the host's kernel. */
 public final class NamespaceNode extends PluggedNode {
 
     private @Nullable World world;
@@ -87,7 +87,7 @@ public final class NamespaceNode extends PluggedNode {
         signalAll("CONT");
     }
 
-    /** Twice, so that a child born during the first round is caught by the second. */
+    /** Signals twice, to catch children forked during the first round. */
     private void signalAll(String signal) throws IOException {
         for (var round = 0; round < 2; round++) {
             ProcessTree.signal(signal, ProcessTree.inNamespaceOf(world().init()));

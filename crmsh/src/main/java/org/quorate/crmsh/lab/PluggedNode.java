@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A node with a cable to the lab's switch and a disk that the lab's holder keeps. */
+/** A node with a link to the lab's bridge and a disk in the lab's holder. */
 abstract sealed class PluggedNode implements LabNode permits NamespaceNode, MachineNode {
 
     /** Where a node finds its disk. */
     static final Path DISK = Path.of("/run/disk");
-    /** An address nobody on the switch has: what is sent there is lost without a word. */
+    /** An unused MAC address. Packets sent to it are silently lost. */
     private static final String NOWHERE = "02:00:00:00:00:fe";
 
     /** @param disk the node's disk as the lab's holder sees it */
@@ -79,7 +79,7 @@ abstract sealed class PluggedNode implements LabNode permits NamespaceNode, Mach
                 "neighbour replace " + target.address6() + " lladdr " + NOWHERE + " dev eth0 nud permanent");
     }
 
-    /** What is taken away is put there first: this node may have begun after the other one was cut off. */
+    /** Adds each entry before deleting it, because this node may have started after the cut. */
     @Override
     public void healTowards(LabNode other) throws IOException {
         cutTowards(other);
@@ -88,7 +88,7 @@ abstract sealed class PluggedNode implements LabNode permits NamespaceNode, Mach
                 "neighbour delete " + target.address6() + " dev eth0");
     }
 
-    /** Runs {@code ip} in the node; many commands cost one process. */
+    /** Runs a batch of {@code ip} commands in the node. */
     private void atNode(String... commands) throws IOException {
         var script = String.join("\n", commands);
         var output = exec(List.of("sh", "-c", "printf '%s\\n' \"$1\" | ip -batch -", "sh", script),

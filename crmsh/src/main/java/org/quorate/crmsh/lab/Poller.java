@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A client of the service: one new connection and HTTP GET every 10 ms, none waiting for another, each
- * given up after 1 s. Times are {@link System#nanoTime()} of this JVM: on Linux both are CLOCK_MONOTONIC,
- * which the namespaces share. Keeps the last hour at most. Safe for use by several threads.
+ * A client that opens a connection and sends an HTTP GET every 10 ms. Requests are independent and time out
+ * after 1 s. Timestamps are comparable with {@link System#nanoTime()}, because all namespaces share
+ * CLOCK_MONOTONIC. It keeps one hour of answers. Thread-safe.
  */
 public final class Poller implements AutoCloseable {
 
@@ -22,7 +22,7 @@ public final class Poller implements AutoCloseable {
     private static final int INTERVAL_MS = 10;
     private static final int LIMIT_MS = 1000;
 
-    /** A probe's end: the first line of the body, or why there was none. */
+    /** A request's result: the first line of the body, or the error. */
     public record Answer(long nanos, boolean ok, String text) {}
 
     /** A stretch without a good answer, between the two answers that bound it. */
@@ -70,7 +70,7 @@ public final class Poller implements AutoCloseable {
                 .findFirst();
     }
 
-    /** How many good answers there were, also of those that are not kept any more. */
+    /** The total number of good answers, including those no longer kept. */
     public synchronized int good() {
         return good;
     }
@@ -102,7 +102,7 @@ public final class Poller implements AutoCloseable {
         return longest;
     }
 
-    /** Ends the probes; what they found stays readable. */
+    /** Stops polling. The answers stay readable. */
     @Override
     public void close() {
         try {

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What {@code /proc} says of processes, in this JVM's numbering. */
+/** Reads the process tree from {@code /proc}. Pids are those of this JVM's namespace. */
 final class ProcessTree {
 
     private ProcessTree() {}
 
-    /** Follows the first child, so many generations down; empty while one is not yet born. */
+    /** Follows the first child for that many generations. Empty if one does not exist yet. */
     static OptionalLong onlyDescendant(long ancestor, int generations) {
         var pid = ancestor;
         for (var generation = 0; generation < generations; generation++) {
@@ -41,7 +41,7 @@ final class ProcessTree {
         return found;
     }
 
-    /** Sends a signal by name; a process that has ended meanwhile is none of our concern. */
+    /** Sends a signal by name, ignoring processes that have exited. */
     static void signal(String name, List<Long> pids) throws IOException {
         if (pids.isEmpty()) {
             return;

@@ -16,12 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A set of namespaces held open by its process 1, which reads a pipe from this JVM and ends when the JVM
- * does. Whatever runs in it ends with process 1.
+ * A set of namespaces kept alive by its PID 1. That process reads a pipe from this JVM and exits with the
+ * JVM. The kernel then kills all other processes inside.
  */
 final class World implements AutoCloseable {
 
-    /** Keeps its own remarks ("Killed") out of the command's errors. */
+    /** The parent shell. It keeps its own messages ("Killed") out of the command's stderr. */
     private static final String PARENT = "exec 3>&2 2>/dev/null; \"$@\" 2>&3 3>&-; exit $?";
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -63,7 +63,7 @@ final class World implements AutoCloseable {
         awaitReady();
     }
 
-    /** Process 1, in this JVM's numbering. */
+    /** The pid of this world's PID 1, as this JVM sees it. */
     long init() {
         return init;
     }
@@ -73,8 +73,8 @@ final class World implements AutoCloseable {
     }
 
     /**
-     * The words that put a command into this world. A shell stays outside as its parent and ends with the
-     * command's status: nsenter in that place would stop itself whenever the command is stopped.
+     * Wraps a command to run in this world. Its parent is a shell outside, which passes on the exit status.
+     * As the parent, nsenter would stop itself whenever the command is stopped.
      */
     List<String> enter(boolean asRoot, List<String> command) {
         return enter(asRoot, List.of("--net", "--mount", "--uts", "--ipc", "--pid"), command);
@@ -132,7 +132,7 @@ final class World implements AutoCloseable {
         }
     }
 
-    /** "ready", or all that was said instead. */
+    /** Returns "ready", or all output if that word never came. */
     private String readUntilReady() {
         var said = new ArrayList<String>();
         try {

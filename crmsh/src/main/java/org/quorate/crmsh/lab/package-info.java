@@ -1,7 +1,8 @@
 /**
- * A laboratory of small machines on this one: network namespaces on a bridge, each with processes, a disk
- * and a link of its own that can be killed, paused and cut. {@code crm demo} and the real-cluster tests
- * run in it. Kind: edge.
+ * The lab in which {@code crm demo} and the real-cluster tests run. Its nodes are network namespaces on a
+ * bridge. Each can be killed, paused and cut off.
+ *
+ * <p>Kind: edge.
  */
 @NullMarked
 package org.quorate.crmsh.lab;

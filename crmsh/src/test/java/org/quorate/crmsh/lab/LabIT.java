@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The laboratory on this machine: as root and as any user where the machine allows both. */
+/** Tests the lab as root and as an ordinary user, if the host allows both. */
 class LabIT {
 
     private static final Duration SOON = Duration.ofSeconds(5);
@@ -79,7 +79,7 @@ class LabIT {
         }
     }
 
-    /** Agents ask with {@code kill -0} whether a service lives, and find what nobody has buried. */
+    /** Agents test a service with {@code kill -0}, which also succeeds for a zombie. */
     @ParameterizedTest
     @MethodSource("isolations")
     void buriesWhatNobodyWaitsFor(Isolation.Namespaces isolation) throws IOException {
@@ -177,7 +177,7 @@ class LabIT {
     void worksForAUserWhoIsNotRoot() throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("lab-classes-");
         try {
-            // What another user cannot read (a checkout under /root) is laid out where he can.
+            // Copy the classes, because another user may be unable to read the checkout.
             for (var type : List.of(Lab.class, LabIT.class)) {
                 var classes = type.getProtectionDomain().getCodeSource().getLocation().getPath();
                 Commands.require(
