@@ -43,7 +43,8 @@ public final class LocalAgents implements AgentKnowledge, AutoCloseable {
         try {
             return new LocalAgents(AgentBench.open(folders));
         } catch (IOException e) {
-            throw new UncheckedIOException("there is no room for files of agents: " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot create the agents' folder: " + e.getMessage(),
+                    e);
         }
     }
 
@@ -67,7 +68,7 @@ public final class LocalAgents implements AgentKnowledge, AutoCloseable {
         try {
             bench.reach(socket);
         } catch (IOException e) {
-            throw new UncheckedIOException("agents cannot be led to " + socket + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot connect agents to " + socket + ": " + e.getMessage(), e);
         }
     }
 

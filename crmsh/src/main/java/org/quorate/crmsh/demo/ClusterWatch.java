@@ -80,7 +80,7 @@ final class ClusterWatch implements AutoCloseable {
             if (!presence.equals(before.presences().getOrDefault(node, "never"))) {
                 events.accept(node, switch (presence) {
                     case "member" -> "is a member of the cluster";
-                    case "lost" -> "is lost: it may run nothing any more";
+                    case "lost" -> "is lost and may no longer run resources";
                     case "left" -> "has left the cluster";
                     default -> "is " + presence;
                 });

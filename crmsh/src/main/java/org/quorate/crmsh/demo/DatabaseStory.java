@@ -99,7 +99,7 @@ final class DatabaseStory {
 
     private PowerOff powerOff() throws IOException {
         var victim = stage.active();
-        part("The machine that serves loses its power, in the middle of a row");
+        part("The active machine loses power during a write");
         var off = System.nanoTime();
         victim.kill9();
         display.event(victim.name(), "has no power");

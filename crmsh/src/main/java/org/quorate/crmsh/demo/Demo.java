@@ -23,7 +23,7 @@ public final class Demo {
             usage: crm demo [mysql] [--plain] [--no-prompt] [--measure [RUNS]]
 
             Starts three nodes on this machine, each a quorated of its own in a network namespace
-            of its own, loads config-examples/web-vip, and shows what a client lives through: the
+            of its own, loads config-examples/web-vip, and shows what a client sees during the
             death of the node that serves, its return, a planned move. Then it leaves you at the
             crm prompt of the running cluster; when you quit,
             nothing is left. Needs no root.
@@ -33,7 +33,7 @@ public final class Demo {
             power while a client writes; every row that was acknowledged is there.
 
               --plain          lines only, no pauses and no prompt: what happens without a terminal
-              --no-prompt      end after the story
+              --no-prompt      exit instead of opening the prompt
               --measure [RUNS] take the numbers of docs/measurements.md instead (20 runs of each;
                                10 of mysql)
             """;
@@ -113,11 +113,12 @@ public final class Demo {
         try (var display = Display.open(false)) {
             display.say("");
             display.say(
-                    "The cluster runs on, and this is its crm prompt, on " + DemoPrompt.node(cluster).name()
+                    "The cluster is still running. You are on "
+                            + DemoPrompt.node(cluster).name()
                             + ". Things to try:");
             var resource = subject == DemoOptions.Subject.WEB ? "web" : "disk";
             display.say("  status --watch      resource why " + resource + "      node standby n2      help");
-            display.say("quit ends the demo; nothing of it stays.");
+            display.say("quit ends the demo and removes the cluster.");
         }
     }
 

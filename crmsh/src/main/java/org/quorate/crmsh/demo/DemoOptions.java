@@ -51,7 +51,7 @@ sealed interface DemoOptions {
                 default -> {
                     return new Wrong(words.get(i).startsWith("-")
                             ? "unknown option '" + words.get(i) + "'"
-                            : "no demonstration of '" + words.get(i) + "'; there is one of mysql");
+                            : "no demonstration of '" + words.get(i) + "'; try: crm demo mysql");
                 }
             }
         }

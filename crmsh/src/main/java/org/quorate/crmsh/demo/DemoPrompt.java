@@ -51,7 +51,7 @@ final class DemoPrompt {
                     FunctionDescriptor.of(ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
             return (MemorySegment) function.invokeExact(SIGINT, action);
         } catch (Throwable e) {
-            throw new IOException("cannot set what Ctrl-C does", e);
+            throw new IOException("cannot set the Ctrl-C handler", e);
         }
     }
 }

@@ -44,7 +44,7 @@ final class Measurement {
         delete(disks);
         try (var lab = Lab.open(LabPlan.of("n1", "n2", "n3").withDisksUnder(disks))) {
             if (lab.isolation() instanceof Isolation.LoopbackOnly(var reason)) {
-                throw new IOException("the numbers need namespaces: " + reason);
+                throw new IOException("measuring needs namespaces: " + reason);
             }
             var cluster = LabCluster.setUp(lab,
                     new LabCluster.Plan("measure", home, List.of(), LabCluster.Security.TLS));

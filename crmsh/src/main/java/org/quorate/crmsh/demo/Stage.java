@@ -112,7 +112,7 @@ final class Stage implements AutoCloseable {
         var words = new StringBuilder();
         for (var node : lab().nodes()) {
             if (Files.exists(node.seenFromHere(cluster.log(node)))) {
-                words.append("\nLast words of quorated on ").append(node.name()).append(":\n")
+                words.append("\nLast log lines of quorated on ").append(node.name()).append(":\n")
                         .append(cluster.lastWords(node, 8));
             }
         }

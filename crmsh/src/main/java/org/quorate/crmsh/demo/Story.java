@@ -64,7 +64,7 @@ final class Story {
 
     private void failover() throws IOException {
         var victim = stage.active();
-        part("The node that serves dies: kill -9 of everything on it, and its link goes down");
+        part("The active node dies: all its processes are killed and its link goes down");
         var wasDc = stage.view().dc().equals(victim.name());
         var killed = System.nanoTime();
         display.event(victim.name(), "is killed" + (wasDc ? "; it also led the cluster" : ""));

@@ -37,7 +37,7 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
 
     private static final String LINKS = "nodes are linked by the addresses that `quorated setup` is given"
             + " (n1=10.0.0.1 n2=10.0.0.2)";
-    private static final String TIMES = "there is one time, and it has a default; where the network is slow: "
+    private static final String TIMES = "one option sets all timers; on a slow network, raise it: "
             + "property failure-detection=";
     private static final String LOGS = "the log is /var/log/quorate/quorated.log";
     private static final String NOT_NEEDED = "nothing here needs it";
@@ -191,7 +191,7 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
         private HaCf done() {
             if (!comparesPings) {
                 pings.forEach(name -> leaveOut(name, List.of(), "without ipfail it moves nothing; an arbiter "
-                        + "decides who goes on when the nodes lose each other (quorated setup --arbiter)"));
+                        + "decides which side continues after a network split (quorated setup --arbiter)"));
             }
             return new HaCf(nodes, failback, fencing, comparesPings ? hosts : List.of(), leftOut, problems);
         }

@@ -88,7 +88,7 @@ public final class Haresources {
             leftOut.add(reader.killed.getFirst().problem("as by Heartbeat without stonith, "
                     + reader.killed.stream().map(Word::text).distinct().collect(Collectors.joining(", "))
                     + " will be taken over without fencing, once the lost node has killed the processes; "
-                    + "where that does not end it for certain, make a fence device and leave out "
+                    + "if killing may not be enough, add a fence device and leave out "
                     + "isolation=kill"));
         }
         var configuration = Configuration.EMPTY.withNodes(List.copyOf(reader.nodes.values()))

@@ -189,7 +189,7 @@ final class Primitives {
             if (length.matches("[0-9]{1,3}") && Integer.parseInt(length) <= width) {
                 parameters.put("cidr_netmask", length);
             } else {
-                problems.add("'" + text + "' is no length of a network: 0 to " + width);
+                problems.add("'" + text + "' is not a prefix length: 0 to " + width);
             }
         }
 

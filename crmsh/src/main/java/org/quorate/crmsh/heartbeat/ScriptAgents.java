@@ -20,7 +20,7 @@ final class ScriptAgents {
             "LVSSyncDaemonSwap",
             "nothing here hands over the connections of an LVS director; clients connect "
                     + "anew after a failover",
-            "hto-mapfuncs", "it is no resource but a part of other scripts");
+            "hto-mapfuncs", "it is a helper of other scripts, not a resource");
 
     private ScriptAgents() {}
 

@@ -26,7 +26,7 @@ record Address(Word word, String ip, String length, String device, String label,
         }
         int width = IpAddress.parse(parts[0]).orElseThrow().width();
         if (parts.length > 1 && !(parts[1].matches("\\d{1,3}") && Integer.parseInt(parts[1]) <= width)) {
-            findings.refuse(line.keyword(), "'" + parts[1] + "' is no length of a network: 0 to " + width);
+            findings.refuse(line.keyword(), "'" + parts[1] + "' is not a prefix length: 0 to " + width);
             return Optional.empty();
         }
         var said = new TreeMap<String, String>();
@@ -44,7 +44,7 @@ record Address(Word word, String ip, String length, String device, String label,
                 .filter(name -> !java.util.Set.of("dev", "label", "brd", "broadcast", "-nodad")
                         .contains(name))
                 .forEach(name -> findings.leaveOut(line.keyword(),
-                        "'" + name + "' of " + parts[0] + " is left out: the agents of addresses have no such"
+                        "'" + name + "' of " + parts[0] + " is left out: the address agents have no such"
                                 + " option"));
         return Optional.of(new Address(line.keyword(), parts[0],
                 parts.length > 1 ? parts[1] : Integer.toString(width), said.getOrDefault("dev", ""),

@@ -116,7 +116,7 @@ final class Checks {
         found.stream().filter(other -> !meaning(other).equals(meaning(found.getFirst()))).findFirst()
                 .ifPresent(other -> findings.leaveOut(other.keyword(), "'" + tracked.name()
                         + "' is not the same on all nodes; that of " + found.getFirst().keyword().file()
-                        + " is taken for all"));
+                        + " is used for all"));
         return found.getFirst();
     }
 
@@ -128,7 +128,7 @@ final class Checks {
         boolean isShort = Durations.parse(interval).filter(given -> given.toMillis() < 100).isPresent();
         if (isShort) {
             findings.leaveOut(definition.last("interval").orElseThrow().keyword(),
-                    "every " + interval + " is too often; it is looked every 100ms");
+                    "every " + interval + " is too short; the check runs every 100ms");
         }
         return isShort ? "100ms" : interval;
     }
@@ -189,7 +189,7 @@ final class Checks {
             parameters.put("least", Integer.toString(least));
         }
         definition.last("quorum_max").ifPresent(line -> findings.leaveOut(line.keyword(),
-                "'quorum_max' is left out: a check knows the least number only; use kind=script"));
+                "'quorum_max' is left out: a check supports only a minimum; use kind=script"));
     }
 
     private void file(Statement definition, Tracked tracked, Map<String, String> parameters) {

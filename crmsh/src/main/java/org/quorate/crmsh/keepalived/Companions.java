@@ -111,8 +111,8 @@ final class Companions {
                 lines.stream().filter(
                         other -> !other.argument(0).map(Word::text).equals(Optional.of(command.text())))
                         .findFirst().ifPresent(other -> findings.leaveOut(other.keyword(), "'" + keyword
-                                + "' is another one than in " + command.file()
-                                + ", which is taken for all nodes"));
+                                + "' differs from the one in " + command.file()
+                                + ", which is used for all nodes"));
             });
             lines.stream().flatMap(line -> line.argument(1).stream()).findFirst().or(() -> machines.getFirst()
                     .global("script_user").flatMap(line -> line.argument(0))).map(Word::text)

@@ -37,7 +37,7 @@ final class ConfParser {
         while (parser.open.size() > 1) {
             var unclosed = parser.open.peek().keyword();
             parser.problems.add(unclosed
-                    .problem("the block of '" + unclosed + "' has no '}', or one within it has none"));
+                    .problem("the block of '" + unclosed + "' has no '}', or a nested block has none"));
             parser.endBlock();
         }
         return new Parsed(top.statements(), parser.problems);

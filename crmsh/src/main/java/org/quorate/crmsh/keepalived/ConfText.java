@@ -132,7 +132,7 @@ final class ConfText {
             include(line, include.group(2).replaceAll("[\"']", ""), depth);
         } else if (line.text().startsWith("~")) {
             problems.add(
-                    line.problem("a line that repeats itself (~SEQ, ~LST) is not read; write its lines out"));
+                    line.problem("a repeated line (~SEQ, ~LST) is not supported; write its lines out"));
         } else {
             replaced(line, depth);
         }

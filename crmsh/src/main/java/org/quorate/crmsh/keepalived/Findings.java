@@ -50,7 +50,8 @@ final class Findings {
                 return number;
             }
         }
-        refuse(word, "'" + word + "' is no " + keyword + ": it is a number from " + least + " to " + most);
+        refuse(word, "'" + word + "' is no " + keyword
+                + ": expected a number from " + least + " to " + most);
         return usual;
     }
 
@@ -59,7 +60,8 @@ final class Findings {
         return block.value(keyword).map(word -> {
             if (!TIME.matcher(word.text()).matches()) {
                 refuse(word,
-                        "'" + word + "' is no " + keyword + ": it is a number of seconds, such as 2 or 0.5");
+                        "'" + word + "' is no " + keyword
+                                + ": expected a number of seconds, such as 2 or 0.5");
                 return usual;
             }
             return Durations

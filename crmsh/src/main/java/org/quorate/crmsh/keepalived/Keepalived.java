@@ -67,7 +67,7 @@ public final class Keepalived {
         machines.stream().filter(machine -> machine.all("vrrp_instance").findAny().isEmpty()
                 && machine.all("virtual_server").findAny().isEmpty())
                 .forEach(machine -> findings.refuse(new Word("", machine.file(), 1),
-                        "the file has no vrrp_instance, and so no address to take over; is it whole?"));
+                        "the file has no vrrp_instance, and so no address to take over; is it complete?"));
         var rest = new ArrayList<>(routers);
         for (var name : groupNames()) {
             var members = members(name, routers);
@@ -156,7 +156,7 @@ public final class Keepalived {
             var first = all.getFirst();
             if (all.size() < router.onNodes().size()) {
                 findings.leaveOut(first.address().word(),
-                        ip + " stands on some nodes only; here every node of '"
+                        ip + " is set on some nodes only; here every node of '"
                                 + router.name() + "' can have it");
             }
             boolean isAlike = all.stream().allMatch(one -> one.nic().equals(first.nic()));
@@ -239,7 +239,7 @@ public final class Keepalived {
             var same = Optional.ofNullable(byPriority.put(priority, where));
             same.ifPresent(other -> findings.leaveOut(where, "'" + unit.name() + "' has priority " + priority
                     + " here and in " + other.place()
-                    + ": nothing says where it is at home; give one node more"));
+                    + ": no node is preferred; give one node a higher priority"));
             for (var router : unit.routers()) {
                 var member = Optional.ofNullable(router.onNodes().get(node)).orElseThrow();
                 if (findings.whole(member, "priority", USUAL_PRIORITY, 1, 255) != priority) {
@@ -293,7 +293,7 @@ public final class Keepalived {
         boolean counts = unit.groups().isEmpty() || one.weight() == 0;
         if (!counts) {
             findings.leaveOut(one.name(),
-                    "'" + one.name() + "' is left out, as keepalived ignores what has a weight"
+                    "'" + one.name() + "' is left out, as keepalived ignores weighted tracking"
                             + " in a member of a sync group; track it in '" + unit.name() + "' itself");
         }
         return counts;

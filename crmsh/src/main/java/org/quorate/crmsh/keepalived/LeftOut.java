@@ -13,13 +13,13 @@ import org.quorate.model.Suggestion;
 final class LeftOut {
 
     private static final String LVS = "ocf:quorate:VirtualServer, which spreads clients over real servers,"
-            + " has no such thing";
+            + " does not support it";
     private static final String NETWORK = "it does not move; it belongs in the network settings of the node";
     private static final String MESSAGES = "the nodes of a cluster know each other by its set-up, and by"
             + " certificates";
-    private static final String ANNOUNCED = "ocf:quorate:IPaddr tells the neighbours by itself; see its"
+    private static final String ANNOUNCED = "ocf:quorate:IPaddr announces the address itself; see its"
             + " parameters announce_count and announce_interval";
-    private static final String MAIL = "mail goes out by the mail program of the node";
+    private static final String MAIL = "mail is sent with the node's mail program";
     private static final String NEEDLESS = "it needs no counterpart";
 
     /** Keywords that other classes read, or that need no translation. */
@@ -47,7 +47,7 @@ final class LeftOut {
         put(all, MESSAGES, "authentication", "auth_hmac", "unicast_peer", "unicast_src_ip", "mcast_src_ip",
                 "mcast_dst_ip", "vrrp_mcast_group4", "vrrp_mcast_group6", "vrrp_strict", "vrrp_version",
                 "vrrp_skip_check_adv_addr", "check_unicast_src", "router_id", "lvs_id", "unicast_ttl");
-        put(all, "how soon a lost node is noticed is said by: crm configure property failure-detection=500ms",
+        put(all, "set the time to detect a lost node with: crm configure property failure-detection=500ms",
                 "advert_int", "down_timer_adverts");
         put(all, ANNOUNCED, "garp_master_refresh_repeat", "garp_lower_prio_delay", "garp_lower_prio_repeat",
                 "garp_group", "garp_extra_if", "vrrp_garp_interval", "vrrp_gna_interval",

@@ -38,7 +38,7 @@ public final class RouterIds {
             var before = seen.putIfAbsent(device + " " + id, id);
             if (before != null) {
                 findings.add(id.problem("virtual_router_id '" + id + "' is that of " + before.place()
-                        + " too, on the same interface; each instance has one of its own"));
+                        + " too, on the same interface; each instance needs its own"));
             }
         }));
         return findings;

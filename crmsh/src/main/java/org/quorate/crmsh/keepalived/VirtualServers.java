@@ -54,9 +54,10 @@ final class VirtualServers {
                 var service = block.text();
                 var first = byService.putIfAbsent(service, block);
                 if (first != null && !said(first).equals(said(block))) {
-                    findings.leaveOut(block.keyword(), "virtual_server " + service + " is not as in "
-                            + first.keyword().place()
-                            + "; that one counts for all nodes");
+                    findings.leaveOut(block.keyword(),
+                            "virtual_server " + service + " differs from the one in "
+                                    + first.keyword().place()
+                                    + "; that one counts for all nodes");
                 }
             });
         }
@@ -187,7 +188,8 @@ final class VirtualServers {
             return Optional.empty();
         }
         if (!port.matches("\\d{1,5}") || Integer.parseInt(port) < 1 || Integer.parseInt(port) > PORTS) {
-            findings.refuse(line.keyword(), "'" + port + "' is no port: " + line.keyword() + " ADDRESS PORT");
+            findings.refuse(line.keyword(),
+                    "'" + port + "' is not a port: " + line.keyword() + " ADDRESS PORT");
             return Optional.empty();
         }
         return Optional.of((address.contains(":") ? "[" + address + "]" : address) + ":" + port);
@@ -229,7 +231,7 @@ final class VirtualServers {
                 tellRest(line, told);
             } else if (told.add(keyword)) {
                 findings.leaveOut(line.keyword(), "'" + keyword + "' is left out: " + AGENT
-                        + " has no such thing");
+                        + " does not support it");
             }
         }
     }

@@ -42,7 +42,7 @@ public record LabPlan(List<String> nodes, List<String> machines, @Nullable Path 
             }
         }
         if (!nodes.containsAll(machines)) {
-            throw new IllegalArgumentException("machines that are no nodes: " + machines + " of " + nodes);
+            throw new IllegalArgumentException("machines that are not nodes: " + machines + " of " + nodes);
         }
     }
 

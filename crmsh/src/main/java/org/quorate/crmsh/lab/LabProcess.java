@@ -56,7 +56,7 @@ public final class LabProcess {
         return switch (place) {
             case Here(var wrapper) -> childOf(wrapper);
             case InMachine(var _, var pid) -> await(pid, START_LIMIT)
-                    .orElseThrow(() -> new IOException("a program was not begun in time"));
+                    .orElseThrow(() -> new IOException("a program did not start in time"));
         };
     }
 

@@ -145,6 +145,6 @@ final class World implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return said.isEmpty() ? "it ended without a word" : String.join("; ", said);
+        return said.isEmpty() ? "it exited without output" : String.join("; ", said);
     }
 }

@@ -184,7 +184,7 @@ class KeepalivedCommandTest {
                 .anySatisfy(line -> assertThat(line).contains("n2.conf, line 10",
                         "'prioritee'", "did you mean 'priority'?"))
                 .anySatisfy(line -> assertThat(line).contains("n2.conf, line 6", "priority 100",
-                        "nothing says where it is at home"));
+                        "no node is preferred"));
     }
 
     @Test

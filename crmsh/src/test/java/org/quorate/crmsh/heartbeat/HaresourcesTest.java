@@ -134,7 +134,8 @@ class HaresourcesTest {
 
         assertThat(said(imported.problems())).hasSize(13).anySatisfy(line -> assertThat(line)
                 .isEqualTo("haresources, line 2: '10.0.0.300' is no address: 300 is above 255"))
-                .anySatisfy(line -> assertThat(line).startsWith("haresources, line 3: '33' is no length"))
+                .anySatisfy(line -> assertThat(line)
+                        .startsWith("haresources, line 3: '33' is not a prefix length"))
                 .anySatisfy(line -> assertThat(line).startsWith("haresources, line 4: 'n2' has no resource"))
                 .anySatisfy(line -> assertThat(line).startsWith("haresources, line 5: a line begins with"))
                 .anySatisfy(line -> assertThat(line)
