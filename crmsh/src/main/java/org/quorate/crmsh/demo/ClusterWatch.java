@@ -96,7 +96,7 @@ final class ClusterWatch implements AutoCloseable {
             var is = after.places().getOrDefault(resource, "");
             if (!is.equals(was)) {
                 events.accept(is.isEmpty() ? was : is,
-                        is.isEmpty() ? "has stopped " + resource : "runs " + resource);
+                        is.isEmpty() ? "no longer runs " + resource : "runs " + resource);
             }
         }
         after.promoted().forEach((resource, node) -> {
