@@ -1,72 +1,48 @@
 package org.quorate.crmsh.commands;
 
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.codec.CibXml;
-import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.crmsh.editing.XmlParts;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Printer.Arrangement;
 import org.quorate.model.Configuration;
-import org.quorate.model.ResourceId;
 
-/** What {@code show} and {@code save} are asked for: all objects, or some, as text or as a CIB. */
-final class ChosenObjects {
+/** What show, save, edit and filter work on: all objects or a {@link Selection}, as text or as XML. */
+record ChosenObjects(Configuration base, Configuration configuration, List<String> terms, boolean isXml) {
 
-    private static final String XML = "xml";
-
-    private final Configuration configuration;
-    private final Selection selection;
-    private final boolean isXml;
-
-    private ChosenObjects(Configuration configuration, Selection selection, boolean isXml) {
-        this.configuration = configuration;
-        this.selection = selection;
-        this.isXml = isXml;
+    /** Reads the words of a command: {@code xml} if that is wanted, then the terms. */
+    static ChosenObjects of(Workspace workspace, List<String> words) {
+        boolean isXml = !words.isEmpty() && words.getFirst().equals("xml");
+        return new ChosenObjects(workspace.base(), workspace.now(),
+                isXml ? words.subList(1, words.size()) : words, isXml);
     }
 
-    /** By the words of a command: first {@code xml} where that is wanted, then what a selection takes. */
-    static ChosenObjects of(Configuration configuration, List<String> words) {
-        boolean isXml = !words.isEmpty() && words.getFirst().equals(XML);
-        return new ChosenObjects(configuration,
-                new Selection(isXml ? words.subList(1, words.size()) : words, configuration), isXml);
-    }
-
-    /** A part each, in that order; refuses what is not there, after what is. */
+    /** The text of each object, or one XML document. */
     List<String> parts(Printer printer, Arrangement arrangement) {
-        if (isXml && selection.isAll()) {
-            return List.of(CibXml.write(ConfigurationCib.cib(configuration)));
+        if (!isXml) {
+            return entries(printer, arrangement).stream().map(Printer.Entry::text).toList();
         }
-        var entries = printer.entries(configuration, arrangement);
-        var chosen = entries.stream().filter(selection::takes).toList();
-        return isXml
-                ? List.of(CibXml.write(ConfigurationCib.cib(CrmLanguage
-                        .parse(text(withMembers(entries, chosen)), AgentKnowledge.NONE).configuration())))
-                : chosen.stream().map(Printer.Entry::text).toList();
+        var cib = ConfigurationCib.cib(configuration);
+        return List.of(CibXml.write(terms.isEmpty()
+                ? cib
+                : cib.withChildren(List.of(new XmlParts(entries(printer, arrangement))
+                        .chosen(ConfigurationCib.element(configuration))))));
+    }
+
+    List<Printer.Entry> entries(Printer printer, Arrangement arrangement) {
+        var committed = terms.contains(Selection.CHANGED)
+                ? Set.copyOf(printer.entries(base, arrangement))
+                : Set.<Printer.Entry>of();
+        var selection = new Selection(terms, configuration, entry -> !committed.contains(entry));
+        return printer.entries(configuration, arrangement).stream().filter(selection::takes).toList();
     }
 
     void refuseUnknown(Printer printer) {
-        selection.refuseUnknown(printer.entries(configuration, Arrangement.SORTED));
-    }
-
-    private static String text(List<Printer.Entry> entries) {
-        return String.join("\n", entries.stream().map(Printer.Entry::text).toList()) + "\n";
-    }
-
-    /** A group or clone holds its members. */
-    private List<Printer.Entry> withMembers(List<Printer.Entry> all, List<Printer.Entry> chosen) {
-        var ids = new HashSet<String>();
-        chosen.forEach(entry -> add(entry.id(), ids));
-        return all.stream().filter(entry -> ids.contains(entry.id())).toList();
-    }
-
-    private void add(String id, Set<String> ids) {
-        if (ids.add(id) && ResourceId.isKnown(id)) {
-            new ArrayList<>(configuration.resource(new ResourceId(id)).map(resource -> resource.members())
-                    .orElse(List.of())).forEach(member -> add(member.value(), ids));
+        if (!terms.isEmpty()) {
+            new Selection(terms, configuration)
+                    .refuseUnknown(printer.entries(configuration, Arrangement.SORTED));
         }
     }
 }

@@ -3,13 +3,14 @@ package org.quorate.crmsh.commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.quorate.cib.ConfigurationCib;
+import org.quorate.cib.Element;
 import org.quorate.codec.CibXml;
 import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.commands.Command.Arity;
 import org.quorate.crmsh.language.Printer;
+import org.quorate.crmsh.simulate.StatusOverlay;
 import org.quorate.model.Configuration;
 import org.quorate.model.Difference;
 import org.quorate.model.Suggestion;
@@ -18,22 +19,30 @@ import org.quorate.model.Suggestion;
 final class CibLevel implements Level {
 
     private static final String LIVE = "live";
+    private static final List<String> NEW_WORDS = List.of("withstatus", "force", "--force", "empty");
 
     private final Session session;
     private final ShadowCibs shadows;
+    private final Staging staging;
+    private final SimulatedStatus status;
     private final List<Command> commands;
+    /** The name of a shadow CIB for which the operator gave none. Its commit deletes it. */
+    private final String temporary = "tmp-" + ProcessHandle.current().pid();
 
-    CibLevel(Session session, ShadowCibs shadows) {
+    CibLevel(Session session, ConfigureLevel configure) {
         this.session = session;
-        this.shadows = shadows;
+        this.staging = configure.staging();
+        this.status = configure.status();
+        this.shadows = status.shadows();
         commands = List.of(
-                Command.of("new", "<cib> [withstatus] [force] [empty]", Arity.of(1, 4), this::make),
-                Command.of("use", "[<cib>|live]", Arity.of(0, 2), this::use),
+                Command.of("new", "[<cib>] [withstatus] [force] [empty]", Arity.of(0, 4), this::make),
+                Command.of("import", "<file> [<cib>]", Arity.of(1, 2), this::importFile),
+                Command.of("use", "[<cib>|live] [withstatus]", Arity.of(0, 2), this::use),
                 Command.of("list", "", Arity.NONE, _ -> names().forEach(session::say)),
                 Command.of("diff", "", Arity.NONE, _ -> diff()),
                 Command.of("commit", "[<cib>]", Arity.of(0, 1), this::commit),
                 Command.of("reset", "<cib>", Arity.of(1, 1), this::reset),
-                Command.of("delete", "<cib>", Arity.of(1, 1), this::delete));
+                Command.of("delete", "<cib>", Arity.of(1, 1), words -> delete(words.text(0))));
     }
 
     @Override
@@ -70,43 +79,85 @@ final class CibLevel implements Level {
         return session.onCluster(() -> Workspace.read(session).configuration());
     }
 
+    /** Staged changes go into the new shadow CIB. */
     private void make(Arguments arguments) {
-        var name = arguments.text(0);
-        var words = new ArrayList<>(arguments.from(1));
-        boolean isForced = words.remove("force");
-        boolean isEmpty = words.remove("empty");
-        // The status of a cluster is its own; a shadow has none.
-        words.remove("withstatus");
-        if (!words.isEmpty()) {
-            throw Refusal.usage("new: unknown word '" + words.getFirst() + "'"
-                    + Suggestion.hint(words.getFirst(), List.of("withstatus", "force", "empty")));
+        var named = arguments.maybe(0).filter(word -> !NEW_WORDS.contains(word));
+        var name = named.orElse(temporary);
+        Keywords.check("new", arguments.from(named.isPresent() ? 1 : 0), NEW_WORDS);
+        if (!arguments.has("force") && !arguments.has("--force")) {
+            refuseExisting(name);
         }
-        if (!isForced && names().contains(name)) {
-            throw Refusal.because("there is a shadow CIB '" + name + "' already; new " + name
-                    + " force makes it anew");
+        boolean isEmpty = arguments.has("empty");
+        if (isEmpty) {
+            refuseStaged();
         }
-        write(file(name), isEmpty ? Configuration.EMPTY : live());
-        session.workOn(name, file(name));
-        session.say(name + " is a copy of " + (isEmpty ? "nothing" : "the configuration in force")
-                + ", and is in use now");
+        var configuration = isEmpty ? Configuration.EMPTY : staging.isChanged() ? staging.now() : live();
+        write(file(name), arguments.has("withstatus")
+                ? StatusOverlay.withConfiguration(status.read(LIVE), ConfigurationCib.element(configuration))
+                        .root()
+                : ConfigurationCib.cib(configuration));
+        session.say("shadow CIB " + name + " is created" + (staging.isChanged() ? " with your changes" : "")
+                + " and in use");
+        switchTo(name);
     }
 
-    private void write(Path file, Configuration configuration) {
+    private void refuseExisting(String name) {
+        if (names().contains(name) && !staging.isForced()) {
+            throw Refusal.because("there is a shadow CIB '" + name + "' already; delete it, or use force");
+        }
+    }
+
+    /** They were made for the CIB in use, and must not end up in another. */
+    private void refuseStaged() {
+        if (staging.isChanged()) {
+            throw Refusal.because("configure has staged changes; 'commit' them, or drop them with 'refresh'");
+        }
+    }
+
+    private void importFile(Arguments arguments) {
+        var source = status.file(arguments.text(0));
+        if (arguments.text(0).matches("-?\\d+") && !Files.exists(source)) {
+            throw Refusal.because(
+                    "import takes a file; a past decision is shown by: crm history transition " + source);
+        }
+        var name = arguments.maybe(1).orElse(String.valueOf(source.getFileName()).replaceFirst("\\..*", ""));
+        refuseStaged();
+        refuseExisting(name);
+        write(file(name), SimulateCommand.read(source).root());
+        switchTo(name);
+    }
+
+    /** With the version attributes that Pacemaker's tools require. */
+    static Element versioned(Element cib) {
+        var complete = cib;
+        for (var name : List.of("epoch", "num_updates", "admin_epoch")) {
+            complete = complete.with(name, cib.attribute(name, "0"));
+        }
+        return complete;
+    }
+
+    private void write(Path file, Element cib) {
         try {
-            shadows.write(file, CibXml.write(ConfigurationCib.cib(configuration).with("epoch", "0")
-                    .with("num_updates", "0").with("admin_epoch", "0")));
+            shadows.write(file, CibXml.write(versioned(cib)));
         } catch (IOException e) {
             throw Refusal.because(file + ": cannot be written (" + e.getMessage() + ")");
         }
     }
 
     private void use(Arguments arguments) {
-        var name = arguments.maybe(0).orElse(LIVE);
+        Keywords.check("use", arguments.from(1), List.of("withstatus"));
+        refuseStaged();
+        switchTo(arguments.maybe(0).orElse(LIVE));
+    }
+
+    private void switchTo(String name) {
         if (name.equals(LIVE)) {
             session.workOnCluster();
         } else {
             session.workOn(name, known(name));
         }
+        staging.discard();
+        status.forget();
     }
 
     private String inUse() {
@@ -126,32 +177,28 @@ final class CibLevel implements Level {
 
     private void diff() {
         var wanted = shadow(inUse());
-        var printer = new Printer(session.agents());
-        TextDiff.lines(printer.print(live(), Printer.Arrangement.SORTED),
-                printer.print(wanted, Printer.Arrangement.SORTED)).forEach(session::sayOf);
+        TextDiff.objects(new Printer(session.agents()), live(), wanted).forEach(session::sayOf);
     }
 
     private void commit(Arguments arguments) {
         var name = arguments.maybe(0).orElseGet(this::inUse);
         var wanted = shadow(name);
-        session.onCluster(() -> {
-            var now = Workspace.read(session).configuration();
-            var edits = Difference.between(now, Workspace.replacing(now, wanted));
-            if (!edits.isEmpty()) {
-                session.edit(edits);
-                session.waitIfAsked();
-            }
-            return edits;
-        });
+        refuseStaged();
+        session.onCluster(() -> Staging.commitAtOnce(session,
+                now -> Difference.between(now, Workspace.replacing(now, wanted)), session.message()));
         session.say("committed '" + name + "' to the cluster");
+        if (name.equals(temporary)) {
+            switchTo(LIVE);
+            delete(name);
+        }
     }
 
     private void reset(Arguments arguments) {
-        write(known(arguments.text(0)), live());
+        refuseStaged();
+        write(known(arguments.text(0)), ConfigurationCib.cib(live()));
     }
 
-    private void delete(Arguments arguments) {
-        var name = arguments.text(0);
+    private void delete(String name) {
         if (session.shadow().filter(name::equals).isPresent()) {
             throw Refusal.because(name + " is in use; leave it first: cib use live");
         }

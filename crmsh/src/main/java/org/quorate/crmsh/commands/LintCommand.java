@@ -54,7 +54,7 @@ final class LintCommand {
     private List<Problem> ofFile(String file) {
         var saved = session.readFile(file);
         if (saved.kind() == SavedFile.Kind.XML) {
-            return of(ConfigureLevel.xml(file, saved).configuration());
+            return of(ConfigurationFiles.xml(file, saved).configuration());
         }
         if (saved.kind() == SavedFile.Kind.JSON) {
             return of(json(file, saved));

@@ -2,37 +2,47 @@ package org.quorate.crmsh.commands;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import org.quorate.cib.ConfigurationCib;
+import org.quorate.cib.ConfigurationReader;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.Command.Arity;
-import org.quorate.model.Difference;
+import org.quorate.crmsh.editing.ValuePath;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.Difference;
 import org.quorate.model.Renaming;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
-/** The commands of {@code configure} that change an object in place: {@code modgroup} and {@code rename}. */
+/** The commands of {@code configure} that change an object in place: modgroup, rename and set. */
 final class ObjectCommands {
 
     private final Session session;
-    private final Supplier<Workspace> workspace;
+    private final Staging staging;
 
-    ObjectCommands(Session session, Supplier<Workspace> workspace) {
+    ObjectCommands(Session session, Staging staging) {
         this.session = session;
-        this.workspace = workspace;
+        this.staging = staging;
     }
 
     List<Command> commands() {
         return List.of(
                 Command.of("modgroup", "<group> add <id> [after|before <id>] | remove <id>", Arity.of(3, 5),
                         this::modgroup),
-                Command.of("rename", "<old id> <new id>", Arity.of(2, 2), this::rename));
+                Command.of("rename", "<old id> <new id>", Arity.of(2, 2), this::rename),
+                Command.of("set", "<path> <value>", Arity.of(2, 2), this::set));
+    }
+
+    private void set(Arguments arguments) {
+        var whole = ConfigurationCib.element(staging.now());
+        var changed = Workspace.edited(ValuePath.set(whole, arguments.text(0), arguments.text(1)));
+        staging.stageValid(Difference.between(ConfigurationReader.configuration(whole), changed),
+                problem -> problem);
     }
 
     private void modgroup(Arguments arguments) {
-        var configuration = workspace.get().now();
+        var configuration = staging.now();
         var group = group(configuration, arguments.text(0));
         var verb = arguments.text(1);
         var member = id(arguments.text(2));
@@ -52,7 +62,7 @@ final class ObjectCommands {
             default -> throw Refusal.usage("modgroup: expected add or remove, got '" + verb + "'"
                     + Suggestion.hint(verb, List.of("add", "remove")));
         }
-        workspace.get().stage(List.of(new ConfigurationEdit.PutResource(group.withMembers(members))));
+        staging.workspace().stage(List.of(new ConfigurationEdit.PutResource(group.withMembers(members))));
     }
 
     private static Resource.Group group(Configuration configuration, String name) {
@@ -100,9 +110,9 @@ final class ObjectCommands {
         members.add(where.equals("after") ? at + 1 : at, member);
     }
 
-    /** For the cluster the old one goes and a new one comes; what runs would be stopped. */
+    /** The cluster sees a deletion and a new resource, so it would stop a running one. */
     private void rename(Arguments arguments) {
-        var configuration = workspace.get().now();
+        var configuration = staging.now();
         var from = id(arguments.text(0));
         var to = id(arguments.text(1));
         if (configuration.resource(from).isEmpty() && configuration.constraint(from).isEmpty()) {
@@ -115,17 +125,19 @@ final class ObjectCommands {
         if (configuration.resource(to).isPresent() || configuration.constraint(to).isPresent()) {
             throw Refusal.because("rename: '" + to + "' exists already");
         }
-        if (configuration.primitive(from).isPresent() && isRunning(from)) {
+        if (configuration.primitive(from).isPresent() && running(session).contains(from.value())) {
             throw Refusal.because("rename: '" + from + "' is running; stop it first: crm resource stop "
                     + from);
         }
-        workspace.get().stage(
+        staging.workspace().stage(
                 Difference.between(configuration, Renaming.of(configuration, from, to)));
     }
 
-    private boolean isRunning(ResourceId id) {
+    /** The ids of the primitives that are active on any node. */
+    static List<String> running(Session session) {
         return session.get("/v1/status").list("resources", resource -> resource).stream()
-                .filter(resource -> resource.text("primitive", "").equals(id.value()))
-                .anyMatch(resource -> !resource.list("running", JsonAt::value).isEmpty());
+                .filter(resource -> resource.has("primitive")
+                        && !resource.list("running", JsonAt::value).isEmpty())
+                .map(resource -> resource.text("primitive")).toList();
     }
 }

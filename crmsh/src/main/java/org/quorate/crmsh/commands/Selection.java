@@ -2,90 +2,138 @@ package org.quorate.crmsh.commands;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.model.Configuration;
 import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
 /**
- * Which objects a command means: ids with {@code *} and {@code ?}, {@code type:KEYWORD} or a keyword itself,
- * {@code tag:ID} for what a tag names, {@code related:ID} for an object and whatever names it, or for the
- * primitives of an agent.
+ * The objects that a command means. A term is an id or glob, {@code type:KEYWORD} or the keyword itself,
+ * {@code tag:ID}, {@code related:ID} or {@code changed}. Terms are joined from left to right by {@code and}
+ * or {@code or}; the default is {@code or}.
  */
 final class Selection {
 
+    static final String CHANGED = "changed";
+
     private static final List<String> KEYWORDS = List.of("node", "primitive", "rsc_template", "group",
             "clone", "ms", "bundle", "tag", "location", "colocation", "order", "rsc_ticket",
-            "fencing_topology", "property", "rsc_defaults", "op_defaults");
-
+            "fencing_topology", "property", "rsc_defaults", "op_defaults", "alert", "role", "user",
+            "acl_target", "acl_group");
+    private static final List<String> OPERATORS = List.of("and", "or");
+    private static final String TYPE = "type:";
     private static final String TAG = "tag:";
     private static final String RELATED = "related:";
+    private static final Pattern GLOB_PART = Pattern.compile("\\[!?[^]]+]|.", Pattern.DOTALL);
 
     private final List<String> terms;
     private final Configuration configuration;
+    private final Predicate<Printer.Entry> isChanged;
 
+    /** For a configuration without staged changes. */
     Selection(List<String> terms, Configuration configuration) {
-        this.terms = List.copyOf(terms);
-        this.configuration = configuration;
+        this(terms, configuration, _ -> false);
     }
 
-    boolean isAll() {
-        return terms.isEmpty();
+    Selection(List<String> terms, Configuration configuration, Predicate<Printer.Entry> isChanged) {
+        this.terms = List.copyOf(terms);
+        this.configuration = configuration;
+        this.isChanged = isChanged;
     }
 
     boolean takes(Printer.Entry entry) {
-        return terms.isEmpty() || terms.stream().anyMatch(term -> matches(term, entry));
+        boolean isTaken = terms.isEmpty();
+        for (int i = 0; i < terms.size(); i++) {
+            if (!isOperator(i)) {
+                boolean matches = matches(terms.get(i), entry);
+                boolean isAnd = isOperator(i - 1) && terms.get(i - 1).equals("and");
+isTaken = isAnd ? (isTaken && matches) : (isTaken || matches);
+            }
+        }
+        return isTaken;
+    }
+
+    private boolean isOperator(int index) {
+        return index > 0 && index < terms.size() - 1 && OPERATORS.contains(terms.get(index));
     }
 
     private boolean matches(String term, Printer.Entry entry) {
         if (term.startsWith(TAG)) {
-            return configuration.resources().stream().filter(Resource.Tag.class::isInstance)
-                    .filter(tag -> tag.id().value().equals(term.substring(TAG.length())))
-                    .anyMatch(tag -> names(tag, entry.id()));
+            return resource(term.substring(TAG.length()))
+                    .filter(tag -> tag instanceof Resource.Tag && refersTo(tag, entry.id())).isPresent();
         }
         if (term.startsWith(RELATED)) {
-            return isRelated(term.substring(RELATED.length()), entry);
+            return isRelated(term.substring(RELATED.length()), entry.id());
         }
-        var keyword = term.startsWith("type:") ? term.substring(5) : term;
-        if (KEYWORDS.contains(keyword) || term.startsWith("type:")) {
-            return entry.keyword().equals(keyword);
-        }
-        return isGlob(term, 0, entry.id(), 0);
+        return term.equals(TYPE + entry.keyword()) || term.equals(entry.keyword())
+                || (term.equals(CHANGED) && isChanged.test(entry)) || matchesGlob(term, entry.id());
     }
 
-    private static boolean names(Resource container, String id) {
-        return container.members().stream().anyMatch(member -> member.value().equals(id));
+    private Optional<Resource> resource(String id) {
+        return ResourceId.isKnown(id) ? configuration.resource(new ResourceId(id)) : Optional.empty();
     }
 
-    private boolean isRelated(String what, Printer.Entry entry) {
-        return entry.id().equals(what) || configuration.resources().stream()
-                .filter(resource -> resource.id().value().equals(entry.id()))
-                .anyMatch(resource -> names(resource, what) || (resource instanceof Resource.Primitive one
-                        && one.agent().toString().contains(what)))
-                || configuration.constraints().stream()
-                        .filter(constraint -> constraint.id().value().equals(entry.id()))
-                        .anyMatch(constraint -> constraint.resources().stream()
-                                .anyMatch(one -> one.value().equals(what)));
+    private static boolean refersTo(Resource resource, String id) {
+        return switch (resource) {
+            case Resource.Tag tag -> tag.objects().contains(id);
+            case Resource.Derived derived -> derived.template().value().equals(id);
+            default -> resource.members().stream().anyMatch(member -> member.value().equals(id));
+        };
     }
 
-    private static boolean isGlob(String glob, int g, String text, int t) {
-        if (g == glob.length()) {
-            return t == text.length();
+    private boolean isRelated(String what, String id) {
+        boolean hasAgent = resource(what).isEmpty() && resource(id).filter(
+                one -> one instanceof Resource.Primitive primitive
+                        && primitive.agent().toString().contains(what))
+                .isPresent();
+        return id.equals(what) || hasAgent || resource(id).filter(one -> refersTo(one, what)).isPresent()
+                || configuration.constraints().stream().filter(one -> one.id().value().equals(id))
+                        .flatMap(one -> one.resources().stream()).anyMatch(one -> one.value().equals(what));
+    }
+
+    /** Knows {@code *}, {@code ?}, {@code [a-c]} and {@code [!a-c]}. */
+    static boolean matchesGlob(String glob, String text) {
+        // Whether the glob so far matches the first i characters.
+        var reached = new boolean[text.length() + 1];
+        reached[0] = true;
+        for (var parts = GLOB_PART.matcher(glob); parts.find();) {
+            var part = parts.group();
+            var next = new boolean[reached.length];
+            for (int i = 0; i < next.length; i++) {
+                next[i] = part.equals("*")
+                        ? reached[i] || (i > 0 && next[i - 1])
+                        : i > 0 && reached[i - 1] && matchesCharacter(part, text.charAt(i - 1));
+            }
+            reached = next;
         }
-        char c = glob.charAt(g);
-        if (c == '*') {
-            return isGlob(glob, g + 1, text, t) || (t < text.length() && isGlob(glob, g, text, t + 1));
-        }
-        return t < text.length() && (c == '?' || c == text.charAt(t)) && isGlob(glob, g + 1, text, t + 1);
+        return reached[text.length()];
     }
 
-    /** A term that means nothing that is there is an error; a keyword may mean nothing. */
+    private static boolean matchesCharacter(String part, char c) {
+        if (part.length() == 1) {
+            return part.equals("?") || part.charAt(0) == c;
+        }
+        boolean isListed = false;
+        for (int i = 1; i < part.length() - 1; i++) {
+            boolean isRange = part.charAt(i) == '-' && i > 1 && i < part.length() - 2;
+            isListed |= isRange ? part.charAt(i - 1) <= c && c <= part.charAt(i + 1) : part.charAt(i) == c;
+        }
+        return isListed != part.startsWith("[!");
+    }
+
+    /** A term that matches nothing is an error, unless it is a keyword or {@code changed}. */
     void refuseUnknown(List<Printer.Entry> entries) {
         var names = new ArrayList<String>(KEYWORDS);
         entries.forEach(entry -> names.add(entry.id()));
-        for (var term : terms) {
-            var keyword = term.startsWith("type:") ? term.substring(5) : term;
-            if (!KEYWORDS.contains(keyword) && entries.stream().noneMatch(entry -> matches(term, entry))) {
+        for (int i = 0; i < terms.size(); i++) {
+            var term = terms.get(i);
+            if (!isOperator(i) && !term.equals(CHANGED)
+                    && !KEYWORDS.contains(term.replaceFirst("^" + TYPE, ""))
+                    && entries.stream().noneMatch(entry -> matches(term, entry))) {
                 throw Refusal.because("there is no object '" + term + "'" + Suggestion.hint(term, names));
             }
         }

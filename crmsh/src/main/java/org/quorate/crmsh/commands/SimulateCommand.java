@@ -15,6 +15,7 @@ import org.quorate.codec.SimulationJson;
 import org.quorate.crmsh.drawing.DotDrawing;
 import org.quorate.crmsh.drawing.PlanGraph;
 import org.quorate.crmsh.drawing.SvgDrawing;
+import org.quorate.crmsh.simulate.Batch;
 import org.quorate.crmsh.simulate.InputFile;
 import org.quorate.crmsh.simulate.LiveCib;
 import org.quorate.crmsh.simulate.NoProof;
@@ -24,13 +25,13 @@ import org.quorate.crmsh.simulate.SimulateOptions.Format;
 import org.quorate.crmsh.simulate.SimulateOptions.Scores;
 import org.quorate.crmsh.simulate.SimulateOptions.Source;
 import org.quorate.crmsh.simulate.SimulationText;
+import org.quorate.crmsh.simulate.StatusOverlay;
 import org.quorate.policy.Policy;
+import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.Player.Failure;
 import org.quorate.policy.play.Simulation;
-import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.Unchanged;
 import org.quorate.policy.play.WhatIf;
-import org.quorate.crmsh.simulate.Batch;
 
 /** {@code crm simulate}: what a cluster would do, and what would come of it. */
 final class SimulateCommand {
@@ -51,14 +52,20 @@ final class SimulateCommand {
             case Source.Directory(var inputs, var out) -> runBatch(inputs, out);
             case Source.File(var file) -> run(options, name(file), read(file));
             case Source.Live() -> {
-                session.screen().errorLine(
-                        "note: of the running cluster nodes, attributes, what runs where and how often"
-                                + " it failed is looked at; not which parameters it was started with");
-                var cib = LiveCib.of(session.get("/v1/cib").field("configuration"),
-                        session.get("/v1/status"));
-                run(options, "live", Unchanged.assume(cib, clock.instant()));
+                session.screen().errorLine("note: running resources are assumed to have the parameters"
+                        + " that are configured now");
+                run(options, "live", StatusOverlay.of(live(session, clock.instant()),
+                        Workspace.read(session).configuration()));
             }
         }
+    }
+
+    /** The cluster with its status, or the {@code CIB_file} in its place; never a shadow CIB. */
+    static Cib live(Session session, Instant now) {
+        return session.place().cib().map(SimulateCommand::read).orElseGet(() -> session.onCluster(
+                () -> Unchanged.assume(
+                        LiveCib.of(session.get("/v1/cib").field("configuration"), session.get("/v1/status")),
+                        now)));
     }
 
     private static SimulateOptions options(List<String> words) {
@@ -73,7 +80,7 @@ final class SimulateCommand {
         return String.valueOf(file.getFileName()).replaceFirst("\\.[a-z]+$", "");
     }
 
-    private static Cib read(Path file) {
+    static Cib read(Path file) {
         try {
             return InputFile.read(file.toString(), Files.readAllBytes(file));
         } catch (InputFile.Unreadable e) {
@@ -88,11 +95,12 @@ final class SimulateCommand {
                 + (e instanceof NoSuchFileException ? "no such file" : e.getMessage()) + ")");
     }
 
-    private void run(SimulateOptions options, String name, Cib cib) {
+    /** Simulates one CIB and prints the result. */
+    Simulation run(SimulateOptions options, String name, Cib cib) {
         var now = options.date().or(() -> Batch.recordedClock(cib)).orElseGet(clock::instant);
         check(options, cib, now);
         var asked = WhatIf.apply(cib, options.whatIfs(), now);
-        if (options.source() instanceof Source.Live) {
+        if (LiveCib.isLive(cib)) {
             var unproven = NoProof.of(asked, now);
             unproven.warnings().forEach(warning -> session.screen().errorLine("warning: " + warning));
             asked = unproven.cib();
@@ -107,9 +115,10 @@ final class SimulateCommand {
         options.output().graph().ifPresent(file -> write(file, picture(file, simulation)));
         options.output().save().ifPresent(file -> write(file,
                 new String(CibXml.write(simulation.cib()), StandardCharsets.UTF_8)));
+        return simulation;
     }
 
-    /** What is said with its place is not said again without. */
+    /** Prints each warning once, with its place where that is known. */
     private void warn(Cib cib, Simulation simulation) {
         var said = new TreeSet<String>();
         for (var warning : InputFile.warnings(cib)) {
@@ -133,10 +142,7 @@ final class SimulateCommand {
         }
     }
 
-    /**
-     * A failure that was meant for an operation that does not take place changes nothing; then it was typed
-     * wrong.
-     */
+    /** Warns of a failure for an operation that is not in the plan: it is probably a typo. */
     private void checkFailures(List<Failure> failures, Simulation simulation) {
         for (var failure : failures) {
             var takesPlace = simulation.plan().steps().stream().map(step -> step.what())

@@ -1,12 +1,41 @@
 package org.quorate.crmsh.commands;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.quorate.crmsh.language.Printer;
+import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.model.Configuration;
 
 /** The lines in which two texts differ: {@code -} gone, {@code +} new, by a longest common subsequence. */
 final class TextDiff {
 
     private TextDiff() {}
+
+    /** Compares object by object. The unchanged first line of a changed object is shown after a blank. */
+    static List<String> objects(Printer printer, Configuration before, Configuration after) {
+        var old = texts(printer, before);
+        var fresh = texts(printer, after);
+        var lines = new ArrayList<String>();
+        old.forEach((key, text) -> lines.addAll(fresh.containsKey(key) ? List.of() : lines(text, "")));
+        fresh.forEach((key, text) -> {
+            var changed = lines(old.getOrDefault(key, ""), text);
+            text.lines().filter(line -> !line.startsWith("#")).findFirst()
+                    .filter(head -> !changed.isEmpty() && !changed.contains("+" + head))
+                    .ifPresent(head -> lines.add(" " + head));
+            lines.addAll(changed);
+        });
+        return lines;
+    }
+
+    private static Map<String, String> texts(Printer printer, Configuration configuration) {
+        var texts = new LinkedHashMap<String, String>();
+        printer.entries(configuration, Arrangement.SORTED).forEach(
+                entry -> texts.merge(entry.keyword() + " " + entry.id(), entry.text() + "\n",
+                        String::concat));
+        return texts;
+    }
 
     static List<String> lines(String before, String after) {
         var old = before.lines().toList();

@@ -2,35 +2,39 @@ package org.quorate.crmsh.commands;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.editing.Merge;
+import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.Difference;
 import org.quorate.model.EditResult;
-import org.quorate.model.Extras;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.Problem;
 
 /**
- * Edits that are not committed yet, and the version of the configuration they were made against. A commit
- * goes through when others changed other objects meanwhile, and is refused when they changed the same.
+ * Staged edits, and the version of the configuration they were made against. A commit merges with what others
+ * committed meanwhile, and is refused if they changed the same object.
  */
 final class Workspace {
 
     private static final int CONFLICT = 409;
     private static final int TRIES = 5;
-    private static final String EVERYTHING = "";
+    private static final int MESSAGE_CHARACTERS = 200;
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final Session session;
-    private final Versioned base;
     private final List<ConfigurationEdit> edits = new ArrayList<>();
+    /** The commands that staged the edits. */
+    private final Set<String> typed = new LinkedHashSet<>();
+    private Versioned base;
     private Configuration now;
 
     private Workspace(Session session, Versioned base) {
@@ -68,96 +72,108 @@ final class Workspace {
         return List.copyOf(edits);
     }
 
+    static Configuration edited(EditResult result) {
+        return switch (result) {
+            case EditResult.Edited(var changed) -> changed;
+            case EditResult.Impossible(var problems) -> throw Refusal.of(problems);
+        };
+    }
+
+    /** The configuration as it would be after more edits. */
+    Configuration after(List<ConfigurationEdit> more) {
+        return edited(ConfigurationEdits.apply(now, more));
+    }
+
+    /** Like {@link Difference}, but in a {@code CIB_file} nodes come and go too. */
+    List<ConfigurationEdit> difference(Configuration from, Configuration to) {
+        return session.place().cib().isPresent() && !nodeNames(from).equals(nodeNames(to))
+                ? List.of(new ConfigurationEdit.Replace(to))
+                : Difference.between(from, to);
+    }
+
+    private static Set<NodeName> nodeNames(Configuration configuration) {
+        return configuration.nodes().stream().map(NodeEntry::name).collect(Collectors.toSet());
+    }
+
     /** Adds edits, all or none. */
     void stage(List<ConfigurationEdit> more) {
-        switch (ConfigurationEdits.apply(now, more)) {
-            case EditResult.Edited(var changed) -> {
-                now = changed;
-                edits.addAll(more);
-            }
-            case EditResult.Impossible(var problems) -> throw Refusal.of(problems);
+        now = after(more);
+        edits.addAll(more);
+        typed.add(session.message());
+    }
+
+    /** The message of a commit for which the operator gave none. */
+    String message() {
+        var all = String.join("; ", typed);
+        if (typed.size() == 1 || all.length() <= MESSAGE_CHARACTERS) {
+            return all;
         }
+        return typed.iterator().next() + " (and " + (typed.size() - 1) + " more)";
     }
 
     /**
-     * Commits; says what the cluster warns of.
+     * Commits, and prints the cluster's warnings.
      *
-     * @param isForced whether the operator takes the risks that the cluster names
+     * @param isForced whether the operator accepts the risks that the cluster names
      */
-    void commit(boolean isForced) {
-        long version = base.version();
+    void commit(boolean isForced, String message) {
         for (int i = 0; i < TRIES; i++) {
-            var reply = session.tryPost("/v1/edit", Json.object().put("baseVersion", version)
-                    .put("message", session.message())
-                    .putUnlessEmpty("force", Json.of(isForced))
-                    .put("edits", ConfigurationJson.editsJson(edits)),
-                    LIMIT);
-            if (reply instanceof Reply.Refused(var status, var problems) && status == CONFLICT) {
-                var current = read(session);
-                if (current.version() == version) {
-                    throw Refusal.of(problems);
-                }
-                refuseConflicts(current);
-                version = current.version();
-                continue;
+            if (!isChanged()) {
+                // Somebody else committed the same change.
+                return;
             }
-            session.accept(reply).maybe("warnings").map(ConfigurationJson::readProblems)
-                    .ifPresent(session::warn);
-            return;
+            var reply = session.tryPost("/v1/edit", Json.object().put("baseVersion", base.version())
+                    .put("message", message).putUnlessEmpty("force", Json.of(isForced))
+                    .put("edits", ConfigurationJson.editsJson(edits)), LIMIT);
+            if (!(reply instanceof Reply.Refused refused && refused.status() == CONFLICT && mergeLatest())) {
+                session.accept(reply).maybe("warnings").map(ConfigurationJson::readProblems)
+                        .ifPresent(session::warn);
+                return;
+            }
         }
         throw Refusal.because("the configuration changes too fast; nothing was committed after " + TRIES
                 + " tries");
     }
 
-    /** Another's change of an object that is changed here, too. */
-    private void refuseConflicts(Versioned current) {
-        var theirs = touched(Difference.between(base.configuration(), current.configuration()));
-        var both = new TreeSet<>(touched(edits));
-        both.retainAll(theirs);
-        if (theirs.contains(EVERYTHING) || touched(edits).contains(EVERYTHING)) {
-            both.add("the whole configuration");
+    /** Takes in what others have committed; false if there is nothing. Refuses a conflict. */
+    boolean mergeLatest() {
+        var latest = read(session);
+        if (latest.version() == base.version()) {
+            return false;
         }
-        if (!both.isEmpty()) {
-            throw Refusal.of(both.stream()
-                    .map(what -> new Problem(what, "was changed by another meanwhile (version "
-                            + current.version() + "); keep your work with 'save FILE', see theirs with"
-                            + " 'refresh' and 'show', then 'load update FILE' and 'diff'"))
-                    .toList());
+        var merged = Merge.of(base(), now, latest.configuration());
+        if (!merged.conflicts().isEmpty()) {
+            var advice = "was changed by another meanwhile (version " + latest.version()
+                    + "); nothing was committed. At the configure prompt, 'refresh keep' puts your changes on"
+                    + " top of theirs and 'diff' shows what you would overwrite";
+            throw Refusal.of(merged.conflicts().stream().map(what -> new Problem(what, advice)).toList());
+        }
+        rebase(latest, merged.configuration());
+        return true;
+    }
+
+    /** Takes in what others have committed. Our version wins each conflict; returns their names. */
+    List<String> overrideLatest() {
+        var latest = read(session);
+        var merged = Merge.of(base(), now, latest.configuration());
+        rebase(latest, merged.configuration());
+        return merged.conflicts();
+    }
+
+    private void rebase(Versioned latest, Configuration merged) {
+        base = latest;
+        now = merged;
+        // The edits stay as typed where they can: the plan tells a named deletion from one that follows.
+        if (!ConfigurationEdits.apply(base(), edits).equals(new EditResult.Edited(merged))) {
+            edits.clear();
+            edits.addAll(difference(base(), merged));
         }
     }
 
-    private static Set<String> touched(List<ConfigurationEdit> edits) {
-        var touched = new TreeSet<String>();
-        for (var edit : edits) {
-            switch (edit) {
-                case ConfigurationEdit.PutResource(var resource) -> touched.add(resource.id().value());
-                case ConfigurationEdit.PutConstraint(var constraint) -> touched.add(constraint.id().value());
-                case ConfigurationEdit.Delete(var ids) -> ids.forEach(id -> touched.add(id.value()));
-                case ConfigurationEdit.SetValues(var section, var set) ->
-                    set.values().keySet().forEach(name -> touched.add(section + " " + name));
-                case ConfigurationEdit.UnsetValues(var section, var names) ->
-                    names.forEach(name -> touched.add(section + " " + name));
-                case ConfigurationEdit.SetMeta(var resource, _, _) -> touched.add(resource.value());
-                case ConfigurationEdit.UnsetMeta(var resource, _) -> touched.add(resource.value());
-                case ConfigurationEdit.SetNodeAttribute(var node, var name, _) ->
-                    touched.add("node " + node + " " + name);
-                case ConfigurationEdit.UnsetNodeAttribute(var node, var name) ->
-                    touched.add("node " + node + " " + name);
-                case ConfigurationEdit.PutNode(var node) -> touched.add("node " + node.name());
-                case ConfigurationEdit.SetFencing _ -> touched.add("fencing_topology");
-                case ConfigurationEdit.PutForeign(var element) ->
-                    touched.add(element.attribute("id").orElse(element.name()));
-                case ConfigurationEdit.Replace _ -> touched.add(EVERYTHING);
-            }
-        }
-        return touched;
-    }
-
-    /** What the text of a file means in place of everything; nodes that it does not name stay. */
+    /** The result of replacing a whole configuration. Nodes that the new one does not name stay. */
     static Configuration replacing(Configuration before, Configuration wanted) {
         var nodes = new ArrayList<NodeEntry>(wanted.nodes());
         before.nodes().stream().filter(node -> wanted.node(node.name()).isEmpty()).forEach(nodes::add);
-        return wanted.withNodes(nodes).withExtras(new Extras(before.extras().attributes(),
-                wanted.extras().elements()));
+        return wanted.withNodes(nodes).withExtras(before.extras().withElements(wanted.extras().elements()));
     }
 }

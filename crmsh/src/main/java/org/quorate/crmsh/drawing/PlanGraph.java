@@ -60,7 +60,7 @@ public record PlanGraph(List<Box> boxes, List<Edge> edges) {
         return what.node().isEmpty() ? text.toString() : text + "\n" + what.node();
     }
 
-    /** Without the edges that a longer way says already. */
+    /** The transitive reduction: drops each edge that a longer path implies. */
     private PlanGraph reduced() {
         var ways = new Ways(this);
         return new PlanGraph(boxes, edges.stream().filter(edge -> !ways.isDetoured(edge)).toList());

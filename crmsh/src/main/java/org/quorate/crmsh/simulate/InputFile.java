@@ -78,7 +78,7 @@ public final class InputFile {
         }
     }
 
-    /** A file that holds no such thing as its name says is told what is wrong with it as one. */
+    /** The name's ending decides when the content looks like neither XML nor JSON. */
     private static SavedFile.Kind kind(String name, SavedFile saved) {
         if (saved.kind() == SavedFile.Kind.LINES && name.endsWith(".json")) {
             return SavedFile.Kind.JSON;
@@ -112,7 +112,7 @@ public final class InputFile {
         return configuration;
     }
 
-    /** What in it means nothing: names of options that no option has, and of nodes that are not there. */
+    /** Warnings about unknown options and unknown nodes. */
     public static List<Problem> warnings(Cib cib) {
         var nodes = new TreeSet<NodeName>();
         cib.nodeStates().stream().map(state -> state.attribute("uname", state.id())).filter(NodeName::isValid)
@@ -131,7 +131,7 @@ public final class InputFile {
         return warnings;
     }
 
-    /** Whether for certain; a quick look without reading what the configuration means. */
+    /** A quick check on the XML alone; false means that a full check is needed. */
     private static boolean areNodesKnown(Element element, Set<String> nodes) {
         var named = element.attribute(element.is("fencing-level") ? "target" : "node").or(
                 () -> element.attribute("value")

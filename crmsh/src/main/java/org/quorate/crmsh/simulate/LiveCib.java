@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.cib.Cib;
-import org.quorate.cib.Element;
 import org.quorate.cib.ConfigurationCib;
+import org.quorate.cib.Element;
+import org.quorate.cib.TicketCib;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.NodeName;
@@ -21,14 +22,15 @@ import org.quorate.model.Resource;
 import org.quorate.model.Score;
 
 /**
- * The running cluster as a CIB, as far as its daemon tells: configuration, nodes with their transient
- * attributes, what runs where in which role, and how often it failed and when. Without a fence device the
- * cluster goes on by what its nodes do themselves, so that fencing is off there; {@link NoProof} tells what
- * that does not recover.
+ * The running cluster as a CIB: the configuration, node attributes, tickets, active resources and failures.
+ * Without a fence device, lost nodes isolate themselves, so fencing is turned off in the CIB. {@link NoProof}
+ * handles the resources that self-isolation does not recover.
  */
 public final class LiveCib {
 
     private static final int NOT_RUNNING = 7;
+    private static final String ORIGIN = "crm-debug-origin";
+    private static final String DAEMON = "quorated";
     private static final String STICKINESS = "resource-stickiness";
 
     private final Configuration configuration;
@@ -53,20 +55,26 @@ public final class LiveCib {
         var states = new ArrayList<Element>();
         for (var node : status.list("nodes", node -> node)) {
             if (!node.text("kind", "node").equals("arbiter")) {
-                states.add(state(node));
+                states.add(state(node).with(ORIGIN, DAEMON));
             }
         }
         var hasQuorum = status.field("quorum").flag("quorate", false);
-        var cib = AssumedStatus.whole(ConfigurationCib.element(inForce()), states);
+        var whole = ConfigurationCib.element(inForce(configuration, states));
+        states.add(TicketCib.element(configuration));
+        var cib = AssumedStatus.whole(whole, states);
         return new Cib(cib.root().with("have-quorum", hasQuorum ? "1" : "0"));
     }
 
-    /** With every member, also one of which the configuration has nothing to say. */
-    private Configuration inForce() {
+    /** Whether the status was taken from a running Quorate cluster. */
+    public static boolean isLive(Cib cib) {
+        return cib.nodeStates().stream().anyMatch(state -> state.attribute(ORIGIN, "").equals(DAEMON));
+    }
+
+    /** The configuration with every member node, and with the defaults that differ from Pacemaker's. */
+    static Configuration inForce(Configuration configuration, List<Element> nodeStates) {
         var nodes = new ArrayList<>(configuration.nodes());
-        status.list("nodes", node -> node).stream()
-                .filter(node -> !node.text("kind", "node").equals("arbiter"))
-                .map(node -> new NodeName(node.text("node")))
+        nodeStates.stream().map(state -> state.attribute("uname", "")).filter(NodeName::isValid)
+                .map(NodeName::new)
                 .filter(name -> configuration.node(name).isEmpty())
                 .forEach(name -> nodes.add(new NodeEntry(name, NvSet.of(Map.of()))));
         var defaults = new ArrayList<>(configuration.rscDefaults());

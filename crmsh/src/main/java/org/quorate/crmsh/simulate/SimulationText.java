@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.quorate.decision.Sentences;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.ClusterSummary;
+import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.WhyNot;
-import org.quorate.decision.Sentences;
 import org.quorate.state.Reason;
 
 /** A simulation in the words of an operator: what changes, and the cluster after it. */
@@ -59,7 +59,7 @@ public final class SimulationText {
         return what.stripTrailing() + (change.isBlocked() ? " -- cannot be done" : "") + reason;
     }
 
-    /** What stops for good stops for what keeps it from running anywhere. */
+    /** The reason for a final stop is the reason why the resource can run nowhere. */
     private Optional<String> reasons(Change change) {
         var isGone = change.verb().equals("Stop")
                 && !simulation.after().resources().containsKey(change.resource());
@@ -124,7 +124,15 @@ public final class SimulationText {
         }
     }
 
-    /** Each resource's wish for each node, best first, with the parts of which it is made. */
+    /** The capacity that each node has left after the resources are assigned. */
+    public static List<String> capacities(Simulation simulation) {
+        return simulation.decided().nodes().stream().map(node -> pad(node.name(), 20) + " "
+                + node.capacity().entrySet().stream().map(left -> left.getKey() + "=" + left.getValue())
+                        .collect(Collectors.joining(" ")))
+                .toList();
+    }
+
+    /** Each resource's score on each node, with its parts. */
     public static List<String> scores(Simulation simulation) {
         var lines = new ArrayList<String>();
         for (var primitive : simulation.decided().primitives()) {

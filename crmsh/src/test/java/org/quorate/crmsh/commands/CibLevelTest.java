@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
-import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.language.Lexer;
 
 /** A file stands for the cluster. */
@@ -28,7 +28,8 @@ class CibLevelTest {
 
     private Session session(Path cib) {
         return new Session(screen, Options.NONE,
-                DaemonPlace.find(Optional.empty(), Optional.empty(), Map.of("CIB_file", cib.toString())));
+                DaemonPlace.find(Optional.empty(), Optional.empty(), Map.of("CIB_file", cib.toString())),
+                () -> ShellOnFile.agents(folder), Map.of("CIB_shadow_dir", String.valueOf(folder)));
     }
 
     @BeforeEach
@@ -42,7 +43,7 @@ class CibLevelTest {
 
     private void cib(String line) {
         var words = Lexer.lex(line).lines().getFirst();
-        new CibLevel(session, new ShadowCibs(folder)).commands().stream()
+        new Shell(session).level("cib").commands().stream()
                 .filter(command -> command.name().equals(words.getFirst().text())).findFirst().orElseThrow()
                 .action().run(new Arguments(words.getFirst(), words.subList(1, words.size())));
     }
@@ -51,6 +52,11 @@ class CibLevelTest {
         var shell = new Shell(session);
         assertThat(shell.run(Lexer.lex(line).lines().getFirst()).and(shell.leave())).as("%s", screen.err)
                 .isEqualTo(ExitStatus.DONE);
+    }
+
+    @AfterEach
+    void close() {
+        session.close();
     }
 
     @Test
@@ -79,7 +85,8 @@ class CibLevelTest {
         try (var daemon = FakeDaemon.start(request -> FakeDaemon.Answer.ok(request.line()
                 .equals("GET /v1/agents") ? "{\"v\":1,\"agents\":[\"ocf:quorate:Dummy\"]}" : "{\"v\":1}"))) {
             session = new Session(screen, Options.NONE,
-                    new DaemonPlace(Path.of("/none"), daemon.socket(), Path.of("/none")));
+                    new DaemonPlace(Path.of("/none"), daemon.socket(), Path.of("/none")),
+                    () -> ShellOnFile.agents(folder), Map.of("CIB_shadow_dir", folder.toString()));
             cib("new next empty");
 
             var status = new Shell(session)

@@ -276,7 +276,7 @@ class SimulateTest {
             assertThat(screen.out).startsWith("Nothing is to be done.")
                     .contains("  n2                   offline", "  web                  Started on n1")
                     .noneMatch(line -> line.contains("  q "));
-            assertThat(screen.err).singleElement().asString().startsWith("note: of the running cluster");
+            assertThat(screen.err).singleElement().asString().startsWith("note: running resources");
 
             simulate(daemon.socket(), "--live", "--node-up", "n2", "--node-standby", "n1");
             assertThat(screen.out).contains("  web                  Started on n2");

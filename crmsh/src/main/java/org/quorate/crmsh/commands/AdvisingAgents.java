@@ -1,0 +1,32 @@
+package org.quorate.crmsh.commands;
+
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.quorate.agent.AgentMetadata;
+import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.model.AgentName;
+
+/**
+ * Lets this machine's agents advise operations and timeouts for a file. It lists no agents, as a file may
+ * name agents that only other machines have.
+ */
+record AdvisingAgents(Session session) implements AgentKnowledge {
+
+    /** The daemon's agents where there is a daemon. */
+    static AgentKnowledge of(Session session) {
+        return session.isOnFile() && session.agents().agents().isEmpty()
+                ? new AdvisingAgents(session)
+                : session.agents();
+    }
+
+    @Override
+    public SortedSet<AgentName> agents() {
+        return new TreeSet<>();
+    }
+
+    @Override
+    public Optional<AgentMetadata> metadata(AgentName agent) {
+        return session.localAgents().metadata(agent);
+    }
+}

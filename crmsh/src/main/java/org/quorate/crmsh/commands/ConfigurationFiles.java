@@ -1,0 +1,133 @@
+package org.quorate.crmsh.commands;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.cib.Cib;
+import org.quorate.cib.ConfigurationReader;
+import org.quorate.cib.Element;
+import org.quorate.cib.OldSchema;
+import org.quorate.codec.CibXml;
+import org.quorate.codec.CodecException;
+import org.quorate.codec.SavedFile;
+import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.crmsh.language.Parsed;
+import org.quorate.crmsh.language.Places;
+import org.quorate.crmsh.language.Printer;
+import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.model.Configuration;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.ConfigurationEdits;
+import org.quorate.model.EditResult;
+import org.quorate.model.Problem;
+import org.quorate.model.Secrets;
+import org.quorate.model.Validation;
+
+/** {@code configure load} and {@code configure save}. */
+final class ConfigurationFiles {
+
+    private final Session session;
+    private final Staging staging;
+
+    ConfigurationFiles(Session session, Staging staging) {
+        this.session = session;
+        this.staging = staging;
+    }
+
+    List<Command> commands() {
+        return List.of(Command.of("load", "[xml] update|replace|push <file>", Arity.of(2, 3), this::load),
+                Command.of("save", "[xml] [<selection> ...] <file>", Arity.atLeast(1), this::save));
+    }
+
+    private void load(Arguments arguments) {
+        boolean isXml = arguments.text(0).equals("xml");
+        if (isXml != (arguments.size() == 3)) {
+            throw Refusal.usage("load: expected [xml] update|replace|push <file>");
+        }
+        var method = arguments.text(isXml ? 1 : 0);
+        Keywords.check("load", List.of(method), List.of("update", "replace", "push"));
+        var file = arguments.texts().getLast();
+        if (file.matches("(https?|ftp)://.*")) {
+            throw Refusal.because("load reads files only; use: curl -fo FILE URL, then load FILE");
+        }
+        boolean isUpdate = method.equals("update");
+        var saved = session.readFile(file);
+        var parsed = isXml || saved.kind() == SavedFile.Kind.XML
+                ? xml(file, saved)
+                : CrmLanguage.parse(saved.text(), session.agents(), () -> isUpdate
+                        ? staging.now()
+                        : Configuration.EMPTY.withNodes(staging.now().nodes()));
+        var edits = isUpdate
+                ? parsed.edits()
+                : staging.workspace().difference(staging.now(),
+                        Workspace.replacing(staging.now(), parsed.configuration()));
+        var problems = new ArrayList<>(parsed.problems());
+        if (!staging.isForced()) {
+            problems.addAll(semanticProblems(Places.of(saved.text()), parsed, edits));
+        }
+        if (!problems.isEmpty()) {
+            throw Refusal.of(Places.inOrder(problems));
+        }
+        staging.workspace().stage(edits);
+        staging.expectToRun();
+    }
+
+    /** Reads a CIB, or its configuration alone. */
+    static Parsed xml(String file, SavedFile saved) {
+        return Parsed.of(ConfigurationReader.configuration(configurationElement(file, saved.bytes())));
+    }
+
+    static Element configurationElement(String file, byte[] xml) {
+        try {
+            var read = CibXml.readElement(xml);
+            var element = read.is("cib") ? OldSchema.upgraded(new Cib(read)).root() : read;
+            return element.is("configuration")
+                    ? element
+                    : element.child("configuration").orElseThrow(() -> Refusal.because(file
+                            + ": expected a <cib> with a <configuration>, not <" + element.name() + ">"));
+        } catch (CodecException e) {
+            throw Refusal.because(file + ": " + (e.where().isEmpty() ? "" : e.where() + ": ") + e.what());
+        }
+    }
+
+    /** Leaves out the problems that only follow from a statement with a syntax error. */
+    private List<Problem> semanticProblems(Places places, Parsed parsed, List<ConfigurationEdit> edits) {
+        var problems = new ArrayList<>(staging.agentProblems(parsed.edits()));
+        if (ConfigurationEdits.apply(staging.now(), edits) instanceof EditResult.Edited(var result)) {
+            problems.addAll(Validation.problems(result));
+        }
+        return problems.stream().filter(problem -> parsed.problems().isEmpty()
+                || !places.define(Places.blamed(problem))).map(places::locate).toList();
+    }
+
+    private void save(Arguments arguments) {
+        var words = arguments.texts();
+        var printer = new Printer(session.agents());
+        var chosen = ChosenObjects.of(staging.workspace(), words.subList(0, words.size() - 1));
+        chosen.refuseUnknown(printer);
+        write(session, words.getLast(),
+                String.join("\n", chosen.parts(printer, Arrangement.AS_DEFINED)).stripTrailing() + "\n");
+    }
+
+    /** Writes to standard output for {@code -}. A new file that holds secrets gets mode 0600. */
+    static void write(Session session, String file, String text) {
+        if (file.equals("-")) {
+            session.say(text.stripTrailing());
+            return;
+        }
+        try {
+            if (!Secrets.inText(text).equals(text) && !Files.exists(Path.of(file))) {
+                Files.createFile(Path.of(file),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            }
+            Files.writeString(Path.of(file), text);
+        } catch (IOException | InvalidPathException e) {
+            throw Refusal.because(file + ": cannot be written (" + e.getMessage() + ")");
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package org.quorate.crmsh.commands;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.quorate.agent.AgentAction;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.language.Token;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.Durations;
+import org.quorate.model.NvSet;
+import org.quorate.model.Operation;
+import org.quorate.model.Resource;
+import org.quorate.model.Secrets;
+
+/** The commands of {@code configure} that ask the agent of a configured primitive. */
+final class ConfiguredAgents {
+
+    private static final Set<String> ADVISED = Set.of("start", "stop", "promote", "demote");
+
+    private final Session session;
+    private final Staging staging;
+
+    ConfiguredAgents(Session session, Staging staging) {
+        this.session = session;
+        this.staging = staging;
+    }
+
+    List<Command> commands() {
+        return List.of(
+                Command.of("default-timeouts", "<id> [<id> ...]", Arity.atLeast(1), this::defaultTimeouts)
+                        .alias("default_timeouts"),
+                Command.of("validate-all", "<rsc>", Arity.of(1, 1), this::validate).alias("validate_all"),
+                Command.of("rsctest", "<rsc> [<rsc> ...]", Arity.atLeast(1), this::test));
+    }
+
+    private void defaultTimeouts(Arguments arguments) {
+        var edits = new ArrayList<ConfigurationEdit>();
+        for (var id : arguments.texts()) {
+            edits.add(new ConfigurationEdit.PutResource(switch (Known.resource(staging.now(), id)) {
+                case Resource.Primitive primitive -> advised(primitive);
+                case Resource.Template(var definition) -> new Resource.Template(advised(definition));
+                default -> throw Refusal.because("default-timeouts: '" + id
+                        + "' has no agent of its own; name a primitive or a template");
+            }));
+        }
+        staging.stage(edits);
+    }
+
+    private Resource.Primitive advised(Resource.Primitive primitive) {
+        var metadata = AdvisingAgents.of(session).metadata(primitive.agent()).orElseThrow(() -> Refusal
+                .because("default-timeouts: the metadata of " + primitive.agent() + " cannot be read here"));
+        var operations = new ArrayList<>(primitive.operations());
+        for (var action : metadata.actions()) {
+            if (ADVISED.contains(action.name())
+                    && operations.stream().noneMatch(one -> one.name().equals(action.name()))) {
+                operations.add(new Operation(action.name(), new TreeMap<>(Map.of("interval", "0s")),
+                        NvSet.of(Map.of())));
+            }
+        }
+        operations.replaceAll(operation -> AgentAction.of(operation.name()).flatMap(metadata::timeout)
+                .map(timeout -> operation.withAttributes(
+                        NvSet.of(operation.attributes()).with("timeout", Durations.text(timeout)).values()))
+                .orElse(operation));
+        return primitive.withOperations(operations);
+    }
+
+    private void validate(Arguments arguments) {
+        var primitive = Known.primitive(staging.now(), arguments.text(0));
+        trials(primitive).validate(asTyped(arguments, primitive));
+    }
+
+    private void test(Arguments arguments) {
+        var primitives = arguments.texts().stream().map(id -> Known.primitive(staging.now(), id)).toList();
+        primitives.forEach(this::refuseIfTheClusterMayRun);
+        primitives.forEach(primitive -> trials(primitive).test(asTyped(arguments, primitive)));
+    }
+
+    /** A test starts the resource, so it must not be active anywhere, nor about to be. */
+    private void refuseIfTheClusterMayRun(Resource.Primitive primitive) {
+        var id = primitive.id().value();
+        boolean mayRun = session.place().cib().isEmpty()
+                && session.onCluster(() -> session.get("/v1/status")).list("resources", one -> one).stream()
+                        .filter(one -> one.text("primitive", "").replaceFirst(":\\d+$", "").equals(id))
+                        .anyMatch(one -> !one.text("targetRole", "").equals("Stopped")
+                                || !one.list("running", JsonAt::value).isEmpty());
+        if (mayRun) {
+            throw Refusal
+                    .because("rsctest: the cluster may run '" + id + "'; stop it first: crm resource stop "
+                            + id);
+        }
+    }
+
+    private AgentTrials trials(Resource.Primitive primitive) {
+        return new AgentTrials(session, name -> session.localAgents().metadata(primitive.agent())
+                .orElseThrow(() -> Refusal.because("this machine has no usable agent " + name)));
+    }
+
+    /** The arguments of {@code ra validate} and {@code ra test} for a primitive. */
+    private static Arguments asTyped(Arguments arguments, Resource.Primitive primitive) {
+        var values = new TreeMap<String, String>();
+        primitive.params().stream().sorted(Comparator.comparing(NvSet::score).reversed())
+                .forEach(set -> set.values().forEach(values::putIfAbsent));
+        if (values.values().stream().anyMatch(Secrets::isSealed)
+                || primitive.params().stream().anyMatch(set -> !set.rules().isEmpty())) {
+            throw Refusal.because(primitive.id() + " has sealed parameters or rules, which only the nodes"
+                    + " evaluate; use: configure verify");
+        }
+        var words = new ArrayList<>(List.of(primitive.agent().toString()));
+        values.forEach((name, value) -> words.add(name + "=" + value));
+        return new Arguments(arguments.command(), words.stream().map(word -> new Token(word, 0, 1)).toList());
+    }
+}

@@ -1,0 +1,125 @@
+package org.quorate.crmsh.commands;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.crmsh.language.Parsed;
+import org.quorate.crmsh.language.Printer;
+import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.crmsh.wizard.Wizard;
+import org.quorate.crmsh.wizard.Wizards;
+import org.quorate.model.OptionKind;
+
+/** {@code crm script}: wizards that configure a service from a few parameters. */
+final class ScriptLevel implements Level {
+
+    private static final String PARAMETERS = "<script> [<name>=<value> ...]";
+
+    private final Session session;
+    private final Staging staging;
+    private final Runnable afterChange;
+
+    /** @param afterChange commits, unless the shell is inside {@code configure} */
+    ScriptLevel(Session session, Staging staging, Runnable afterChange) {
+        this.session = session;
+        this.staging = staging;
+        this.afterChange = afterChange;
+    }
+
+    @Override
+    public String name() {
+        return "script";
+    }
+
+    @Override
+    public List<Command> commands() {
+        var all = new ArrayList<>(staging.onLatest(List.of(
+                Command.of("list", "[all] [names]", Arity.of(0, 2), this::list),
+                Command.of("show", "<script> [all]", Arity.of(1, 2), this::show).alias("describe", "info"),
+                Command.of("verify", PARAMETERS, Arity.atLeast(1),
+                        words -> print(filled(wizard(words), values(words)))),
+                Command.of("run", PARAMETERS, Arity.atLeast(1), this::run))));
+        all.add(Command.replaced("json",
+                "a program gets the same from: crm script list names, show, verify"));
+        return all;
+    }
+
+    private void list(Arguments arguments) {
+        Keywords.check("list", arguments.texts(), List.of("all", "names"));
+        Wizards.ALL.forEach(wizard -> session
+                .say(arguments.has("names")
+                        ? wizard.name()
+                        : "%-16s %s".formatted(wizard.name(), wizard.title())));
+    }
+
+    private static Wizard wizard(Arguments arguments) {
+        var names = Wizards.ALL.stream().map(Wizard::name).toList();
+        Known.check("script", arguments.text(0), names);
+        return Wizards.ALL.get(names.indexOf(arguments.text(0)));
+    }
+
+    private void show(Arguments arguments) {
+        Keywords.check("show", arguments.from(1), List.of("all"));
+        var wizard = wizard(arguments);
+        session.say(wizard.name() + ": " + wizard.title());
+        Wrapping.wrap("Needs: ", wizard.needs(), session.screen().traits().width()).forEach(session::say);
+        for (var input : wizard.inputs()) {
+            session.say("  %-14s %s".formatted(input.name(), input.help())
+                    + (input.isRequired() ? " (required)" : "")
+                    + (input.fallback().isEmpty() ? "" : " (default " + input.fallback() + ")"));
+        }
+    }
+
+    private static Map<String, String> values(Arguments arguments) {
+        var values = new LinkedHashMap<String, String>();
+        for (var word : arguments.from(1)) {
+            var pair = word.split("=", 2);
+            if (pair.length < 2 || values.put(pair[0], pair[1]) != null) {
+                throw Refusal.usage("'" + word + "': expected NAME=VALUE, each name once");
+            }
+        }
+        return values;
+    }
+
+    private void run(Arguments arguments) {
+        var wizard = wizard(arguments);
+        var values = values(arguments);
+        var dryRun = Objects.requireNonNullElse(values.remove("dry_run"), "no");
+        Keywords.check("dry_run", List.of(dryRun), List.of("yes", "no", "true", "false"));
+        if (session.isAtPrompt()) {
+            wizard.missing(values).forEach(input -> values.put(input.name(),
+                    session.screen().ask(input.name() + " (" + input.help() + "): ")
+                            .orElseThrow(() -> Refusal.because("nothing changed")).strip()));
+        }
+        var parsed = filled(wizard, values);
+        if (!OptionKind.isTrue(dryRun)) {
+            DefinitionCommands.refuseExisting(staging.now(), parsed.edits());
+            staging.stageValid(parsed.edits(), problem -> problem);
+            staging.expectToRun();
+            afterChange.run();
+        }
+        print(parsed);
+    }
+
+    private static Parsed filled(Wizard wizard, Map<String, String> values) {
+        var problems = wizard.problems(values);
+        if (!problems.isEmpty()) {
+            throw Refusal.of(problems);
+        }
+        var parsed = CrmLanguage.parse(wizard.text(values), AgentKnowledge.NONE);
+        if (!parsed.problems().isEmpty()) {
+            throw Refusal.of(parsed.problems());
+        }
+        return parsed;
+    }
+
+    private void print(Parsed parsed) {
+        session.sayOf(new Printer(AgentKnowledge.NONE).print(parsed.configuration(), Arrangement.AS_DEFINED)
+                .stripTrailing());
+    }
+}

@@ -1,0 +1,159 @@
+package org.quorate.crmsh.commands;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.quorate.crmsh.language.Places;
+import org.quorate.crmsh.lint.Lint;
+import org.quorate.model.Configuration;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.Problem;
+import org.quorate.model.Validation;
+
+/** Holds the one {@link Workspace} of a shell, checks what goes into it, and commits it. */
+final class Staging {
+
+    private final Session session;
+    private Optional<Workspace> workspace = Optional.empty();
+    /** With {@code -w}, a resource that fails to start is an error after {@code load}, else a warning. */
+    private boolean mustRun;
+    /** What was written in an editor, which the operator cannot simply type again. */
+    private String editedText = "";
+
+    Staging(Session session) {
+        this.session = session;
+    }
+
+    /** Prints the plan for edits of the current configuration and commits them; false if there are none. */
+    static boolean commitAtOnce(Session session, Function<Configuration, List<ConfigurationEdit>> edits,
+            String message) {
+        var staging = new Staging(session);
+        staging.workspace().stage(edits.apply(staging.workspace().now()));
+        if (!staging.isChanged()) {
+            return false;
+        }
+        staging.expectToRun();
+        staging.announce();
+        staging.commit(false, message);
+        return true;
+    }
+
+    Workspace workspace() {
+        if (workspace.isEmpty()) {
+            workspace = Optional.of(Workspace.open(session));
+        }
+        return workspace.get();
+    }
+
+    /** The configuration with the staged changes. */
+    Configuration now() {
+        return workspace().now();
+    }
+
+    boolean isChanged() {
+        return workspace.filter(Workspace::isChanged).isPresent();
+    }
+
+    /** Makes each command start from the latest configuration while nothing is staged. */
+    List<Command> onLatest(List<Command> commands) {
+        return commands.stream()
+                .map(command -> new Command(command.name(), command.aliases(), command.usage(),
+                        command.arity(), arguments -> {
+                            if (!isChanged()) {
+                                discard();
+                            }
+                            command.action().run(arguments);
+                        }))
+                .toList();
+    }
+
+    void discard() {
+        workspace = Optional.empty();
+        mustRun = false;
+        editedText = "";
+    }
+
+    void expectToRun() {
+        mustRun = true;
+    }
+
+    void rememberEdited(String text) {
+        editedText = text;
+    }
+
+    boolean isForced() {
+        return session.options().has(Options.Flag.FORCE);
+    }
+
+    /** Stages edits whose primitives fit their agents. They may name objects that are defined later. */
+    void stage(List<ConfigurationEdit> edits) {
+        var problems = new ArrayList<>(agentProblems(edits));
+        if (!problems.isEmpty()) {
+            problems.addAll(Validation.problems(workspace().after(edits)));
+            throw Refusal.of(problems);
+        }
+        workspace().stage(edits);
+    }
+
+    /** Stages edits that bring no new problem of any kind. */
+    void stageValid(List<ConfigurationEdit> edits, UnaryOperator<Problem> located) {
+        var problems = new ArrayList<>(agentProblems(edits));
+        if (!isForced()) {
+            problems.addAll(Validation.problems(workspace().after(edits)));
+            problems.removeAll(Validation.problems(now()));
+        }
+        if (!problems.isEmpty()) {
+            throw Refusal.of(Places.inOrder(problems.stream().map(located).toList()));
+        }
+        workspace().stage(edits);
+    }
+
+    /** What forbids the primitives among the edits, as far as the operator wants them checked. */
+    List<Problem> agentProblems(List<ConfigurationEdit> edits) {
+        if (isForced() || !session.preferences().get(Preference.CHECK_FREQUENCY).equals("always")) {
+            return List.of();
+        }
+        var problems = new AgentChecks(session.agents()).problems(edits);
+        if (session.preferences().get(Preference.CHECK_MODE).equals("relaxed")) {
+            session.warn(problems);
+            return List.of();
+        }
+        return problems;
+    }
+
+    /** Prints what lint finds in the changes, and the plan. True if either deserves a question. */
+    boolean announce() {
+        var mistakes = Lint.added(workspace().base(), now(), LintCommand.MACHINE);
+        session.warn(mistakes);
+        return CommitPlan.tell(session, workspace()) || !mistakes.isEmpty();
+    }
+
+    /** The changes stay staged if the commit is refused. */
+    void commit(boolean isForced, String message) {
+        workspace().commit(isForced || isForced(), message);
+        boolean failureIsError = mustRun;
+        discard();
+        if (failureIsError) {
+            session.waitIfAsked();
+        } else {
+            session.warn(session.waitAndSee());
+        }
+    }
+
+    /** Commits without asking, at the end of a single command or of a script. Nothing stays staged. */
+    void finish() {
+        try {
+            if (isChanged()) {
+                announce();
+                commit(false, workspace().message());
+            }
+        } finally {
+            if (isChanged() && !editedText.isEmpty()) {
+                new Editor(session).keep(editedText);
+            }
+            discard();
+        }
+    }
+}
