@@ -4,7 +4,7 @@ import java.util.TreeMap;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 
-/** An at-most-one resource is really active, or promoted, on one machine at most. */
+/** An at-most-one resource is really active, or promoted, on at most one machine. */
 final class ActiveAtMostOnce implements Invariant {
 
     private long seen = -1;

@@ -4,9 +4,8 @@ import java.time.Duration;
 import org.quorate.simulation.Services.Truth;
 
 /**
- * Nothing that must not run, or be promoted, twice is so beyond the lease of its machine, the budget and the
- * margin; what waiting does not end must be fenced instead, and so must a machine where something was
- * arriving.
+ * No at-most-one resource stays active or promoted beyond its machine's lease, budget and drift margin.
+ * Resources that need fencing are exempt, and so is one that is arriving by live migration.
  */
 final class ActiveUnderLease implements Invariant {
 

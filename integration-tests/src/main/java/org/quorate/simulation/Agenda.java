@@ -3,10 +3,10 @@ package org.quorate.simulation;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** What is to happen, in the order of virtual time; what is due at one instant happens as it was put down. */
+/** The event queue, ordered by virtual time. Events at the same instant run in the order of scheduling. */
 final class Agenda {
 
-    /** A heap of their times; what is due is beside its time, so that nothing is made for an entry. */
+    /** A binary heap in parallel arrays, so that an event needs no allocation. */
     private long[] times = new long[256];
     private long[] order = new long[256];
     private Runnable[] what = new Runnable[256];
@@ -15,7 +15,7 @@ final class Agenda {
     private long numbers;
     private long steps;
 
-    /** Nanoseconds of true time since the world began. */
+    /** Nanoseconds of true time since the simulation began. */
     long now() {
         return now;
     }
@@ -83,7 +83,7 @@ final class Agenda {
         at(now + delay.toNanos(), what);
     }
 
-    /** Lets the next event happen, if it is due by {@code end}. */
+    /** Runs the next event, if it is due by {@code end}. */
     boolean step(long end) {
         if (size == 0 || times[0] > end) {
             now = Math.max(now, end);

@@ -28,7 +28,7 @@ final class AgentRun {
     enum Purpose {
         /** The cluster has agreed to it. */
         ORDERED,
-        /** Its node lets go, asking nobody. */
+        /** Its node is isolating itself. */
         LETTING_GO
     }
 
@@ -75,7 +75,7 @@ final class AgentRun {
         return Duration.ofNanos(machine.world().agenda().now() - begun);
     }
 
-    /** The faults are over: what it goes on to say of its effect is true. */
+    /** Makes the run report truthfully from now on, because the fault phase is over. */
     void lieNoMore() {
         var honest = conduct.honest(call.action());
         effected &= honest.equals(conduct);
@@ -119,7 +119,7 @@ final class AgentRun {
         }
     }
 
-    /** It goes on at the other machine, if that was on all the time; nobody there has done anything yet. */
+    /** Migrates the service, if the target was powered all the time. No agent has run there yet. */
     private void handOver() {
         var target = machine.world().machine(target(call));
         if (target.isPowered() && target.currentBoot().equals(reached)
@@ -131,7 +131,7 @@ final class AgentRun {
         }
     }
 
-    /** Where a service is handed over to. */
+    /** The target of a live migration. */
     static NodeName target(AgentCall call) {
         return new NodeName(call.meta().getOrDefault("migrate_target", ""));
     }
@@ -160,9 +160,7 @@ final class AgentRun {
         };
     }
 
-    /**
-     * Who says that nothing runs, or is promoted, and something is, has left the cluster no means to know.
-     */
+    /** Notes a false "stopped" or "unpromoted" report. The cluster has no way to detect it. */
     private void noteLie(ExitCode code) {
         boolean isPromoted = machine.services().isPromoted(resource());
         boolean denies = switch (call.action()) {

@@ -7,7 +7,7 @@ import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 import org.quorate.state.Work;
 
-/** No agent is run to change something that a majority has not agreed to; and each action has its reason. */
+/** Every action that changes a resource was agreed by a majority, and every action has a reason. */
 final class AgreedBeforeAction implements Invariant {
 
     private final Map<ActionId, Work> adopted = new HashMap<>();

@@ -2,12 +2,12 @@ package org.quorate.simulation;
 
 import org.quorate.state.Outcome;
 
-/** How an offer to the simulated log ended; as {@link org.quorate.membership.Submission}. */
+/** The result of a submission to the simulated log, like {@link org.quorate.membership.Submission}. */
 sealed interface Answer {
 
     record Agreed(Outcome outcome) implements Answer {}
 
-    /** It is certainly not in the log and will not come into it. */
+    /** It is not in the log and never will be. */
     record NotTaken(String why) implements Answer {}
 
     /** It may be in the log. */

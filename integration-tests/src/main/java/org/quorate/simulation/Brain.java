@@ -17,8 +17,8 @@ import org.quorate.node.LocalState;
 import org.quorate.node.Now;
 
 /**
- * The loops of one life, as {@code Loop} and {@code DcLoop}: one event at a time, each a step of hands or
- * controller.
+ * Simulates the daemon's {@code Loop} and {@code DcLoop}. Each event is one step of the node controller or of
+ * the DC's controller.
  */
 final class Brain {
 
@@ -59,17 +59,17 @@ final class Brain {
         return dc;
     }
 
-    /** An event waits for its turn at most so long. */
+    /** Sets the longest time that an event waits in the queue. */
     void slowest(long nanos) {
         slowest = nanos;
     }
 
-    /** The controller needs up to so long for a step; zero for no time. */
+    /** Sets the longest time that a step of the DC takes; zero for none. */
     void slowestDecision(long nanos) {
         slowestDecision = nanos;
     }
 
-    /** The next start that is decided finds the process stopped between the decision and the act. */
+    /** Pauses the process between its next decision to start a resource and the start itself. */
     void stopAtStart(long nanos) {
         stopAtStart = nanos;
     }
@@ -112,7 +112,7 @@ final class Brain {
         }
     }
 
-    /** What has waited is taken at once. */
+    /** Processes all queued events as one batch. */
     private void drainAll() {
         draining = false;
         gathering = true;
@@ -183,7 +183,7 @@ final class Brain {
         });
     }
 
-    /** What this node does goes on while the controller needs its time. */
+    /** Queues an event for the DC. The node controller keeps running during a slow decision. */
     private void decide(DcEvent event) {
         undecided.add(event);
         if (!deciding) {
@@ -215,7 +215,7 @@ final class Brain {
         });
     }
 
-    /** A state that had to wait is not looked at: the newest one is. */
+    /** Replaces a queued state with the newest one. */
     private DcEvent newest(DcEvent event) {
         return event instanceof DcEvent.Applied ? new DcEvent.Applied(daemon.state()) : event;
     }

@@ -18,8 +18,8 @@ import org.quorate.model.Role;
 import org.quorate.model.Score;
 
 /**
- * What a simulated cluster is to run. Resources called {@code ip...} may run on several machines, and so may
- * fence devices, {@code fence...}.
+ * The configuration of a simulated cluster. Resources named {@code ip...} and fence devices
+ * ({@code fence...}) may run on several machines.
  */
 enum Cib {
 
@@ -28,16 +28,16 @@ enum Cib {
     PROMOTABLE,
     /** The same, and a group that runs where it is promoted. */
     WITH_PROMOTED,
-    /** {@code db} is handed over live, and {@code web} runs where it does. */
+    /** {@code db} migrates live, and {@code web} is colocated with it. */
     MIGRATING,
-    /** {@code db} has two instances that are told apart, each on one machine, and one of them is promoted. */
+    /** {@code db} is a globally unique clone with two instances, of which one is promoted. */
     INSTANCES;
 
     /** Those without a promotable clone. */
     static final List<Cib> PLAIN = List.of(values()).subList(0, 4);
     static final List<Cib> PROMOTABLES = List.of(PROMOTABLE, WITH_PROMOTED);
 
-    /** As operations are called by what was said of them. */
+    /** The operation key of the promoted role's monitor. */
     static final String MONITOR_OF_PROMOTED = "monitor_1000";
     static final ResourceId DB = new ResourceId("db");
     private static final ResourceId CLONE = new ResourceId("db-clone");
@@ -159,7 +159,7 @@ enum Cib {
                 operations()));
     }
 
-    /** No agent may take long: time is short. */
+    /** Uses short timeouts, because a simulated run is short. */
     static List<Operation> operations() {
         return List.of(operation("start", "0", "1500ms"), operation("stop", "0", "1500ms"),
                 operation("migrate_to", "0", "1500ms"), operation("migrate_from", "0", "1500ms"),

@@ -198,7 +198,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
         }
     }
 
-    /** As the log has it; who asks under a newer number is answered under that one, on the same stream. */
+    /** The replica number from the log. A peer that sends under a newer number is answered under that one. */
     private int numberOf(NodeName to) {
         int known = log.numberOf(to);
         return known == 0 ? 0 : Math.max(known, heard.getOrDefault(to, 0));
@@ -210,7 +210,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
                 && (command instanceof Command.ActionResult || command instanceof Command.ActionResults);
     }
 
-    /** From now on, in this life, results reach the leader so much later. */
+    /** Delays this life's action results on their way to the leader. */
     void resultsLate(long nanos) {
         resultsLate = nanos;
     }
@@ -306,7 +306,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
             case MembershipEvent.TakeoverCleared(var question) -> performer.takeoverCleared(question);
             case MembershipEvent.ContactLost _,MembershipEvent.Notice _ ->
                 machine.world().trace().add(machine, event::toString);
-            case MembershipEvent.LogFailed _ -> throw new IllegalStateException("the machine says so");
+            case MembershipEvent.LogFailed _ -> throw new IllegalStateException("log failures must be injected through logFailed");
         }
     }
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** One stream of chance. Streams split from one another in a fixed order do not disturb each other. */
+/** A stream of random numbers. Streams that are split in a fixed order are independent of each other. */
 final class Dice {
 
     private final SplittableRandom random;

@@ -10,24 +10,22 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
 
-/** What of the log survives a loss of power: one replica, with its number. */
+/** The persistent state of one log replica. It survives a power loss. */
 final class Disk {
 
-    /** How it takes a write. */
+    /** The condition of the disk. */
     enum Health {
         WELL, FULL,
-        /**
-         * Nothing is left; the marker beside it keeps the daemon from beginning anew under the old number.
-         */
+        /** The log is gone. The marker stops the daemon from starting empty under its old number. */
         WIPED,
-        /** An older copy has come back, and the marker is not the one that belongs to it. */
+        /** An older copy was restored, and the marker does not match it. */
         STALE
     }
 
     /** The state after an entry, in place of all entries up to it. */
     record Snapshot(long index, long term, ClusterState state, SortedMap<NodeName, Integer> peers) {}
 
-    /** Of the replica; one more each time its machine comes back as a new voter. */
+    /** The replica number. It is incremented each time the machine returns as a new voter. */
     int number = 1;
     long term;
     @Nullable
@@ -35,10 +33,10 @@ final class Disk {
     @Nullable
     Snapshot snapshot;
     private final List<Entry> entries = new ArrayList<>();
-    /** Which replicas there are from an entry on. */
+    /** The replicas, by the index from which they apply. */
     private final NavigableMap<Long, SortedMap<NodeName, Integer>> configurations = new TreeMap<>();
     private long purged;
-    /** A lower bound of what is agreed: a new life applies so much before it hears of anybody. */
+    /** A lower bound of the commit index. A restarted daemon replays this far before it hears any peer. */
     long replayTo;
     Health health = Health.WELL;
     /** The longest that a write takes, in nanoseconds. */
@@ -48,12 +46,12 @@ final class Disk {
         configurations.put(0L, peers);
     }
 
-    /** Whether a daemon begins from it at all, sooner or later. */
+    /** Whether a daemon can start from this disk, now or once it has free space. */
     boolean canBegin() {
         return health == Health.WELL || health == Health.FULL;
     }
 
-    /** An empty replica of that number, which votes for nobody until a leader takes it in. */
+    /** Creates an empty replica with that number. It does not vote until a leader adds it. */
     void setUp(int newNumber) {
         number = newNumber;
         term = 0;
@@ -67,12 +65,12 @@ final class Disk {
         health = Health.WELL;
     }
 
-    /** The replicas and their numbers, by the newest entry that says so, agreed or not. */
+    /** The replicas and their numbers, from the newest configuration entry, committed or not. */
     SortedMap<NodeName, Integer> peers() {
         return configurations.lastEntry().getValue();
     }
 
-    /** Where the newest list of replicas stands. */
+    /** The index of the newest configuration entry. */
     long peersSince() {
         return configurations.lastKey();
     }
@@ -86,7 +84,7 @@ final class Disk {
         return purged + entries.size();
     }
 
-    /** Entries up to here are in the snapshot alone. */
+    /** Entries up to this index exist only in the snapshot. */
     long purged() {
         return purged;
     }
@@ -120,7 +118,7 @@ final class Disk {
         configurations.tailMap(index, true).clear();
     }
 
-    /** From now on the state stands for the entries up to it. */
+    /** Replaces the entries up to the index with a snapshot. */
     void snapshot(long index, ClusterState state) {
         var taken = new Snapshot(index, termAt(index), state, peersAt(index));
         entries.subList(0, (int) (index - purged)).clear();

@@ -10,17 +10,17 @@ record Entry(long term, Content content) {
     /** What an entry holds. */
     sealed interface Content {}
 
-    /** With which a leader begins its term. */
+    /** The first entry of a leader's term. */
     record Opening(NodeName leader) implements Content {}
 
     /** The proof that a voter has caught up in this life. */
     record Token(Call call) implements Content {}
 
-    /** Which replicas there are from here on, with their numbers; in force as soon as it is written. */
+    /** The replicas and their numbers. It takes effect as soon as it is written. */
     record Peers(SortedMap<NodeName, Integer> peers) implements Content {}
 
     record Ordered(Call call, Command command) implements Content {}
 
-    /** Names one submission, whoever passes it on and how often. */
+    /** Identifies one submission across forwarding and retries. */
     record Call(NodeName by, int life, long number) {}
 }

@@ -2,7 +2,7 @@ package org.quorate.simulation;
 
 import org.quorate.state.ClusterState;
 
-/** Equal index, equal state. */
+/** Replicas that have applied the same index have equal states. */
 final class EqualStates implements Invariant {
 
     @Override

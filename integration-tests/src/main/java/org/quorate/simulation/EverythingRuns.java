@@ -10,7 +10,7 @@ import org.quorate.simulation.Services.Truth;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Kind;
 
-/** When the faults are over every machine that can is a member, and every resource that should run, runs. */
+/** After the faults, every voter is a member and every resource that should run is running. */
 final class EverythingRuns implements Invariant {
 
     @Override
@@ -21,12 +21,12 @@ final class EverythingRuns implements Invariant {
             }
             var living = machine.daemon();
             require(living != null && living.brain().hands().phase() instanceof Phase.In,
-                    () -> machine + " is no member: "
+                    () -> machine + " is not a member: "
                             + (living == null ? "its daemon does not run" : living.brain().hands().phase()));
         }
         var state = world.newest();
         require(world.voterDesk().isIdle() && state.voters().haveSettled(),
-                () -> "a change of voters has not come to its end: " + state.voters());
+                () -> "a change of voters has not finished: " + state.voters());
         for (var primitive : state.configuration().instances()) {
             if (primitive.isFenceDevice() || primitive.id().isInstance()) {
                 continue;
@@ -45,7 +45,7 @@ final class EverythingRuns implements Invariant {
         requireInstances(world);
     }
 
-    /** Those that are told apart run as far as there are nodes, and one of them is promoted. */
+    /** Unique clone instances run, as far as there are enough nodes, and one of them is promoted. */
     private void requireInstances(World world) {
         var state = world.newest();
         var instances = state.configuration().instances().stream().map(Resource::id)

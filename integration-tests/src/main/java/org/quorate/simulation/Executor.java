@@ -45,7 +45,7 @@ final class Executor {
         this.life = life;
     }
 
-    /** @param key names the run until its end is told */
+    /** @param key identifies the run until its result is reported */
     void run(Object key, AgentCall call, Purpose purpose, BiConsumer<AgentOutcome, Duration> then) {
         if (call.action() == org.quorate.agent.AgentAction.STOP) {
             endWatches(call.resource());

@@ -14,12 +14,12 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.ActionId;
 
 /**
- * What waiting does not end is started, or promoted, nowhere else before the machine that had it has lost
- * its power, or has said itself that it is stopped, or not promoted.
+ * A resource that needs fencing is not started or promoted elsewhere until its previous machine has lost
+ * power, or has reported it stopped or demoted.
  */
 final class FencedBeforeTakeover implements Invariant {
 
-    /** Where each resource was started, or promoted, and nobody has seen it end. */
+    /** The nodes where each resource was started or promoted, and not yet seen to stop. */
     private final Map<ResourceId, SortedSet<NodeName>> holders = new TreeMap<>();
 
     @Override
@@ -36,7 +36,7 @@ final class FencedBeforeTakeover implements Invariant {
             require(holder.equals(machine.name())
                     || machine.world().power().isEndedByWaiting(resource, holder),
                     () -> call.action().word() + " " + resource + " on " + machine + ", and " + holder
-                            + " has had it, was not off since, and has not stopped it");
+                            + " ran it and has neither stopped it nor been powered off");
         }
         known.add(machine.name());
     }

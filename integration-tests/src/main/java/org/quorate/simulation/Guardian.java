@@ -3,16 +3,16 @@ package org.quorate.simulation;
 import org.quorate.node.NodeEffect.GuardUntil;
 
 /**
- * The small process beside the daemon: it looks at a deadline at short intervals, and when it has passed
- * kills the daemon, then what runs at most once.
+ * Simulates the guardian. It polls a deadline. When that passes, it kills the daemon and then the at-most-one
+ * resources.
  */
 final class Guardian {
 
-    /** The life of nobody: a deadline left by an earlier life, for which the present one is not killed. */
+    /** Marks a deadline inherited from an earlier life. The current daemon is not killed for it. */
     static final int NOBODY = 0;
-    /** It wakes when the deadline is there, as exactly as it can read the clock. */
+    /** How late it may wake up after the deadline, because of its clock's resolution. */
     private static final long LATE = 3_000_000L;
-    /** It looks again after so long at the most: so late it hears of a deadline, or of a sooner one. */
+    /** Its polling interval: the longest time until it notices a new or earlier deadline. */
     private static final long WAIT = 50_000_000L;
     private static final long KILLING = 5_000_000L;
     private static final long NEVER = Long.MAX_VALUE;
@@ -47,7 +47,7 @@ final class Guardian {
         schedule();
     }
 
-    /** A new life begins; the deadline stays, and it answers for none. Past ones are carried out first. */
+    /** A new daemon inherits the deadline, but is not killed for it. An expired one is enforced first. */
     void inherit() {
         responsible = NOBODY;
         if (deadline != GuardUntil.NOTHING && machine.clock().boot() >= deadline) {
@@ -56,7 +56,7 @@ final class Guardian {
         }
     }
 
-    /** The power is gone, and the guardian's memory with it. */
+    /** Clears the guardian's state on a power loss. */
     void forget() {
         deadline = GuardUntil.NOTHING;
         installed++;

@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-/** What a fault comes to where it takes hold; a fault that nothing comes of tests nothing. */
+/** The observable effects of faults. They are counted, because a fault without effect tests nothing. */
 enum Happening {
     POWER_LOST, DAEMON_KILLED, DAEMON_STOPPED, STOPPED_AT_START, GUARDIAN_KILLED, //
     DATAGRAM_CUT, STREAM_CUT, DATAGRAM_LOST, DATAGRAM_DOUBLED, DATAGRAM_OVERTAKEN, STREAM_HELD_UP, //

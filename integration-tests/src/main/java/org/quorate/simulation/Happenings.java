@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How often each fault took hold: {@link Happening}s, and the constants of what the faults are made of. */
+/**
+ * Counts how often each fault took effect: {@link Happening}s and the enum constants that describe faults.
+ */
 final class Happenings {
 
     private final Map<Enum<?>, Integer> counts = new HashMap<>();
@@ -23,7 +25,7 @@ final class Happenings {
         return counts.getOrDefault(what, 0);
     }
 
-    /** In words, by kind. */
+    /** The counts by name. */
     SortedMap<String, Integer> all() {
         var all = new TreeMap<String, Integer>();
         counts.forEach((what, count) -> all.put(what.getDeclaringClass().getSimpleName() + " " + what.name(),

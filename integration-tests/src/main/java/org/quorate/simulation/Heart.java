@@ -17,7 +17,7 @@ import org.quorate.membership.lease.Message;
 /** The heartbeats of one life: steps the core as {@code Heartbeats} does, on virtual time. */
 final class Heart {
 
-    /** A datagram, with what keeps lives and sequences apart. */
+    /** A datagram with the fields for replay protection. */
     record Datagram(NodeName from, int fromLife, int toLife, long sequence, Message message) {}
 
     private record Known(int life, long received) {}
@@ -48,7 +48,7 @@ final class Heart {
         return machine.clock().boot() < state.contactUntil(Timings.DEFAULT);
     }
 
-    /** Looks at the log, as before everything else. */
+    /** Polls the log. Runs before every other event. */
     void look() {
         var end = daemon.log().end();
         if (!end.equals(state.logEnd())) {
@@ -66,7 +66,7 @@ final class Heart {
         step(event);
     }
 
-    /** What arrived while a long stop lasted says nothing about now. */
+    /** Drops the datagrams that arrived during a long pause. */
     void afterStop(long nanos) {
         if (nanos > Timings.DEFAULT.failureDetection().toNanos()) {
             step(new HeartbeatEvent.Tick());
@@ -83,7 +83,7 @@ final class Heart {
         step(new HeartbeatEvent.Received(datagram.from(), message));
     }
 
-    /** A stranger's first datagram only makes it known; nothing for another life, or overtaken, is heard. */
+    /** The first datagram of a new life only introduces it. Reordered or misaddressed ones are dropped. */
     private boolean admits(Datagram datagram) {
         if (datagram.toLife() != 0 && datagram.toLife() != daemon.life().number()) {
             return false;

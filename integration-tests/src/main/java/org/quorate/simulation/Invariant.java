@@ -7,13 +7,13 @@ import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
-/** What must be true, whatever happens; a class for each. It breaks off the run with a {@link Violation}. */
+/** A property that must always hold. Each has its own class and aborts the run with a {@link Violation}. */
 interface Invariant {
 
-    /** After every event of the world, if it {@link #looksAfterStep}. */
+    /** Called after every event, if {@link #looksAfterStep}. */
     default void afterStep(World world) {}
 
-    /** Whether it overrides {@link #afterStep}; to call the others after every event costs time. */
+    /** Whether it overrides {@link #afterStep}. The others are skipped to save time. */
     default boolean looksAfterStep() {
         try {
             return !getClass().getDeclaredMethod("afterStep", World.class).isDefault();
@@ -31,13 +31,13 @@ interface Invariant {
     /** A daemon is about to run an agent that may change something, or probes. */
     default void begins(Machine machine, ActionId action, AgentCall call) {}
 
-    /** The daemon has heard what came of an agent. */
+    /** The daemon has received an agent's result. */
     default void ended(Machine machine, String operation, String resource, AgentOutcome outcome) {}
 
     /** A machine has lost its power. */
     default void off(Machine machine) {}
 
-    /** The faults are over and time has been given. */
+    /** The faults are over and the cluster has had time to recover. */
     default void atRest(World world) {}
 
     /** An entry and what it did. */
@@ -48,7 +48,7 @@ interface Invariant {
         }
     }
 
-    /** {@code start_0}, {@code monitor_1000}. */
+    /** The operation key, such as {@code start_0} or {@code monitor_1000}. */
     static String operation(AgentCall call) {
         var interval = call.action() == AgentAction.MONITOR ? call.meta().getOrDefault("interval", "0") : "0";
         return call.action().word() + "_" + interval;

@@ -2,13 +2,10 @@ package org.quorate.simulation;
 
 import java.util.ArrayDeque;
 
-/**
- * The process of a daemon: what is to happen in it happens while it lives, and waits while it is stopped
- * (SIGSTOP).
- */
+/** A daemon's process. Its events run only while it is alive, and are held while it is paused (SIGSTOP). */
 final class Life {
 
-    /** What waits behind something else that waited comes so much later. */
+    /** The nanoseconds between two held events after a resume. */
     private static final long PACE = 30_000;
 
     private final Agenda agenda;
@@ -44,7 +41,7 @@ final class Life {
         agenda.at(when, () -> run(what));
     }
 
-    /** Now, or when it goes on, after all that waits already, or never. */
+    /** Runs now, or after the held events if the process is paused. Does nothing if it is dead. */
     void run(Runnable what) {
         if (!alive) {
             return;
@@ -65,7 +62,7 @@ final class Life {
         stopped = true;
     }
 
-    /** Everything that waited happens in its order, and none of it in no time. */
+    /** Resumes the process. Held events run in order, and each takes some time. */
     void goOn() {
         stopped = false;
         workOff(++stops);

@@ -11,14 +11,14 @@ sealed interface LogMessage {
     record Append(long term, long previous, long previousTerm, List<Entry> entries,
             long committed) implements LogMessage {}
 
-    /** Up to {@code match} the logs are the same; or the entry before was not there. */
+    /** If {@code fits}, the logs match up to {@code match}. Otherwise the previous entry was missing. */
     record Appended(long term, boolean fits, long match) implements LogMessage {}
 
     record VoteAsked(long term, long lastTerm, long lastIndex) implements LogMessage {}
 
     record Voted(long term, boolean granted) implements LogMessage {}
 
-    /** In place of entries that the leader has no more. */
+    /** Sends a snapshot instead of entries that the leader has purged. */
     record Install(long term, Disk.Snapshot snapshot) implements LogMessage {}
 
     /** Stand for election now: the leader hands over. */
@@ -28,6 +28,8 @@ sealed interface LogMessage {
 
     record Offered(Call call, Answer answer) implements LogMessage {}
 
-    /** Which replica it came from, and which it is for; for 0 whichever runs there. */
+    /**
+     * A message with the replica numbers of sender and receiver. Receiver 0 means any replica on that node.
+     */
     record Letter(NodeName from, int fromNumber, int toNumber, LogMessage message) {}
 }

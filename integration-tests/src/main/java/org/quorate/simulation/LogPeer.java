@@ -17,20 +17,20 @@ import org.quorate.simulation.Entry.Content;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Outcome;
 
-/** One voter's part in the simulated log, for one life of its daemon. */
+/** One Raft replica of the simulated log, for one life of its daemon. */
 final class LogPeer {
 
     private static final long BEAT = 250_000_000L;
     private static final int MOST_AT_ONCE = 64;
-    /** A newcomer that does not run is given up for this time's try after so long. */
+    /** The timeout of one attempt to add a replica that is not running. */
     private static final long CHANGE_LIMIT = 5_000_000_000L;
 
-    /** What the log is used by, and whom it reaches. */
+    /** The state machine and the transport of this replica. */
     interface Surroundings {
 
         void send(NodeName to, LogMessage message);
 
-        /** Whether this leader has asked a majority of late. */
+        /** Whether this leader has had recent contact with a majority. */
         boolean hasContact();
 
         Outcome apply(long index, Entry.Ordered ordered);
@@ -42,11 +42,11 @@ final class LogPeer {
 
         ClusterState state();
 
-        /** The state is that of a snapshot. */
+        /** Replaces the state with that of a snapshot. */
         void restore(ClusterState state);
     }
 
-    /** A replica that is filled before it is one of those that count. */
+    /** A new replica that catches up before it counts. */
     private record Newcomer(NodeName name, int number, SortedMap<NodeName, Integer> peers) {}
 
     private enum Role {
@@ -82,7 +82,7 @@ final class LogPeer {
         this.surroundings = surroundings;
     }
 
-    /** What is known to be agreed is applied before anybody is heard. */
+    /** Replays the entries known to be committed, before any message is received. */
     void begin() {
         var snapshot = disk.snapshot;
         if (snapshot != null) {
@@ -107,7 +107,7 @@ final class LogPeer {
     /** A leader in its term. */
     record Leader(NodeName name, long term) {}
 
-    /** Whom to bring an offer to. */
+    /** The leader to submit to. */
     Optional<Leader> leader() {
         return Optional.ofNullable(role == Role.LEADER ? self : leader)
                 .map(name -> new Leader(name, disk.term));
@@ -121,7 +121,7 @@ final class LogPeer {
         return applied;
     }
 
-    /** From now on each entry is applied so much later than it is known to be agreed. */
+    /** Sets the delay between learning of a commit and applying it. */
     void lag(long nanos) {
         lag = nanos;
         applyLater();
@@ -146,7 +146,7 @@ final class LogPeer {
         }
     }
 
-    /** Whether it is for this replica, and from one that is not known to be another by now. */
+    /** Whether the message is for this replica, and its sender is not known to have been replaced. */
     boolean admits(LogMessage.Letter letter) {
         boolean isMine = letter.toNumber() == 0 || letter.toNumber() == disk.number;
         int known = numberOf(letter.from());
@@ -166,7 +166,7 @@ final class LogPeer {
                 }
             }
             case LogMessage.Offer(var call, var content) -> offered(from, call, content);
-            case LogMessage.Offered _ -> throw new IllegalStateException("is for the submitter");
+            case LogMessage.Offered _ -> throw new IllegalStateException("this message is for the submitter");
         }
     }
 
@@ -206,7 +206,7 @@ final class LogPeer {
         }
     }
 
-    /** A newer term ends whatever this one was. */
+    /** Steps down on seeing a newer term. */
     private void learn(long term) {
         if (term > disk.term) {
             disk.term = term;
@@ -234,20 +234,20 @@ final class LogPeer {
         return disk.peers().containsKey(name);
     }
 
-    /** Under which number that replica is known here; 0 when it is not. */
+    /** The known number of that node's replica, or 0. */
     int numberOf(NodeName peer) {
         return newcomer != null && newcomer.name().equals(peer)
                 ? newcomer.number()
                 : disk.peers().getOrDefault(peer, 0);
     }
 
-    /** The replicas that are agreed and lead from here; empty while they change. */
+    /** The committed replicas, if this node leads. Empty while they change. */
     SortedMap<NodeName, Integer> peers() {
         return role == Role.LEADER && applied >= opening && newcomer == null
                 && disk.peersSince() <= committed ? disk.peers() : Collections.emptySortedMap();
     }
 
-    /** One that comes is filled first; one that goes does so at once. */
+    /** A new replica catches up first. A removal is written at once. */
     void changePeers(SortedMap<NodeName, Integer> from, SortedMap<NodeName, Integer> to) {
         if (!peers().equals(from) || from.isEmpty()) {
             return;
@@ -272,8 +272,8 @@ final class LogPeer {
     }
 
     /**
-     * One that is not among the replicas known here has left, and disturbs nobody, or it came with entries
-     * that this one lacks.
+     * An unknown candidate has either been removed, and is ignored, or was added by entries that this replica
+     * lacks.
      */
     private void vote(NodeName from, LogMessage.VoteAsked asked) {
         boolean upToDate = new LogEnd(asked.lastTerm(), asked.lastIndex()).compareTo(end()) >= 0;
@@ -346,7 +346,7 @@ final class LogPeer {
         commit();
     }
 
-    /** Sends what the peer may lack, and takes for granted that it arrives; the next beat looks again. */
+    /** Sends the entries that the peer may lack and assumes that they arrive. The next beat retries. */
     private void replicate(NodeName to) {
         long from = next.getOrDefault(to, 1L);
         long until = Math.min(disk.lastIndex(), from + MOST_AT_ONCE - 1);
@@ -423,7 +423,7 @@ final class LogPeer {
         surroundings.send(from, new LogMessage.Appended(install.term(), true, snapshot.index()));
     }
 
-    /** What was applied is kept as a state; of the entries only those after it. */
+    /** Takes a snapshot of the applied state and purges the entries up to it. */
     void takeSnapshot() {
         if (applied > disk.purged()) {
             happenings.note(Happening.SNAPSHOT_TAKEN);
@@ -449,7 +449,7 @@ final class LogPeer {
         }
     }
 
-    /** A newcomer that has everything becomes one of those that count. */
+    /** Adds a new replica once it has caught up. */
     private void takeIn(NodeName from) {
         var comes = newcomer;
         if (comes != null && comes.name().equals(from)

@@ -101,7 +101,7 @@ final class Machine {
         return name.value();
     }
 
-    /** What a supervisor does: a life after the other, as long as there is power and a disk to start from. */
+    /** Acts as the supervisor: starts the daemon if there is power and a usable disk. */
     void startDaemon() {
         if (!powered || daemon != null) {
             return;
@@ -125,19 +125,19 @@ final class Machine {
         next.begin();
     }
 
-    /** The agents that an earlier life left running; what they started lives on. */
+    /** Kills the agents that an earlier life left running. Their services keep running. */
     private void killOrphans() {
         services.runs().forEach(AgentRun::kill);
     }
 
-    /** It has never been one of the voters. */
+    /** Makes this a machine that has never been a voter. */
     Machine withoutReplica() {
         disk.setUp(0);
         disk.health = Disk.Health.WIPED;
         return this;
     }
 
-    /** As the command that joins a cluster does: an empty replica of that number. */
+    /** Creates an empty replica with that number, like the join command. */
     void setUp(int number) {
         world.trace().add(this, () -> "is set up as voter number " + number);
         disk.setUp(number);
@@ -151,7 +151,7 @@ final class Machine {
         }
     }
 
-    /** As SIGKILL does; the machine and all else on it goes on. */
+    /** Sends SIGKILL to the daemon. Everything else on the machine keeps running. */
     void killDaemon() {
         var living = daemon;
         if (living != null) {
@@ -180,7 +180,7 @@ final class Machine {
         staysDown = true;
     }
 
-    /** The power fails: only the disk remembers. */
+    /** Simulates a power loss. Only the disk survives. */
     void crash() {
         if (powered) {
             world.happened(Happening.POWER_LOST);
@@ -194,7 +194,7 @@ final class Machine {
         world.off(this);
     }
 
-    /** Nothing gives it power before it is plugged in again. */
+    /** Cuts the power until {@link #plugIn}. */
     void unplug() {
         unplugged = true;
         crash();
@@ -220,7 +220,7 @@ final class Machine {
         return powered;
     }
 
-    /** As SIGSTOP, and SIGCONT when the time has passed. */
+    /** Sends SIGSTOP, and SIGCONT after that time. */
     void stopDaemon(long nanos) {
         var living = daemon;
         if (living == null) {
@@ -281,12 +281,12 @@ final class Machine {
         exemptBy = configuration;
     }
 
-    /** The lease was told to last so long; kept for {@link Tenure}. */
+    /** Records the reported end of the lease in {@link Tenure}. */
     void leaseTold(long untilBoot) {
         tenure.told(clock.worldAt(untilBoot));
     }
 
-    /** Its processes are killed and its addresses removed; that does not end what clings. */
+    /** Kills the resource's processes and removes its addresses. An unkillable resource survives this. */
     void kill(ResourceId resource) {
         services.runs().stream().filter(run -> run.resource().equals(resource)).forEach(AgentRun::kill);
         if (services.isActive(resource) && !world.power().clings(resource)) {

@@ -4,9 +4,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
 
-/**
- * What anybody applies stands on the disks of a majority of the replicas, by a list that was in force for it.
- */
+/** Every applied entry is on the disks of a majority, under a replica list that was in force for it. */
 final class MajorityHasEntry implements Invariant {
 
     @Override

@@ -11,18 +11,18 @@ final class Manner {
     /** What is wrong with an agent. */
     enum Vice {
         SLOW, HANGS, FAILS,
-        /** Says that it started, or was promoted, and was not. */
+        /** Reports a start or promotion that did not happen. */
         IDLE_START,
-        /** Says that it stopped, or was demoted, and was not. */
+        /** Reports a stop or demotion that did not happen. */
         FALSE_STOP,
-        /** Exits with anything. */
+        /** Exits with a random code. */
         RANDOM_CODE
     }
 
     /** What a run of an agent will do. */
     record Conduct(long duration, long effectAfter, Effect effect, ExitCode code) {
 
-        /** The same without a lie; one that says it has failed may go on to say so. */
+        /** The same run without a false report. A reported failure stays one. */
         Conduct honest(AgentAction action) {
             return code == ExitCode.ERROR
                     ? this
@@ -64,7 +64,7 @@ final class Manner {
         this.happenings = happenings;
     }
 
-    /** Whether an agent here has ever said what was not so. */
+    /** Whether agents on this machine were ever set to report falsely. */
     boolean hasLied() {
         return lied;
     }

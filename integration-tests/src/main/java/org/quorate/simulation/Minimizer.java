@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.quorate.simulation.Simulation.Result;
 
-/** Makes a failing scenario smaller: without each trouble that the failure does not need. */
+/** Shrinks a failing scenario by removing each trouble that the failure does not need. */
 final class Minimizer {
 
-    /** At most so many runs. */
+    /** The limit of simulation runs. */
     private static final int MOST_RUNS = 400;
 
     private final Function<Scenario, Result> run;

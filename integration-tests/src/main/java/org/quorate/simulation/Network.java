@@ -6,10 +6,13 @@ import java.util.TreeSet;
 import java.util.Set;
 import org.quorate.membership.NodeName;
 
-/** Datagrams that get lost, late, double and overtaken; streams that are late, and stand still when cut. */
+/**
+ * The simulated network. Datagrams may be lost, delayed, duplicated or reordered. Streams may be delayed, and
+ * carry nothing while cut.
+ */
 final class Network {
 
-    /** From one node to another, one way. */
+    /** One direction between two nodes. */
     record Way(NodeName from, NodeName to) implements Comparable<Way> {
 
         boolean isBetween(NodeName one, NodeName other) {
@@ -29,11 +32,11 @@ final class Network {
     }
 
     /**
-     * How bad it is.
+     * The quality of the network.
      *
-     * @param lossPercent of datagrams
+     * @param lossPercent the share of lost datagrams
      * @param slowest the longest delay, in nanoseconds
-     * @param doublePercent how many datagrams come twice
+     * @param doublePercent the share of duplicated datagrams
      */
     record Weather(int lossPercent, long slowest, int doublePercent) {
 
@@ -87,7 +90,7 @@ final class Network {
         return kind == Kind.DATAGRAM ? datagramCuts : streamCuts;
     }
 
-    /** Carries a datagram, or two, or none. */
+    /** Delivers a datagram once, twice or not at all. */
     void datagram(Way way, Runnable arrival) {
         if (isCut(Kind.DATAGRAM, way)) {
             happenings.note(Happening.DATAGRAM_CUT);
@@ -104,7 +107,7 @@ final class Network {
         }
     }
 
-    /** In fair weather hardly ever one is overtaken. */
+    /** A healthy network rarely reorders. */
     private void arriveByDatagram(Way way, Runnable arrival) {
         long at = agenda.now() + delay();
         if (weather.equals(Weather.FAIR) && !dice.chance(2)) {
@@ -121,7 +124,7 @@ final class Network {
         });
     }
 
-    /** Carries a message in its order, unless the way is cut; a loss costs time. */
+    /** Delivers a message in order, unless the path is cut. Packet loss adds delay. */
     void stream(Way way, Runnable arrival) {
         if (isCut(Kind.STREAM, way)) {
             happenings.note(Happening.STREAM_CUT);
@@ -141,7 +144,7 @@ final class Network {
         });
     }
 
-    /** Carries a message on a connection of its own, which the network holds up; it outlives its sender. */
+    /** Delivers a message late, on its own connection. It arrives even if its sender has died. */
     void straggler(Way way, long delay, Runnable arrival) {
         agenda.in(delay, () -> {
             if (!isCut(Kind.STREAM, way)) {

@@ -8,10 +8,7 @@ import org.quorate.membership.Incarnation;
 import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 
-/**
- * An action by which a member changes something, and that has not ended, is in each transition adopted
- * meanwhile.
- */
+/** A member's running action that changes a resource is part of every transition adopted meanwhile. */
 final class NothingInFlightForgotten implements Invariant {
 
     private record Begun(Machine machine, Incarnation by) {}

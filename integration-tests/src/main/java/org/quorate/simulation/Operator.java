@@ -17,7 +17,7 @@ import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Outcome;
 
-/** Whoever types commands; remembers what was acknowledged. */
+/** The simulated administrator. Records which writes were acknowledged. */
 final class Operator {
 
     /** What an operator can do. */
@@ -52,7 +52,7 @@ final class Operator {
                 .isPresent();
     }
 
-    /** Puts the configuration, again and again until it is there. */
+    /** Submits the configuration, and retries until it is committed. */
     void configure(List<ConfigurationEdit> edits) {
         if (world.newest().configuration().primitives().isEmpty()) {
             submit(world.machines().getFirst().name(), edit(edits));
@@ -91,7 +91,7 @@ final class Operator {
         });
     }
 
-    /** Somebody has seen that it is off. Typed wherever it can be, of the life that is known there. */
+    /** Confirms that the node is off. Runs on every available voter, for the incarnation known there. */
     void confirmDead(NodeName node) {
         for (var machine : world.machines()) {
             var daemon = machine.daemon();

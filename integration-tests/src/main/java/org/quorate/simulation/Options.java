@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the command line asks of the search.
+ * The command line options of the search.
  *
- * @param replay one seed is told as a story, whatever comes of it
- * @param limit no new seed begins after this; zero for no limit
+ * @param replay whether to print the trace of one seed, whatever its result
+ * @param limit no new seed starts after this time; zero for no limit
  */
 record Options(long seeds, long from, List<Shape> shapes, Duration limit, boolean replay, int threads) {
 
@@ -19,7 +19,7 @@ record Options(long seeds, long from, List<Shape> shapes, Duration limit, boolea
         shapes = List.copyOf(shapes);
     }
 
-    /** @throws IllegalArgumentException with words for whoever typed it */
+    /** @throws IllegalArgumentException with a message for the user */
     static Options parse(String... arguments) {
         long seeds = 2000;
         long from = 1;
@@ -60,12 +60,12 @@ record Options(long seeds, long from, List<Shape> shapes, Duration limit, boolea
                 return number;
             }
         } catch (NumberFormatException e) {
-            // said below, as for a negative one
+            // Reported below, like a negative number.
         }
         throw new IllegalArgumentException(option + " wants a number, not '" + value + "'");
     }
 
-    /** Seeds go round the shapes. */
+    /** Consecutive seeds cycle through the shapes. */
     Shape shapeOf(long seed) {
         return shapes.get((int) (seed % shapes.size()));
     }

@@ -11,9 +11,9 @@ import org.quorate.simulation.Services.Truth;
 import org.quorate.state.ActionId;
 
 /**
- * What comes first runs, or is promoted, when what comes after it is started, on the same machine where both
- * must be together; and what comes after it is stopped before. A service that died by itself is no fault of
- * the cluster.
+ * Mandatory orders hold. The first resource is running or promoted when the second starts, on the same
+ * machine if they are colocated. The second stops before the first. A service that crashed is not a
+ * violation.
  */
 final class OrderHolds implements Invariant {
 

@@ -28,7 +28,7 @@ final class OwnersAreKnown implements Invariant {
         }
     }
 
-    /** Of instances that are told apart, those that may have promoted the one that is. */
+    /** For a unique clone, the possible owners of the promoted instance's promotion. */
     private static Stream<Owner> owners(World world, Machine machine, ResourceId resource) {
         var instance = machine.services().promoted().stream()
                 .filter(promoted -> promoted.isInstance() && promoted.resource().equals(resource))

@@ -13,12 +13,12 @@ import org.quorate.simulation.Trouble.Strike;
 import org.quorate.simulation.Trouble.Target;
 
 /**
- * Troubles that follow each other as in the known stories of two owners: luck alone would hardly put them in
- * this order.
+ * Scripted sequences of troubles that lead to two owners if a safety rule is missing. Random draws would
+ * rarely produce them.
  */
 final class Plots {
 
-    /** What happens, in the order in which it hurts. */
+    /** The scripted sequences. The method that builds each one describes it. */
     enum Story {
 
         CONFIRMER_RESTARTS, CHAIN_OF_LOSSES, LAGGING_VOTER, RESTARTED_TWICE, PARTLY_CUT_THEN_RESTARTED, //
@@ -27,7 +27,7 @@ final class Plots {
         LOST_AND_CUT, LOST_AND_RESTARTED, //
         LEFT_BEHIND_BY_TWO_LISTS, CUT_OFF_WITH_THE_OLD_LIST, TIMES_SHORTENED, FENCED_LATE;
 
-        /** What must be fenced in it, and by what. */
+        /** The fencing set-up that it needs. */
         Power power() {
             return this == FENCED_LATE
                     ? new Power(List.of(PowerDraw.FIRST_DEVICE), new TreeSet<>(),
@@ -36,11 +36,11 @@ final class Plots {
         }
     }
 
-    /** Those that came later, for {@link TroubleDraw#drawVoters}. */
+    /** The stories that {@link TroubleDraw#drawVoters} picks from. */
     static final List<Story> LATER = List.of(Story.LEFT_BEHIND_BY_TWO_LISTS, Story.CUT_OFF_WITH_THE_OLD_LIST,
             Story.TIMES_SHORTENED);
 
-    /** Those that {@link #draw} picks from; a longer list would make every seed another one. */
+    /** The stories that {@link #draw} picks from. Extending the list would change every seed's scenario. */
     private static final List<Story> DRAWN = List.of(Story.values()).subList(0, 10);
     private static final NodeName FIRST = new NodeName("n1");
     private static final NodeName SECOND = new NodeName("n2");
@@ -106,7 +106,7 @@ final class Plots {
         return new Strike(at, length, target, reaction);
     }
 
-    /** The voter that has just told an age loses its memory. */
+    /** A voter restarts just after it has confirmed a takeover, and loses its memory. */
     private List<Trouble> confirmerRestarts(long at) {
         return List.of(strike(at, length(), Target.ACTIVE, Reaction.CUT_FROM_ONE),
                 strike(at + dice.millis(300, 800), length(), Target.ACTIVE, Reaction.CUT_LOG),
@@ -114,7 +114,7 @@ final class Plots {
                         dice.millis(0, 20)));
     }
 
-    /** Whoever is to take over is lost before, or just after, it does. */
+    /** The node that should take over is lost just before or after it does. */
     private List<Trouble> chainOfLosses(long at) {
         return List.of(strike(at, length(), Target.ACTIVE, loss()),
                 new Ambush(at, length(), Moment.START_ADOPTED, 0, loss(), dice.millis(0, 60)),
@@ -128,7 +128,7 @@ final class Plots {
                 strike(at + dice.millis(0, 300), dice.millis(5000, 7000), Target.ACTIVE, Reaction.CUT_LOG));
     }
 
-    /** The daemon comes back, and is gone again before it could say what runs. */
+    /** The daemon restarts, and is lost again before it has reported what runs. */
     private List<Trouble> restartedTwice(long at) {
         return List.of(strike(at, 50_000_000, Target.ACTIVE, Reaction.RESTART_DAEMON),
                 strike(at, length(), Target.ACTIVE, Reaction.HANGING_AGENTS),
@@ -141,7 +141,7 @@ final class Plots {
                 strike(at + dice.millis(600, 1100), length(), Target.ACTIVE, Reaction.HANGING_AGENTS));
     }
 
-    /** Its datagrams arrive, so it keeps its lease; its log stands still, so it is declared lost. */
+    /** The owner's heartbeats arrive, so it keeps its lease. Its log stalls, so it is declared lost. */
     private List<Trouble> cutOffFromTheLog(long at) {
         long length = dice.millis(5200, 8000);
         return List.of(strike(at, length, Target.ACTIVE, Reaction.CUT_LOG),
@@ -149,7 +149,7 @@ final class Plots {
                         node()));
     }
 
-    /** Nothing is let go before the guardian does it; answers may have been long on their way. */
+    /** Stops hang, so only the guardian ends the resources. Lease answers may arrive late. */
     private List<Trouble> stopsHang(long at) {
         long slowest = dice.chance(50) ? 1_000_000 : dice.millis(100, 280);
         return List.of(new Trouble.BadWeather(at, 1_000_000_000, new Weather(0, slowest, 0)),
@@ -157,15 +157,15 @@ final class Plots {
                 strike(at + dice.millis(301, 600), length(), Target.ACTIVE, loss()));
     }
 
-    /** The daemon checks its lease, stands still, and acts. */
+    /** The daemon checks its lease, is paused, and then acts. */
     private List<Trouble> stoppedBetweenDecisionAndAct(long at) {
         return List.of(new Trouble.StoppedAtStart(at, length(), node()),
                 new Trouble.Operation(at + dice.millis(1, 100), Operator.Act.RESTART, node()));
     }
 
     /**
-     * Its datagrams arrive, but it applies nothing, and is lost for that with a young lease. From then on it
-     * hears nobody, or its daemon begins anew; what runs there does not stop by itself.
+     * The owner sends heartbeats but applies nothing, so it is declared lost with a fresh lease. It is then
+     * cut off, or its daemon restarts. Its stop operations hang.
      */
     private List<Trouble> lostWithAYoungLease(long at, Reaction then) {
         long length = dice.millis(7000, 8000);
@@ -175,9 +175,7 @@ final class Plots {
                 new Ambush(at, length(), Moment.DECLARED_LOST, 0, then, dice.millis(0, 5)));
     }
 
-    /**
-     * Two voters come, one after the other, while the owner applies nothing; then it keeps only one voter.
-     */
+    /** Two voters are added in turn while the owner applies nothing. It is then cut off with one voter. */
     private List<Trouble> leftBehind(long at) {
         return List.of(strike(at, dice.millis(7000, 8000), Target.ACTIVE, Reaction.LAG),
                 new Trouble.VoterComes(at + 1_000_000, 0, new NodeName("n8")),
@@ -186,14 +184,14 @@ final class Plots {
                         Reaction.CUT_OFF_WITH_ONE, dice.millis(0, 300)));
     }
 
-    /** The same; but the one that is cut off with the owner has not applied the new lists either. */
+    /** Like {@link #leftBehind}, but the voter that stays with the owner also has the old list. */
     private List<Trouble> cutOffWithTheOldList(long at) {
         var troubles = new ArrayList<>(leftBehind(at));
         troubles.add(strike(at, dice.millis(7000, 8000), Target.PARTNER, Reaction.LAG));
         return troubles;
     }
 
-    /** Its answers are as old as the long times allow, and it does not know the short ones. */
+    /** Failure detection is shortened while the owner lags. The owner still uses the longer lease. */
     private List<Trouble> timesShortened(long at) {
         return List.of(new Trouble.Operation(at, Operator.Act.SLOWER, node()),
                 strike(at + 900_000_000, dice.millis(7000, 8000), Target.ACTIVE, Reaction.LAG),
@@ -203,8 +201,8 @@ final class Plots {
     }
 
     /**
-     * The only node that may run it is cut off and rebooted at once, but the device says so late. Meanwhile
-     * it is back, has the service again, and is cut off again: what the device says is not about this life.
+     * The only eligible node is cut off and rebooted at once, but the fence device answers late. Meanwhile
+     * the node returns, runs the service and is cut off again. The answer is then about its previous life.
      */
     private List<Trouble> fencedLate(long at) {
         long again = at + dice.millis(3600, 4400);
@@ -236,7 +234,7 @@ final class Plots {
                 strike(at + dice.millis(600, 1500), length(), Target.LEADER, Reaction.CUT));
     }
 
-    /** What an agent has done is told long after another decision. */
+    /** An agent's result arrives long after a newer decision. */
     private List<Trouble> resultsLate(long at) {
         var moment = dice.pick(List.of(Moment.STOP_ADOPTED, Moment.START_ADOPTED, Moment.STARTS));
         return List.of(new Ambush(at, dice.millis(600, 2500), moment, 0, Reaction.CUT, dice.millis(0, 30)),
@@ -246,8 +244,8 @@ final class Plots {
     }
 
     /**
-     * What a node tells of its actions is still on its way when its daemon is restarted. The next life is
-     * ordered to stop what it finds, and that hangs: now the old word arrives.
+     * A node's action results are still in transit when its daemon restarts. The new daemon is told to stop
+     * the resource, and the stop hangs. Then the old result arrives.
      */
     private List<Trouble> resultOfAFormerLife(long at) {
         long late = dice.millis(900, 2000);

@@ -16,11 +16,11 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
 /**
- * What must be fenced in a cluster, and by what.
+ * The fencing set-up of a cluster.
  *
- * @param devices that can switch every node off and on; each is a way of its own to the one power switch
+ * @param devices independent paths to one power switch; each can fence every node
  * @param unguarded nodes without a guardian
- * @param clinging resources that nothing ends for certain but their own stop, and the loss of power
+ * @param clinging resources that only their stop or a power loss ends for certain
  */
 record Power(List<ResourceId> devices, SortedSet<NodeName> unguarded, SortedSet<ResourceId> clinging) {
 
@@ -28,7 +28,7 @@ record Power(List<ResourceId> devices, SortedSet<NodeName> unguarded, SortedSet<
     static final Power NONE = new Power(List.of(), Collections.emptySortedSet(),
             Collections.emptySortedSet());
 
-    /** How long a request to a device may take: short, for virtual time is short too. */
+    /** The fencing timeout. It is short because a simulated run is short. */
     private static final String TIMEOUT = "9s";
     private static final AgentName AGENT = AgentName.parse("stonith:fence_switch").orElseThrow();
 
@@ -46,12 +46,12 @@ record Power(List<ResourceId> devices, SortedSet<NodeName> unguarded, SortedSet<
         return clinging.contains(resource.resource());
     }
 
-    /** Whether waiting makes the resource harmless on that node. */
+    /** Whether the resource is sure to have stopped on that node after the takeover wait. */
     boolean isEndedByWaiting(ResourceId resource, NodeName node) {
         return isGuarded(node) && !clings(resource);
     }
 
-    /** What the configuration says of it, after the resources. */
+    /** The configuration edits for this set-up. They follow those that create the resources. */
     List<ConfigurationEdit> edits(SortedSet<NodeName> hosts) {
         var edits = new ArrayList<ConfigurationEdit>();
         clinging.forEach(id -> edits.add(new ConfigurationEdit.SetMeta(id, "isolation", "fence")));

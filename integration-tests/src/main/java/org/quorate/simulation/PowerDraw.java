@@ -8,7 +8,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.PowerSwitch.Fault;
 
-/** Draws, for some clusters, what must be fenced, and what goes wrong with fencing, besides all else. */
+/** Adds a random fencing set-up and fencing faults to some scenarios. */
 final class PowerDraw {
 
     static final ResourceId FIRST_DEVICE = new ResourceId("fence-a");

@@ -10,14 +10,14 @@ import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
 
 /**
- * What fence devices talk to. It takes a machine's power away for certain, and gives it back. A device that
- * says it has done so has done so, after it was asked; all else can go wrong.
+ * The power switch behind the fence devices. A reported success is always true: the machine was powered off
+ * after the request. Everything else can go wrong.
  */
 final class PowerSwitch {
 
     /** What is wrong with a device. */
     enum Fault {
-        /** It says that it cannot. */
+        /** It reports a failure. */
         FAILS,
         /** The request never gets there. */
         REQUEST_LOST,
@@ -25,7 +25,7 @@ final class PowerSwitch {
         ANSWER_LOST,
         /** It switches at once and says so much later. */
         ANSWERS_LATE,
-        /** It takes its time, perhaps more than it has. */
+        /** It is slow, and may act after the timeout. */
         SLOW
     }
 
@@ -47,7 +47,7 @@ final class PowerSwitch {
                 .computeIfPresent(fault, (_, count) -> count > 1 ? count - 1 : null);
     }
 
-    /** Switches a machine off and on again; tells once. */
+    /** Power-cycles a machine and reports the outcome once. */
     void reboot(ResourceId device, Machine target, Duration timeout, Consumer<AgentOutcome> told) {
         long limit = timeout.toNanos();
         var shown = faults.getOrDefault(device, Map.of()).keySet().stream().findFirst();

@@ -10,7 +10,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
 
-/** What agents of a promotable clone say of their instance: that it may be promoted, as long as it runs. */
+/** Simulates the promotion scores that agents set. An instance may be promoted while it runs. */
 final class PromotionScores {
 
     private static final long LIMIT = 3_000_000_000L;
@@ -23,7 +23,7 @@ final class PromotionScores {
         this.daemon = daemon;
     }
 
-    /** Agents say so again and again; what is known already is not written. */
+    /** Updates the score after every action. An unchanged score is not written. */
     void ended(AgentCall call, AgentOutcome outcome) {
         if (!daemon.machine().world().hasRoles(new ResourceId(call.resource()))) {
             return;

@@ -7,17 +7,17 @@ import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
 
 /**
- * The faults have ended. What agents have lied about is put right, those that are about to lie do not, and
- * failures are forgotten; an operator puts right what operators did, as soon as everybody is there again.
+ * The recovery phase after the faults. Services falsely reported as stopped are killed, and running agents
+ * stop lying. Once all nodes are back, the operator undoes standby and stop commands and cleans up failures.
  */
 final class Recovery {
 
     private static final long LOOK_EVERY = 250_000_000L;
-    /** So long an operator waits for all to be members. */
+    /** How long the operator waits for all nodes to be members. */
     private static final long PATIENCE = 5_000_000_000L;
-    /** Each cluster is watched for so long after its operator began, */
+    /** How long each cluster is watched after the operator begins. */
     private static final long WATCHED = 3_500_000_000L;
-    /** and one of so many for this long after the faults, for what comes late. */
+    /** How long some clusters are watched after the faults, to catch late effects. */
     private static final long WATCHED_LONGER = 12_000_000_000L;
     private static final long LONGER_ONE_IN = 8;
     private static final List<Long> AGAIN = List.of(0L, 3_400_000_000L, 7_400_000_000L);
@@ -78,7 +78,7 @@ final class Recovery {
         }
     }
 
-    /** More than once, for the machine on which it is typed may be about to leave, or to be replaced. */
+    /** Repeats the commands, because the node that takes them may be about to leave or be replaced. */
     private void putRight() {
         var operator = world.operator();
         operator.configure(scenario.edits());
@@ -93,7 +93,7 @@ final class Recovery {
         }
     }
 
-    /** A node that is there to stay. */
+    /** A member that is not about to leave. */
     private Optional<NodeName> someone() {
         return world.machines().stream().filter(Recovery::isNode)
                 .filter(m -> world.newestVoters().contains(m.name())).filter(Recovery::isIn).findFirst()

@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import org.quorate.decision.Scheduler;
 import org.quorate.transition.Readiness;
 
-/** A transition carried out to its end leaves an empty next one, and an idle cluster writes nothing. */
+/** After a completed transition the next one is empty, and an idle cluster writes nothing. */
 final class RestIsIdle implements Invariant {
 
     @Override
@@ -18,7 +18,7 @@ final class RestIsIdle implements Invariant {
                 () -> "an idle cluster writes: last at " + world.quietSince() / 1e9);
     }
 
-    /** It is the one that decides, and whose wall clock tells what is over: clocks may be an hour apart. */
+    /** The leader's wall clock decides what has expired. Other clocks may be an hour off. */
     private static Machine leader(World world) {
         return world.machines().stream().filter(Machine::leads).findFirst()
                 .orElse(world.machines().getFirst());

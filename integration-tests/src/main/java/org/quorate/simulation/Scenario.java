@@ -10,18 +10,18 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ConfigurationEdit;
 
 /**
- * Everything that is decided before the world begins.
+ * Everything that is chosen before a simulation starts.
  *
- * @param seed of all that is left to chance while it runs
- * @param ppm how fast each machine's clock runs
- * @param chaos how long there is trouble
- * @param rest how long the cluster is given to recover
- * @param power what must be fenced, and by what
+ * @param seed the seed of all random choices during the run
+ * @param ppm the drift of each machine's clock
+ * @param chaos the length of the fault phase
+ * @param rest the time that the cluster has to recover
+ * @param power the fencing set-up
  */
 record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, Duration chaos, Duration rest,
         List<Trouble> troubles, Power power) {
 
-    /** Clocks differ from true time by 1 % at most: the bound that the takeover's margin is made for. */
+    /** Clocks drift by at most 1 %, the bound that the takeover margin is designed for. */
     static final long DRIFT_BOUND = 10_000;
 
     private static final int PROMOTABLES_PERCENT = 40;
@@ -61,7 +61,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
                 : scenario;
     }
 
-    /** As {@link #draw}, but nothing is handed over live. */
+    /** As {@link #draw}, but without live migration. */
     static Scenario withoutMigration(long seed, Shape shape, long drift) {
         var scenario = withoutFencing(seed, shape, drift);
         var dice = Dice.of(~seed * 41 + shape.machines().size());
@@ -79,7 +79,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
         return scenario.with(later.drawVoters(scenario.troubles()));
     }
 
-    /** As {@link #draw}, but nothing changes who votes, and the log is kept whole. */
+    /** As {@link #draw}, but without voter changes and snapshots. */
     static Scenario withTheVotersOfTheSetUp(long seed, Shape shape, long drift) {
         var dice = Dice.of(seed * 31 + shape.word().length() * 7L + shape.machines().size());
         var ppm = new TreeMap<NodeName, Long>();
@@ -100,7 +100,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
                 .filter(node -> !shape.machines().containsKey(node)).distinct().toList();
     }
 
-    /** Nothing goes wrong but one story, as it is drawn by this seed. */
+    /** A scenario whose only troubles are one story, with details drawn from the seed. */
     static Scenario directed(long seed, Shape shape, Plots.Story story) {
         return directed(seed, shape, story, DRIFT_BOUND);
     }

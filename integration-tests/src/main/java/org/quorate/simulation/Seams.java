@@ -17,8 +17,8 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
 /**
- * Where one pure part of the product meets another. All is handed on as it is; a test of the search plants a
- * bug by handing on something else.
+ * Hooks between the pure parts of the product. By default they pass everything on unchanged. A test plants a
+ * bug by overriding one.
  */
 public class Seams {
 
@@ -26,7 +26,7 @@ public class Seams {
         return Apply.apply(before, index, command);
     }
 
-    /** The heartbeats of a life that begins. */
+    /** The heartbeat state of a starting daemon. */
     public HeartbeatState begin(Standings known, long now) {
         return HeartbeatState.begin(known, now);
     }
@@ -61,22 +61,22 @@ public class Seams {
         return state.votersSettled(by.boot());
     }
 
-    /** An entry has been applied in the course of time, not in catching up before the life began. */
+    /** Called when an entry is applied in normal operation, but not during the replay at start-up. */
     public void streamed(Site by, long index, Command command) {}
 
     public void begun(Site by) {}
 
-    /** What a node's hands are told of the state that it has applied. */
+    /** The applied state, as passed to the node controller. */
     public ClusterState shown(Site by, ClusterState state) {
         return state;
     }
 
-    /** What a node's hands want done. */
+    /** An effect that the node controller requests. */
     public NodeEffect wanted(Site by, NodeEffect effect) {
         return effect;
     }
 
-    /** What a DC would propose besides, for the exhaustive search, which has no DC of its own. */
+    /** Extra commands that a DC might propose, for the exhaustive search, which has no DC. */
     public List<Command> temptations(ClusterState newest) {
         return List.of();
     }

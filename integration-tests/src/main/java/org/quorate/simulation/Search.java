@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.quorate.simulation.Simulation.Result;
 
-/** Runs seed after seed on all cores, and tells the story of each that breaks something. */
+/** Runs seeds on all cores, and prints the trace of each that violates an invariant. */
 public final class Search {
 
-    /** After so many failures there is enough to do. */
+    /** The search stops after this many failures. */
     private static final int MOST_FAILURES = 20;
     private static final long PROGRESS_MS = 10_000;
 
@@ -28,7 +28,7 @@ public final class Search {
         this(options, out, Seams::new);
     }
 
-    /** @param seams of each run; a test of the search plants a bug there */
+    /** @param seams supplies the hooks of each run, where a test can plant a bug */
     Search(Options options, PrintStream out, Supplier<Seams> seams) {
         this.options = options;
         this.seams = seams;
@@ -36,7 +36,7 @@ public final class Search {
         this.next = new AtomicLong(options.from());
     }
 
-    /** Exits with 0 when no seed broke anything, 1 when one did, 2 when it did not understand. */
+    /** Exits with 0 if all seeds pass, 1 if one fails, and 2 on a usage error. */
     public static void main(String... arguments) throws InterruptedException {
         try {
             var options = Options.parse(arguments);
@@ -55,7 +55,7 @@ public final class Search {
         return result.violation().isPresent() ? 1 : 0;
     }
 
-    /** What took hold in all that was run. */
+    /** The faults that took effect, over all runs. */
     Happenings happenings() {
         return happenings;
     }

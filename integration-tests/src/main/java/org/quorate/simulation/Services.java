@@ -11,15 +11,15 @@ import java.util.function.Function;
 import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
 
-/** What really is active on a machine, whatever anybody believes, and the agents that run there. */
+/** The true state of a machine's services and running agents, whatever the cluster believes. */
 final class Services {
 
     /** Whether the cluster can know of it. */
     enum Truth {
         HONEST,
-        /** Handed over by another machine, and no agent here has taken it yet. */
+        /** It has migrated here, and no local agent has seen it yet. */
         ARRIVED,
-        /** An agent has lied about it: no rule can help then. */
+        /** An agent has falsely reported it stopped or demoted. No rule can protect against that. */
         DENIED
     }
 
@@ -46,8 +46,8 @@ final class Services {
     }
 
     /**
-     * What must have no other owner: a primitive that is active, a clone that is promoted. Of instances that
-     * are told apart both: each by itself, and their clone where one of them is promoted.
+     * The roles that must be exclusive: active primitives and promoted clones. A unique clone counts twice:
+     * each instance, and the clone itself where an instance is promoted.
      */
     SortedMap<ResourceId, Truth> owned() {
         return Collections.unmodifiableSortedMap(owned);
@@ -65,7 +65,7 @@ final class Services {
         return promoted.contains(resource);
     }
 
-    /** A start tells nobody of a promotion whose end an agent has lied about. */
+    /** Starts the service. That does not reveal a promotion that an agent has falsely denied. */
     void activate(ResourceId resource) {
         active.merge(resource, Truth.HONEST,
                 (before, honest) -> promoted.contains(resource) ? before : honest);
@@ -86,7 +86,7 @@ final class Services {
         }
     }
 
-    /** Nothing is promoted that does not run. */
+    /** Promotes the service, if it runs. */
     void promote(ResourceId resource) {
         if (active.containsKey(resource)) {
             active.put(resource, Truth.HONEST);
@@ -108,7 +108,7 @@ final class Services {
         changed();
     }
 
-    /** It ends by itself, or is killed, without anybody having stopped it. */
+    /** The service crashes or is killed, without a stop action. */
     void die(ResourceId resource) {
         if (active.remove(resource) != null) {
             promoted.remove(resource);
@@ -117,7 +117,7 @@ final class Services {
         }
     }
 
-    /** Whether it was active here once and nobody has stopped it since: then its end is no decision. */
+    /** Whether the service ended here without a stop action, so not by the cluster's decision. */
     boolean hasDied(ResourceId resource) {
         return died.containsKey(resource);
     }

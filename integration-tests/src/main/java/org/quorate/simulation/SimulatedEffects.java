@@ -17,7 +17,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Work;
 
-/** Does what the pure side wants done, as {@code Effects} of the daemon. */
+/** Performs the effects that the pure code requests, like the daemon's {@code Effects}. */
 final class SimulatedEffects {
 
     private static final long LIMIT = 30_000_000_000L;
@@ -106,7 +106,7 @@ final class SimulatedEffects {
                         outcome, Duration.ofNanos(world.agenda().now() - asked)))));
     }
 
-    /** As the daemon's {@code Admission} does. */
+    /** Mirrors the daemon's {@code JoinGate}. */
     private void submitWhenAllowed(NodeEffect.Submit submit, long until) {
         var view = daemon.heart().state().view(machine.clock().boot());
         if (AskingToJoin.isAllowed(machine.name(), daemon.standings().voters(), view)) {

@@ -3,29 +3,29 @@ package org.quorate.simulation;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs one scenario to its end, or to the first thing that must not happen. */
+/** Runs one scenario to its end, or to the first violation. */
 final class Simulation {
 
-    /** So long the cluster is left alone to begin with. */
+    /** The fault-free time at the start, in nanoseconds. */
     static final long BOOT = 3_000_000_000L;
-    /** So many events in one run mean that something goes round in circles. */
+    /** More events than this in one run indicate a livelock. */
     private static final long MOST_STEPS = 60_000;
 
-    /** Who has recovered sooner than must be is let go sooner. */
+    /** How often recovery is checked, so that a run can end early. */
     private static final long NEXT_LOOK = 500_000_000L;
 
     private Simulation() {}
 
     /**
-     * What came of it.
+     * The result of a run.
      *
-     * @param steps events until the end
-     * @param ended virtual nanoseconds
+     * @param steps the number of events
+     * @param ended the end time, in virtual nanoseconds
      */
     record Result(Scenario scenario, Optional<Violation> violation, long steps, long ended,
             List<String> trace, Happenings happenings) {
 
-        /** The name of what was broken; empty when nothing was. */
+        /** The name of the violated invariant; empty if there is none. */
         String broken() {
             return violation.map(Violation::invariant).orElse("");
         }

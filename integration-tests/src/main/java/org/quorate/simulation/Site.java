@@ -11,10 +11,7 @@ import org.quorate.node.NodeEvent;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
-/**
- * One life of a node as a planted bug sees it, whether it is lived in the simulator or in the exhaustive
- * search.
- */
+/** A planted bug's access to one life of a node, in either the simulator or the exhaustive search. */
 public interface Site {
 
     NodeName name();
@@ -30,7 +27,7 @@ public interface Site {
     /** What this node has applied. */
     ClusterState state();
 
-    /** What membership knows of that. */
+    /** The membership part of that state. */
     Standings standings();
 
     Leadership leadership();
@@ -44,7 +41,7 @@ public interface Site {
 
     void send(NodeName to, Message message);
 
-    /** When the guardian kills, in boottime nanoseconds; {@code GuardUntil.NOTHING}. */
+    /** The guardian's deadline in boottime nanoseconds, or {@code GuardUntil.NOTHING}. */
     long guardedUntil();
 
     void guardUntil(long bootNanos);

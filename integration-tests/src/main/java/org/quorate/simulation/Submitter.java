@@ -10,14 +10,14 @@ import org.quorate.simulation.Entry.Call;
 import org.quorate.simulation.Entry.Content;
 import org.quorate.simulation.LogPeer.Leader;
 
-/** Brings offers to whoever leads the log, again and again until the limit. */
+/** Submits entries to the leader, and retries until the time limit. */
 final class Submitter {
 
     private static final long AGAIN = 25_000_000L;
-    /** A leader that has not answered for so long is asked again: a cut may have swallowed either. */
+    /** A request is repeated after this time, because a cut may have dropped it or its answer. */
     private static final long REQUEST_TIMEOUT = 1_000_000_000L;
 
-    /** One offer on its way. */
+    /** One pending submission. */
     private static final class Open {
 
         final Content content;

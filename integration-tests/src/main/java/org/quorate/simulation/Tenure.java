@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-/** Until when, in true time, a machine was ever told that it holds its lease. */
+/** The latest lease end ever reported to a machine, in true time. */
 final class Tenure {
 
     private long until = Long.MIN_VALUE;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** What happened, a line each; nothing is put into words where nobody reads it. */
+/** The trace of a run, one line per event. Lines are formatted only if the trace has a reader. */
 final class Trace {
 
     /** Who reads it. */

@@ -6,10 +6,10 @@ import org.quorate.state.Command;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 
-/** What is under way, and takes long, is not ordered again with each decision. */
+/** A slow probe that is in flight is not added again by every new decision. */
 final class TransitionsStaySmall implements Invariant {
 
-    /** Once under way, once after something else, and once after somebody has asked for it again. */
+    /** One in flight, one ordered after another action, and one that was requested again. */
     private static final int MOST = 3;
 
     @Override

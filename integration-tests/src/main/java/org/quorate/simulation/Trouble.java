@@ -8,7 +8,7 @@ import org.quorate.simulation.Network.Kind;
 import org.quorate.simulation.Network.Way;
 import org.quorate.simulation.Network.Weather;
 
-/** Something that goes wrong, or that an operator does, drawn before the world begins. In nanoseconds. */
+/** A fault or an operator's action, drawn before the run starts. Times are in nanoseconds. */
 sealed interface Trouble {
 
     /** When it begins. */
@@ -21,7 +21,7 @@ sealed interface Trouble {
     /** SIGSTOP, and SIGCONT afterwards. */
     record DaemonStopped(long at, long length, NodeName node) implements Trouble {}
 
-    /** The same, between the next decision to start something and the act. */
+    /** A pause between the next decision to start a resource and the start itself. */
     record StoppedAtStart(long at, long length, NodeName node) implements Trouble {}
 
     record Cut(long at, long length, List<Kind> kinds, List<Way> ways) implements Trouble {
@@ -41,34 +41,34 @@ sealed interface Trouble {
     /** The machine loses its log for good; its marker keeps it from voting again under its old name. */
     record WipedDisk(long at, NodeName node) implements Trouble {}
 
-    /** It comes back with an older copy of its disk than it had acknowledged. */
+    /** The machine returns with a disk copy that lacks entries which it had acknowledged. */
     record StaleDisk(long at, NodeName node) implements Trouble {}
 
-    /** The state is kept in place of the entries before it. */
+    /** The node takes a snapshot and purges its log. */
     record SnapshotTaken(long at, NodeName node) implements Trouble {}
 
-    /** An administrator adds a voter; its daemon is started so much later. */
+    /** An administrator adds a voter. Its daemon starts after {@code length}. */
     record VoterComes(long at, long length, NodeName node) implements Trouble {}
 
     /** An administrator stops a node and removes it from the voters. */
     record VoterGoes(long at, NodeName node) implements Trouble {}
 
-    /** A voter's data is lost while it runs, and it is replaced; its daemon is started so much later. */
+    /** A running voter loses its data and is replaced. Its daemon starts after {@code length}. */
     record VoterReplaced(long at, long length, NodeName node) implements Trouble {}
 
     record BadAgents(long at, long length, NodeName node, Vice vice) implements Trouble {}
 
-    /** Everything that runs there dies by itself. */
+    /** All services on the node crash. */
     record ServicesDie(long at, NodeName node) implements Trouble {}
 
     record LaggingReplica(long at, long length, NodeName node, long lag) implements Trouble {}
 
-    /** What this life of the daemon tells the log of its actions stays on its way for {@code length}. */
+    /** The action results of this life of the daemon are delayed by {@code length}. */
     record LateResults(long at, long length, NodeName node) implements Trouble {}
 
     record SlowLoop(long at, long length, NodeName node, long slowest) implements Trouble {}
 
-    /** Whoever is the DC needs up to so long for each decision. */
+    /** Each decision of the DC takes up to {@code slowest}. */
     record SlowDecisions(long at, long length, long slowest) implements Trouble {}
 
     record WallClockSet(long at, NodeName node, long by) implements Trouble {}
@@ -80,21 +80,21 @@ sealed interface Trouble {
     record BadSwitch(long at, long length, ResourceId device, PowerSwitch.Fault fault) implements Trouble {}
 
     /**
-     * A machine loses its power for good; after {@code length} somebody has seen that, vouches for it, and
-     * after as long again switches it on, whether or not the cluster has heard.
+     * A machine is unplugged. After {@code length} an operator confirms it dead. After the same time again it
+     * is plugged in, whether or not the cluster has processed the confirmation.
      */
     record ConfirmedDead(long at, long length, NodeName node) implements Trouble {}
 
     record Operation(long at, Operator.Act act, NodeName node) implements Trouble {}
 
-    /** Waits for the moment at which it hurts most. */
+    /** A fault that is triggered by an event, at a critical moment. */
     record Ambush(long at, long length, Moment moment, int afterTimes, Reaction reaction,
             long delay) implements Trouble {}
 
-    /** Hits whoever that is when the time has come. */
+    /** A fault whose machine is chosen by its role when the fault begins. */
     record Strike(long at, long length, Target target, Reaction reaction) implements Trouble {}
 
-    /** Whom a strike hits. */
+    /** The role of the machine to hit. */
     enum Target {
         /** Where the first resource is active. */
         ACTIVE, LEADER,
@@ -104,9 +104,9 @@ sealed interface Trouble {
         PARTNER
     }
 
-    /** Moments that an ambush can wait for; each has a machine that it is about. */
+    /** The events that can trigger a fault. Each concerns one machine. */
     enum Moment {
-        /** A voter has told the age of its last answers to somebody who wants to take over. */
+        /** This voter has answered a takeover question. */
         VOTER_CONFIRMS,
         /** A start was adopted for this machine. */
         START_ADOPTED,

@@ -12,14 +12,14 @@ import org.quorate.simulation.Network.Weather;
 import org.quorate.simulation.Trouble.Moment;
 import org.quorate.simulation.Trouble.Reaction;
 
-/** Draws what goes wrong: some of it anywhere and any time, some of it where it is known to hurt. */
+/** Draws the troubles of a scenario: some fully at random, some at moments known to be critical. */
 final class TroubleDraw {
 
     private static final List<Long> PAUSES = List.of(50L, 200L, 400L, 600L, 900L, 1500L, 3000L, 6000L);
 
     private static final List<NodeName> SPARES = List.of(new NodeName("n8"), new NodeName("n9"));
 
-    /** Longer lists would make every seed another one. */
+    /** Extending these lists would change every seed's scenario. */
     private static final List<Moment> MOMENTS = List.of(Moment.values()).subList(0, 7);
     private static final List<Reaction> REACTIONS = List.of(Reaction.values()).subList(0, 8);
 
@@ -37,7 +37,7 @@ final class TroubleDraw {
         this.until = from.plus(length).toNanos();
     }
 
-    /** In the order of their beginning. */
+    /** The troubles, sorted by start time. */
     List<Trouble> draw() {
         var troubles = new ArrayList<Trouble>();
         int count = 1 + dice.below(8);
@@ -66,7 +66,7 @@ final class TroubleDraw {
         return sorted(troubles);
     }
 
-    /** Voters that come, go and return, and snapshots; a majority must keep its disks. */
+    /** Adds voter changes and snapshots. A majority always keeps its disks. */
     List<Trouble> drawVoters(List<Trouble> others) {
         var troubles = new ArrayList<>(others);
         boolean whole = others.stream().noneMatch(Trouble.WipedDisk.class::isInstance);

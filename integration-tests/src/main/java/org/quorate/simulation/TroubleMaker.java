@@ -13,7 +13,7 @@ import org.quorate.simulation.Trouble.Ambush;
 import org.quorate.simulation.Trouble.Moment;
 import org.quorate.simulation.Trouble.Reaction;
 
-/** Lets troubles begin, and ends them, the last of them when the chaos is over. */
+/** Starts and ends troubles. All end by the end of the fault phase. */
 final class TroubleMaker {
 
     private static final class Waiting {
@@ -141,7 +141,7 @@ final class TroubleMaker {
         later(bad.length(), () -> manner.remove(bad.vice()));
     }
 
-    /** Such a moment has come for that machine. */
+    /** Triggers the faults that wait for this event. */
     void moment(Moment moment, Machine machine) {
         if (waiting.isEmpty() || world.agenda().now() >= end) {
             return;
@@ -240,7 +240,7 @@ final class TroubleMaker {
         later(length, machine::boot);
     }
 
-    /** Only while there is time for the cluster to hear of it before the machine comes back. */
+    /** Confirms the death only if the cluster has time to hear of it before the machine returns. */
     private void confirmedDead(Machine machine, long length) {
         machine.unplug();
         long typed = world.agenda().now() + length;

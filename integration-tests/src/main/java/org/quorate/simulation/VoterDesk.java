@@ -19,27 +19,27 @@ import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 
 /**
- * An administrator who adds, removes and replaces voters, as the documentation says: asks again until the
- * cluster has taken it, sets the machine up under the number that it is awaited with, and starts its daemon.
+ * An administrator who adds, removes and replaces voters as documented. It retries the command until it is
+ * accepted, sets the machine up under its awaited number, and starts its daemon.
  */
 final class VoterDesk {
 
     private static final long LOOK_EVERY = 400_000_000L;
     private static final long LIMIT = 3_000_000_000L;
-    /** When nothing was agreed for so long, nothing is under way. */
+    /** After this long without a commit, nothing counts as in progress. */
     private static final long SETTLED = 1_000_000_000L;
-    /** So often it asks before it vouches that a machine without a disk is off. */
+    /** The attempts before it confirms a machine without a disk as dead. */
     private static final int CONFIRMS = 12;
-    /** So often it asks before it gives up one that is awaited, and that this one may keep from coming. */
+    /** The attempts before it removes an awaited voter, whose join the missing voter may be blocking. */
     private static final int GIVES_UP = 4;
     private static final Origin ORIGIN = new Origin("root", "n1", "simulation");
 
-    /** What is to become of a voter. */
+    /** The requested change of a voter. */
     private enum Wish {
         COMES, GOES, RETURNS
     }
 
-    /** @param after the number that it had when the wish began; 0 for none */
+    /** @param after the voter's number when the task began; 0 for none */
     private record Task(Wish wish, int after, long startAfter) {}
 
     private final World world;
@@ -69,7 +69,7 @@ final class VoterDesk {
         begin(node, new Task(Wish.RETURNS, world.machine(node).disk().number, startAfter));
     }
 
-    /** The troubles are over: nobody waits with the start of a daemon any more. */
+    /** Starts daemons without delay from now on, because the faults are over. */
     void hurry() {
         patience = 0;
         for (var machine : world.machines()) {
@@ -135,7 +135,7 @@ final class VoterDesk {
         }
     }
 
-    /** It is off for certain; and one that is awaited in vain, because this one is missing, is given up. */
+    /** Confirms the node dead, and removes awaited voters that cannot join while it is missing. */
     private void hurry(NodeName node, Machine machine) {
         patient++;
         if (patient % CONFIRMS == 0 && !machine.disk().canBegin()) {
@@ -149,8 +149,9 @@ final class VoterDesk {
     }
 
     /**
-     * Who waits for a voter to own nothing waits in vain when all it had has long been running elsewhere.
-     * What may run on several nodes stays its own for ever, and keeps nobody.
+     * Checks that a lost voter is no longer a possible owner once all its resources have long been running
+     * elsewhere. Otherwise its replacement would wait forever. Resources that may run on several nodes keep
+     * it as an owner, but block nothing.
      */
     private void requireThatItMayStillRun(NodeName node) {
         var newest = world.newest();
@@ -169,17 +170,17 @@ final class VoterDesk {
                         && (role == Role.PROMOTED || world.claim(entry.getKey()) != Claim.PROMOTE)))
                 && world.quietSince() < world.agenda().now() - SETTLED && nothingIsToCome(newest);
         if (!owned.isEmpty() && runsElsewhere) {
-            throw new Violation("WhatRunsElsewhereIsFree", node + " is not replaced, for it is said to own "
+            throw new Violation("WhatRunsElsewhereIsFree", node + " cannot be replaced, because it is still a possible owner of "
                     + owned);
         }
     }
 
-    /** Without a majority nothing is agreed either, and what was adopted is under way yet. */
+    /** A quiet log is not enough: without a majority, adopted actions may still be pending. */
     private static boolean nothingIsToCome(ClusterState state) {
         return state.progress().transition().actions().stream().allMatch(state.progress()::hasEnded);
     }
 
-    /** Stopped first; and when it has gone its data is thrown away. */
+    /** Stops the node, removes it, and then wipes its data. */
     private void goes(NodeName node, Machine machine, boolean listed) {
         if (!listed) {
             machine.crash();
@@ -215,7 +216,7 @@ final class VoterDesk {
         return List.of(node + ":7001");
     }
 
-    /** Types the command on one machine after the other, of those whose daemon runs. */
+    /** Submits the command. Attempts rotate over the machines whose daemon runs. */
     private void ask(NodeName about, VoterChange change) {
         var machines = world.machines().stream()
                 .filter(machine -> !machine.name().equals(about) && machine.daemon() != null).toList();

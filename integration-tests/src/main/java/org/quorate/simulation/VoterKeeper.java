@@ -10,7 +10,7 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.LogPeer;
 import org.quorate.membership.NodeName;
 
-/** Carries a change of voters through while its daemon leads the log, as the daemon's edge does. */
+/** Completes a change of voters while its daemon leads the log, as the real daemon does. */
 final class VoterKeeper {
 
     private static final long LOOK_EVERY = 100_000_000L;
@@ -23,7 +23,7 @@ final class VoterKeeper {
         this.daemon = daemon;
     }
 
-    /** Something has changed: begins to work if there is anything to do. */
+    /** Starts working if a change needs it. */
     void look() {
         if (!working && isNeeded()) {
             working = true;
@@ -64,7 +64,7 @@ final class VoterKeeper {
         }
     }
 
-    /** Where a simulated voter would take the log's traffic. */
+    /** The log address of a simulated voter. */
     static String place(NodeName name) {
         return name + ":7000";
     }

@@ -5,7 +5,7 @@ import org.quorate.state.Action;
 import org.quorate.state.Command;
 import org.quorate.state.Work;
 
-/** Commands in short words, for the story of a run. */
+/** Formats commands briefly for traces. */
 public final class Words {
 
     private Words() {}

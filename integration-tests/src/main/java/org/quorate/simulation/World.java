@@ -32,21 +32,21 @@ import org.quorate.state.MembershipFacts;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Work;
 
-/** A whole cluster and what surrounds it. */
+/** A whole simulated cluster and its environment. */
 final class World {
 
-    /** Each entry of so many is really applied by every machine. */
+    /** One entry in this many is applied by every machine. For the others the first result is reused. */
     private static final long REALLY_APPLIED = 8;
 
-    /** What membership must know of the newest states; a power of two. */
+    /** The size of the cache of membership facts; a power of two. */
     private static final int ROLLS = 16;
 
     private record Called(ClusterState state, Standings standings, SortedSet<Owner> members) {}
 
-    /** What an entry has done where it was applied first. */
+    /** The result of an entry's first application. */
     private record Known(Agreed agreed, Applied applied) {
 
-        /** The very same entry after the very same state does the same again. */
+        /** Whether the result can be reused: the entry and the previous state are the same objects. */
         @SuppressWarnings("ReferenceEquality")
         boolean stillHolds(ClusterState before, Entry.Ordered ordered) {
             return before == agreed.before() && ordered == agreed.entry()
@@ -99,7 +99,7 @@ final class World {
         troubleMaker = new TroubleMaker(this, Simulation.calmFrom(scenario));
     }
 
-    /** Machines that may become voters later; by dice of their own, so that they change nothing else. */
+    /** Adds machines that may become voters later. A separate random stream keeps all else unchanged. */
     private void addSpares(Scenario scenario) {
         var spare = Dice.of(~scenario.seed());
         scenario.spares().forEach(name -> machines.put(name, new Machine(this, name, Kind.NODE,
@@ -127,7 +127,7 @@ final class World {
         return powerSwitch;
     }
 
-    /** A fault has taken hold. */
+    /** Counts a fault that took effect. */
     void happened(Enum<?> what) {
         happenings.note(what);
     }
@@ -140,12 +140,12 @@ final class World {
         invariants.forEach(invariant -> invariant.off(machine));
     }
 
-    /** Who applied an entry last. */
+    /** The machine that last applied an entry. */
     Machine applier() {
         return applier;
     }
 
-    /** Those that vote by the newest list. */
+    /** The voters of the newest list. */
     SortedSet<NodeName> newestVoters() {
         return newest.voters().areKnown() ? newest.voters().names() : voters;
     }
@@ -158,7 +158,7 @@ final class World {
         return called(state).members();
     }
 
-    /** Machines that have applied the same share a state, and what follows from it. */
+    /** Caches the membership facts of a state, which machines at the same index share. */
     @SuppressWarnings("ReferenceEquality")
     private Called called(ClusterState state) {
         int place = (int) state.position().index() & (ROLLS - 1);
@@ -179,7 +179,7 @@ final class World {
         return trace;
     }
 
-    /** For what happens in the world while it runs. */
+    /** The random stream for choices during the run. */
     Dice dice() {
         return dice;
     }
@@ -225,7 +225,7 @@ final class World {
         return newest.position().index();
     }
 
-    /** Since when nothing was agreed. */
+    /** The time of the last commit. */
     long quietSince() {
         return quietSince;
     }
@@ -245,7 +245,7 @@ final class World {
         return cib.hasRoles(resource);
     }
 
-    /** Whether an agent that is run so makes its machine an owner. */
+    /** Whether this call makes its machine an owner. */
     boolean isClaim(AgentCall call) {
         return switch (claim(new ResourceId(call.resource()))) {
             case START -> call.action() == AgentAction.START || call.action() == AgentAction.MIGRATE_FROM;

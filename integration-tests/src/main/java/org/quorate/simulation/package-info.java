@@ -1,6 +1,6 @@
 /**
- * Whole clusters in one thread on virtual time: the product's own rules, and a world that is unkind to them.
- * Everything that happens follows from one seed.
+ * Simulates whole clusters in one thread on virtual time. It runs the product's own rules under injected
+ * faults. One seed determines the whole run.
  */
 @NullMarked
 package org.quorate.simulation;

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.quorate.crmsh.lab.LabNode;
 
-/** The at-most-one resource of these tests: a process that does nothing but say that it runs. */
+/** The at-most-one resource of these tests: a process that only records that it is running. */
 final class Canary {
 
     static final String NAME = "canary";
@@ -20,7 +20,7 @@ final class Canary {
 
     private Canary() {}
 
-    /** Puts the program on a node, and begins its trace anew. */
+    /** Installs the program on a node and deletes its old trace. */
     static void install(LabNode node) throws IOException {
         try (var script = Canary.class.getResourceAsStream(SCRIPT)) {
             if (script == null) {
@@ -32,14 +32,14 @@ final class Canary {
         Files.deleteIfExists(trace(node));
     }
 
-    /** Empties its trace; one that runs goes on with it. */
+    /** Empties the trace. A running canary keeps writing to it. */
     static void forget(LabNode node) throws IOException {
         if (Files.exists(trace(node))) {
             Files.write(trace(node), new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
         }
     }
 
-    /** The words of {@code crm configure} that define it. */
+    /** The {@code crm} arguments that define it. */
     static String[] definition(LabNode anyNode) {
         var disk = anyNode.disk();
         return new String[]{"configure", "primitive", NAME, "ocf:quorate:anything", "params",
@@ -67,7 +67,7 @@ final class Canary {
             long pid = Long.parseLong(words[0]);
             long at = Long.parseLong(words[1]);
             var before = byPid.get(pid);
-            // Process ids come back after a restart of the node; what is silent for so long has ended.
+            // Pids are reused after a node restart, so a long gap means a new process.
             if (before != null && at - before.until() > REUSED) {
                 runs.add(before);
                 before = null;
@@ -78,6 +78,6 @@ final class Canary {
         return runs;
     }
 
-    /** Microseconds. Longer than any process of these tests is held up, shorter than a node is away. */
+    /** In microseconds. Longer than any process stall in these tests, shorter than a node's downtime. */
     private static final long REUSED = 2_000_000;
 }

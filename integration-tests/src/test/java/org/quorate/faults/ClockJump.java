@@ -5,9 +5,9 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * The wall clock of a node goes forward or back, for its daemon and for all that runs there.
+ * Shifts the wall clock of a node, for its daemon and everything else on it.
  *
- * @param minutes forward; back where below zero
+ * @param minutes forward if positive, back if negative
  */
 record ClockJump(int minutes) implements Fault {
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.faults.Scenario.Victim;
 
-/** One cluster, and all scenarios that were chosen, one after the other. */
+/** Runs the chosen scenarios in sequence on one cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ClusterUnderFaults {
 

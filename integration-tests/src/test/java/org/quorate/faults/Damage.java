@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 
-/** What happened to the files of a log while its daemon was down. */
+/** Damage to the files of a log while its daemon is down. */
 enum Damage {
 
-    /** The half of an entry that a crash left at its end. */
+    /** A partial entry at the end, as a crash leaves it. */
     TORN_END, END_CUT_OFF, END_ZEROED, BIT_FLIPPED, LOG_REMOVED, SNAPSHOT_FLIPPED, SNAPSHOT_CUT_OFF;
 
     private static final String OPEN_SEGMENT = "log_inprogress_[0-9]+";
@@ -19,12 +19,12 @@ enum Damage {
     private static final int HEADER = 8;
     private static final int PART = 20;
 
-    /** A daemon that is stopped writes one. */
+    /** Whether a snapshot must exist. A daemon writes one when it stops. */
     boolean needsSnapshot() {
         return this == SNAPSHOT_FLIPPED || this == SNAPSHOT_CUT_OFF;
     }
 
-    /** What was never acknowledged is no loss. */
+    /** A torn entry was never acknowledged, so nothing is lost. */
     boolean isHarmless() {
         return this == TORN_END;
     }
@@ -65,7 +65,7 @@ enum Damage {
         return Long.parseLong(String.valueOf(file.getFileName()).replaceAll("^.*[^0-9]", ""));
     }
 
-    /** Zeros follow, to the size that was reserved. */
+    /** The end of the data. Zeros follow up to the preallocated size. */
     private static int end(byte[] bytes) {
         int end = bytes.length;
         while (end > 0 && bytes[end - 1] == 0) {

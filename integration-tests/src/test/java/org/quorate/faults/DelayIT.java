@@ -18,8 +18,8 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.demo.View;
 
 /**
- * Packets that take 200 ms each way. An answer is then older than the lease of 300 ms at default settings:
- * who is so far away holds none. With a longer {@code failure-detection} it is a cluster like any other.
+ * Delays packets by 200 ms each way. With default settings an answer is then older than the 300 ms lease, so
+ * the node holds none. With a longer {@code failure-detection} the cluster works normally.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -8,9 +8,8 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.NamespaceNode;
 
 /**
- * A relay between a node and its cable that holds every packet for a while. The node's eth0 becomes one
- * end of a pair, with the same addresses; a program carries what comes out of the other end to the cable,
- * and back.
+ * A relay that delays every packet of a node. The node's eth0 becomes one end of a veth pair, with the same
+ * addresses. A program forwards packets between the other end and the real link.
  */
 final class DelayLine {
 

@@ -5,10 +5,10 @@ import java.time.Duration;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
-/** A data folder that does not keep what it was given. */
+/** A fault of the data folder. */
 sealed interface DiskFault extends Fault {
 
-    /** There is no room on its data disk any more. */
+    /** The data disk is full. */
     record DiskFull() implements DiskFault {
 
         @Override
@@ -26,7 +26,7 @@ sealed interface DiskFault extends Fault {
         }
     }
 
-    /** Its data disk can only be read when its daemon starts. */
+    /** The data disk is read-only when the daemon starts. */
     record DiskReadOnly() implements DiskFault {
 
         @Override
@@ -46,7 +46,7 @@ sealed interface DiskFault extends Fault {
         }
     }
 
-    /** What its daemon finds when it starts is not what it wrote. */
+    /** The daemon finds damaged files when it starts. */
     record Damaged(Damage damage) implements DiskFault {
 
         @Override

@@ -5,7 +5,7 @@ import java.util.List;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
-/** What is done to a node, and undone. */
+/** A fault that is injected into a node and later healed. */
 sealed interface Fault permits NetworkFault, ProcessFault, DiskFault, ClockJump {
 
     void strike(ClusterUnderTest test, LabNode victim) throws IOException;
@@ -17,7 +17,7 @@ sealed interface Fault permits NetworkFault, ProcessFault, DiskFault, ClockJump 
         return test.lab().nodes().stream().filter(node -> !node.equals(victim) && node.isAlive()).toList();
     }
 
-    /** Runs what must succeed. */
+    /** Runs a script and throws if it fails. */
     static String sh(LabNode node, String script) throws IOException {
         var output = node.exec("sh", "-c", script);
         if (!output.succeeded()) {

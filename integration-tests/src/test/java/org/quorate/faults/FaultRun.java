@@ -21,14 +21,14 @@ import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.membership.Timings;
 
-/** Carries out scenarios on one cluster, one after the other, and judges each. */
+/** Runs scenarios in sequence on one cluster, and checks each. */
 final class FaultRun implements AutoCloseable {
 
     /** A command that was cut off gives up after a minute. */
     private static final Duration PROCEDURE_END = Duration.ofSeconds(90);
-    /** The fault was noted before it struck, and no clock of a test is a stop-watch. */
+    /** Tolerance: the time is taken before the fault is injected, and test timing is inexact. */
     private static final Duration SEEN_LATE = Duration.ofMillis(200);
-    /** The canary says every 3 ms that it is there, and what it said before the scenario is forgotten. */
+    /** Tolerance for the first trace line: the canary writes every 3 ms, and older lines are deleted. */
     private static final Duration FIRST_SIGN = Duration.ofMillis(10);
     private static final Duration CLEAN_UP = Duration.ofSeconds(10);
 
@@ -60,7 +60,7 @@ final class FaultRun implements AutoCloseable {
         return view.isSettled() && !view.dc().isEmpty() && view.places().containsKey(Canary.NAME);
     }
 
-    /** How long the canary was silent because of it; empty where it went on. */
+    /** Runs a scenario and returns the canary's outage; empty if it kept running. */
     Optional<Duration> run(Scenario scenario) throws Exception {
         restore();
         for (var node : test.lab().nodes()) {
@@ -97,8 +97,8 @@ final class FaultRun implements AutoCloseable {
     }
 
     /**
-     * What ran where the daemon stood still has ended within lease and budget, though the daemon could not do
-     * it; and the daemon, or the next one, has found out that it owns nothing: none was begun there any more.
+     * Checks a node whose daemon was paused. Its canary must have ended within lease and budget, without the
+     * daemon's help. Neither that daemon nor its successor may have started another.
      */
     private static void judgeStopped(LabNode victim, List<Running> runs, long struck) {
         var limit = Timings.from(ClusterUnderTest.DETECTION);
@@ -120,7 +120,7 @@ final class FaultRun implements AutoCloseable {
         }
     }
 
-    /** All nodes there, everything settled, and the canary wanted and running. */
+    /** Waits until all nodes are members, the cluster is settled and the canary runs. */
     private void restore() throws IOException {
         test.await("every node sees all as members", ClusterUnderTest.START, () -> {
             test.mend();
@@ -132,7 +132,7 @@ final class FaultRun implements AutoCloseable {
         test.awaitView("the canary runs again", ClusterUnderTest.RECOVERY, FaultRun::isWell);
     }
 
-    /** By its own state, which may lag behind what another node says. */
+    /** Uses the node's own state, which may lag behind other nodes. */
     private boolean seesAll(LabNode node) {
         return test.cluster().status(node).map(View::of)
                 .filter(view -> view.isQuorate() && view.isSettled()
@@ -171,14 +171,14 @@ final class FaultRun implements AutoCloseable {
         return all;
     }
 
-    /** What was acknowledged is there, on every node; then it is taken away. */
+    /** Checks that every node has every acknowledged write, then removes the writes. */
     private void judge(Writer writer) {
         for (var node : test.lab().nodes()) {
             test.await("all that was acknowledged is on " + node.name(), ClusterUnderTest.RECOVERY,
                     () -> without(writer.acknowledged(), written(node)).isEmpty());
             assertThat(without(written(node), Writer.tried())).as("never asked for").isEmpty();
         }
-        // What was never acknowledged may yet be agreed to, and be there after the rest has been taken away.
+        // An unacknowledged write may still be committed after the others were removed.
         test.await("all of it is taken away, on every node", ClusterUnderTest.RECOVERY, () -> {
             var left = test.lab().nodes().stream().flatMap(node -> written(node).stream()).distinct()
                     .toList();
@@ -204,7 +204,7 @@ final class FaultRun implements AutoCloseable {
         return all.stream().filter(each -> !some.contains(each)).toList();
     }
 
-    /** What a node knows of it; nothing while its daemon does not answer. */
+    /** The writes that a node has; empty while its daemon does not answer. */
     private List<String> written(LabNode node) {
         return test.cluster().get(node, "/v1/cib").map(cib -> NAME.matcher(cib.value().toString()).results()
                 .map(MatchResult::group).distinct().toList()).orElse(List.of());

@@ -78,10 +78,7 @@ class LeadershipIT {
         report(poller.since(begun).size(), ClusterUnderTest.silence(poller, begun));
     }
 
-    /**
-     * Left alone, the lead goes to a node without services; what is done to a node must not hit the
-     * service.
-     */
+    /** Waits until leadership has moved to a node without services, so that the fault misses the service. */
     private LabNode idleLeader(LabNode server) {
         test.await("a node that runs nothing leads, as all see it", ClusterUnderTest.RECOVERY, () -> {
             var dc = test.view().dc();
@@ -98,7 +95,7 @@ class LeadershipIT {
                 .isPresent();
     }
 
-    /** How long it took until another one led. */
+    /** Forces a change of leader and returns how long it took. */
     private Duration change(Way way, LabNode leader) throws IOException {
         long since = System.nanoTime();
         var took = switch (way) {
@@ -124,7 +121,7 @@ class LeadershipIT {
         return took;
     }
 
-    /** A service comes to the leader, and the lead goes to a node that has none. */
+    /** Moves a service to the leader, so that leadership moves to a node without one. */
     private Duration transfer(LabNode leader) throws IOException {
         long since = System.nanoTime();
         test.crm(leader, "resource", "start", BURDEN);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
-/** A link that does less than it should. */
+/** A fault of a node's network link. */
 sealed interface NetworkFault extends Fault {
 
     /** Its cable is out. */
@@ -75,7 +75,7 @@ sealed interface NetworkFault extends Fault {
         }
     }
 
-    /** So many of a hundred packets that reach it are lost. */
+    /** This percentage of incoming packets is lost. */
     record Lossy(int percent) implements NetworkFault {
 
         @Override
@@ -92,7 +92,7 @@ sealed interface NetworkFault extends Fault {
         }
     }
 
-    /** Each packet takes so long, each way, and so many of a hundred are lost. */
+    /** Packets are delayed in each direction, and a percentage is lost. */
     record Delayed(int millis, int percent) implements NetworkFault {
 
         @Override

@@ -29,7 +29,7 @@ enum Procedure {
         }
     }
 
-    /** Begins it; returns when it is under way or over, whatever came of it. */
+    /** Starts the procedure. Returns when it is under way or over, whatever its result. */
     void begin(ClusterUnderTest test, LabNode victim) throws IOException {
         switch (this) {
             case IDLE -> {
@@ -59,7 +59,7 @@ enum Procedure {
         }
     }
 
-    /** Refused or cut off half-way is what these tests are about. */
+    /** Ignores the result: these tests expect commands to be refused or interrupted. */
     private static void crm(ClusterUnderTest test, LabNode victim, String... words) throws IOException {
         var from = test.cluster().up().stream().filter(node -> !node.equals(victim)).findFirst();
         if (from.isPresent()) {
@@ -67,7 +67,7 @@ enum Procedure {
         }
     }
 
-    /** The one that runs the canary, or another one when that is the victim; never an arbiter. */
+    /** The node that runs the canary, or another if that is the victim. Never an arbiter. */
     private static LabNode bystander(ClusterUnderTest test, LabNode victim) {
         var active = test.view().places().get(Canary.NAME);
         return test.lab().nodes().stream()

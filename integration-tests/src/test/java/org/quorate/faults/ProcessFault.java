@@ -5,10 +5,10 @@ import java.time.Duration;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
-/** Processes that stand still or are gone. */
+/** Paused or killed processes. */
 sealed interface ProcessFault extends Fault {
 
-    /** Its daemon stands still, its resources do not. */
+    /** The daemon is paused; its resources keep running. */
     record DaemonStopped() implements ProcessFault {
 
         @Override
@@ -44,7 +44,7 @@ sealed interface ProcessFault extends Fault {
 
         @Override
         public void heal(ClusterUnderTest test, LabNode victim) {
-            // the daemon is started again with whatever else is down
+            // FaultRun restarts all dead daemons afterwards.
         }
     }
 
@@ -60,7 +60,7 @@ sealed interface ProcessFault extends Fault {
 
         @Override
         public void heal(ClusterUnderTest test, LabNode victim) {
-            // the node is revived with whatever else is down
+            // FaultRun revives all dead nodes afterwards.
         }
     }
 
@@ -78,11 +78,11 @@ sealed interface ProcessFault extends Fault {
 
         @Override
         public void heal(ClusterUnderTest test, LabNode victim) {
-            // the nodes are revived with whatever else is down
+            // FaultRun revives all dead nodes afterwards.
         }
     }
 
-    /** Its guardian is killed; when another one watches, the daemon stands still. */
+    /** The guardian is killed. Once its replacement runs, the daemon is paused. */
     record GuardianKilled() implements ProcessFault {
 
         @Override
@@ -100,7 +100,7 @@ sealed interface ProcessFault extends Fault {
         }
     }
 
-    /** Again and again: its guardian is killed, then what agents run and ran, then its daemon. */
+    /** Repeatedly kills the guardian, then agents and their services, then the daemon. */
     record EveryProcessKilled(int times) implements ProcessFault {
 
         private static final String MARKED = "for file in /proc/[0-9]*/environ; do"
@@ -124,13 +124,13 @@ sealed interface ProcessFault extends Fault {
 
         @Override
         public void heal(ClusterUnderTest test, LabNode victim) {
-            // the daemon is started again with whatever else is down
+            // FaultRun restarts all dead daemons afterwards.
         }
     }
 
     Duration AGAIN = Duration.ofSeconds(5);
 
-    /** Its process id, as its node numbers it. */
+    /** The guardian's pid in its node's namespace. */
     private static String guardian(LabNode node) throws IOException {
         return Fault.sh(node, "cut -d' ' -f1 /run/quorate/guardian.stat").strip();
     }

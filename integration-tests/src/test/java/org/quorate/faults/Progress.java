@@ -1,6 +1,6 @@
 package org.quorate.faults;
 
-/** Says to whoever waits for these tests how far they are. */
+/** Prints the progress of these tests. */
 final class Progress {
 
     private Progress() {}

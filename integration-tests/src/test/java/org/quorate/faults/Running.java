@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record Running(String node, long pid, long from, long until) {
 
-    /** Pairs of processes that ran at the same time, in words; none where at most one ran at a time. */
+    /** Describes each pair of processes that ran at the same time. */
     static List<String> overlaps(List<Running> all) {
         var sorted = all.stream().sorted(Comparator.comparingLong(Running::from)).toList();
         var found = new ArrayList<String>();
@@ -27,7 +27,7 @@ record Running(String node, long pid, long from, long until) {
         return found;
     }
 
-    /** The longest time without any before one that began after an instant; empty where none began. */
+    /** The longest gap before a process that started after {@code since}; empty if none started. */
     static Optional<Duration> silence(List<Running> all, long since) {
         long longest = -1;
         long until = Long.MAX_VALUE;

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The judge itself: it must see what it is there to see. */
+/** Tests that the overlap check detects what it should. */
 class RunningTest {
 
     @Test

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 record Scenario(Procedure procedure, Duration delay, Fault fault, Victim victim, Duration hold) {
 
-    /** Whom it hits. */
+    /** The node to hit. */
     enum Victim {
         /** Runs the canary. */
         ACTIVE,
@@ -21,11 +21,11 @@ record Scenario(Procedure procedure, Duration delay, Fault fault, Victim victim,
         LEADER,
         /** Neither, where there is such a node. */
         OTHER, ARBITER,
-        /** The active one and another one, both at once: the leader where that is another. */
+        /** The active node and another at once. The other is the leader, unless the active node leads. */
         ACTIVE_AND_LEADER, ACTIVE_AND_ARBITER, EVERY
     }
 
-    /** Victims where there are three nodes, and where there are two and an arbiter. */
+    /** The victims in a cluster of three nodes, and in one of two nodes and an arbiter. */
     static final List<Victim> OF_THREE = List.of(Victim.ACTIVE, Victim.LEADER, Victim.OTHER);
     static final List<Victim> WITH_ARBITER = List.of(Victim.ACTIVE, Victim.ARBITER, Victim.OTHER);
 
@@ -41,7 +41,7 @@ record Scenario(Procedure procedure, Duration delay, Fault fault, Victim victim,
                 + " " + victim.name().toLowerCase(java.util.Locale.ROOT) + " " + hold.toMillis() + "ms";
     }
 
-    /** What runs with every build: each procedure, and each kind of fault in one of the two clusters. */
+    /** The scenarios of every build: each procedure, and each kind of fault in one of the two clusters. */
     static List<Scenario> few(List<Victim> victims) {
         var few = new ArrayList<Scenario>();
         int turn = 0;
@@ -77,7 +77,7 @@ record Scenario(Procedure procedure, Duration delay, Fault fault, Victim victim,
                 new Scenario(Procedure.FAILOVER, MOMENTS.get(1), new ClockJump(-60), Victim.ARBITER, SOME));
     }
 
-    /** For longer than it takes to notice, while nothing else happens. */
+    /** Whether that node's daemon is paused for longer than failure detection, in an idle cluster. */
     boolean isStoppedDaemonOf(Victim whom) {
         return procedure == Procedure.IDLE && fault instanceof ProcessFault.DaemonStopped && victim == whom
                 && hold.compareTo(SOME) >= 0;
@@ -87,7 +87,7 @@ record Scenario(Procedure procedure, Duration delay, Fault fault, Victim victim,
         return victims.contains(Victim.ARBITER) ? Victim.ACTIVE_AND_ARBITER : Victim.ACTIVE_AND_LEADER;
     }
 
-    /** Every combination, where it matters whom it hits when; where not, each fault and each role once. */
+    /** Every combination where victim and timing matter. Otherwise each fault and each role once. */
     static List<Scenario> all(List<Victim> victims) {
         var all = new ArrayList<Scenario>();
         int turn = 0;
@@ -103,7 +103,7 @@ record Scenario(Procedure procedure, Duration delay, Fault fault, Victim victim,
                         LONG));
             }
         }
-        // Active, and leader or arbiter: what is done to a node of no role matters while something goes on.
+        // Only the active node and the leader or arbiter. Other nodes matter only during a procedure.
         victims.subList(0, 2).forEach(victim -> all.addAll(whileIdle(victim)));
         for (int seconds : List.of(5, 30)) {
             all.add(idle(new ProcessFault.DaemonStopped(), two(victims), Duration.ofSeconds(seconds)));
@@ -151,7 +151,7 @@ record Scenario(Procedure procedure, Duration delay, Fault fault, Victim victim,
         };
     }
 
-    /** Those of this cluster; another may be the only one that has any. */
+    /** The matching scenarios of this cluster. Empty if only the other cluster has any. */
     private static List<Scenario> named(String words, List<Victim> victims) {
         if (matching(words, OF_THREE).isEmpty() && matching(words, WITH_ARBITER).isEmpty()) {
             throw new IllegalArgumentException("no scenario has all of these words in its name: " + words);

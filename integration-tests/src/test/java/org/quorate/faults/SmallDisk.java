@@ -17,7 +17,7 @@ final class SmallDisk {
         data = test.cluster().folder(node).resolve("data").toString();
     }
 
-    /** The data move there; the daemon runs on it and is a member afterwards. */
+    /** Moves the data to the small disk and waits until the daemon is a member again. */
     void insert() throws IOException {
         StoppedDaemon.kill(test, node);
         Fault.sh(node,
@@ -36,7 +36,7 @@ final class SmallDisk {
         Fault.sh(node, "rm -f " + data + "/filler");
     }
 
-    /** A running daemon keeps files open, so that only one that starts can find it so. */
+    /** Makes the disk read-only. The daemon is killed first, because it keeps files open. */
     void protect() throws IOException {
         StoppedDaemon.kill(test, node);
         Fault.sh(node, "mount -o remount,ro " + data);
@@ -46,7 +46,7 @@ final class SmallDisk {
         Fault.sh(node, "mount -o remount,rw " + data);
     }
 
-    /** The data move back, as they are now. */
+    /** Moves the current data back. */
     void remove() throws IOException {
         StoppedDaemon.kill(test, node);
         Fault.sh(node,

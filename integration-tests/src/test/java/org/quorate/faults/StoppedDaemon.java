@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
-/** A daemon that is down, and what it says when it is started again. */
+/** Kills a daemon and checks its next start. */
 final class StoppedDaemon {
 
     private static final Duration GONE = Duration.ofSeconds(5);
@@ -21,7 +21,7 @@ final class StoppedDaemon {
         }
     }
 
-    /** It says in one line, beside its log, what is wrong and what to type, and takes no part. */
+    /** Checks that the daemon refuses to start, with one line that says what is wrong and what to type. */
     static void mustRefuse(ClusterUnderTest test, LabNode node) throws IOException {
         int said = test.log(node).length();
         var daemon = test.startDaemon(node);

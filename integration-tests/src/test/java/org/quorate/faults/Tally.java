@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What came of all scenarios, said as they go and written at the end to {@code target/faults.md}. */
+/** The results of all scenarios. They are printed as they come and saved to {@code target/faults.md}. */
 final class Tally {
 
     static final Tally OF_ALL = new Tally();
@@ -23,7 +23,7 @@ final class Tally {
 
     private Tally() {}
 
-    /** @param silence of the canary until another one ran; absent where it went on */
+    /** @param silence the canary's outage; empty if it kept running */
     private record Row(String fault, boolean ok, Optional<Duration> silence) {}
 
     void expect(int scenarios) {
@@ -46,7 +46,7 @@ final class Tally {
             row = new Row(name(scenario), false, Optional.empty());
         }
 
-        /** Without a violation. */
+        /** Records that the scenario passed. */
         void ended(Optional<Duration> silence) {
             row = new Row(name(scenario), true, silence);
         }
@@ -73,7 +73,7 @@ final class Tally {
         Files.writeString(FILE, table());
     }
 
-    /** As docs/measurements.md has it. */
+    /** The table in the format of docs/measurements.md. */
     private String table() {
         var byFault = new TreeMap<String, List<Row>>();
         rows.forEach(row -> byFault.computeIfAbsent(row.fault(), _ -> new ArrayList<>()).add(row));
@@ -96,7 +96,7 @@ final class Tally {
                 + "\n";
     }
 
-    /** In milliseconds, of at least one. */
+    /** The percentile in milliseconds. The list must not be empty. */
     static long percentile(List<Duration> sorted, int percent) {
         int rank = (sorted.size() * percent + 99) / 100;
         return sorted.get(Math.max(rank, 1) - 1).toMillis();

@@ -12,9 +12,9 @@ import java.time.Instant;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * A wall clock for each node. The kernel has one for all; so every program of a node is given a tiny library
- * that adds to what the C library says of it, as much as a file says at that moment. Programs that ask the
- * kernel itself are not deceived; the JVM, shells and perl ask the C library.
+ * Gives each node its own wall clock, although all share one kernel. A small preloaded library adds an
+ * offset, read from a file, to the C library's time. Programs that call the kernel directly are not affected.
+ * The JVM, shells and perl use the C library.
  */
 final class WallClock {
 
@@ -24,7 +24,7 @@ final class WallClock {
 
     private WallClock() {}
 
-    /** Before anything is started on the node; a second time does nothing. */
+    /** Call this before anything starts on the node. A second call does nothing. */
     static void install(LabNode node) throws IOException {
         if (node.exec("test", "-e", FILE).succeeded()) {
             return;
@@ -56,7 +56,7 @@ final class WallClock {
     }
 
     static void set(LabNode node, int minutes) throws IOException {
-        // In place: every program of the node has this file in its memory.
+        // Write in place, because every program of the node has mapped this file.
         Files.write(node.seenFromHere(java.nio.file.Path.of(FILE)), ByteBuffer.allocate(Long.BYTES)
                 .order(ByteOrder.nativeOrder()).putLong(minutes * 60L).array(), StandardOpenOption.WRITE);
     }

@@ -70,7 +70,7 @@ final class Writer implements AutoCloseable {
         return List.copyOf(acknowledged);
     }
 
-    /** What any writer has asked for, acknowledged or not. */
+    /** Every write that was attempted, acknowledged or not. */
     static Set<String> tried() {
         return TRIED;
     }

@@ -1,6 +1,6 @@
 /**
- * Real faults on real processes, judged from outside: a canary writes down when it runs and where, a client
- * writes down which changes of the configuration were acknowledged.
+ * Injects real faults into real processes and checks the result from outside. A canary records when and where
+ * it runs. A client records which configuration changes were acknowledged.
  */
 @NullMarked
 package org.quorate.faults;

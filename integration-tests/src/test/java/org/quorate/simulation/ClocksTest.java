@@ -8,13 +8,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.simulation.Plots.Story;
 
-/** A takeover waits 3 % longer than it need: clocks off by 1 % are made up for, clocks off by 5 % are not. */
+/** A takeover waits 3 % extra. That covers clocks that drift by 1 %, but not by 5 %. */
 class ClocksTest {
 
     private static final long FIVE_PERCENT = 5 * Scenario.DRIFT_BOUND;
     private static final int SEEDS = 60;
 
-    /** The owner is lost with a young lease, its daemon begins anew, and what it left hangs. */
+    /** The owner is lost with a fresh lease, its daemon restarts, and its agents hang. */
     private static List<Violation> broken(long drift) {
         return LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> Scenario.directed(seed, seed % 2 == 0 ? Shape.THREE : Shape.TWO_AND_ARBITER,

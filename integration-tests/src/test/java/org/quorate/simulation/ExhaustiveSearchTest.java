@@ -17,13 +17,13 @@ import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.exhaustive.Instance.Opening;
 import org.quorate.simulation.exhaustive.Instance.Owned;
 
-/** Every order of steps in small clusters; more by {@code ./verify --exhaustive SIZE}. */
+/** Searches every order of steps in small clusters. {@code ./verify --exhaustive SIZE} searches more. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ExhaustiveSearchTest {
 
     private static final long MOST = 1_500_000;
 
-    /** A rule removed, and the smallest instance that shows it. */
+    /** A removed rule, and the smallest instance that exposes it. */
     record Planted(String bug, Supplier<Seams> seams, Instance instance) {
 
         @Override
@@ -81,7 +81,7 @@ class ExhaustiveSearchTest {
         assertThat(result.isViolated()).as(result.toString()).isTrue();
     }
 
-    /** Rules of who may be promoted; {@link PlantedBugsTest} has those that only chance finds. */
+    /** The promotion rules. {@link PlantedBugsTest} has those that only the simulator finds. */
     static Stream<Planted> bugsOfPromotion() {
         var loss = promoted(Owned.PROMOTED, Opening.AT_REST, new Limits(2, 1, 0, 0, 0, 2));
         var moves = promoted(Owned.PROMOTED, Opening.AT_REST, new Limits(0, 1, 0, 0, 2, 10));

@@ -19,12 +19,12 @@ import org.quorate.simulation.Manner.Vice;
 import org.quorate.simulation.Plots.Story;
 
 /**
- * A test of the search: it finds each rule that is taken away, by itself, within the seeds given; what only
- * the right order of many steps shows is found by {@link ExhaustiveSearchTest}.
+ * Tests the simulator: it must detect each removed rule within a given number of seeds. Bugs that need one
+ * exact order of many steps are in {@link ExhaustiveSearchTest}.
  */
 class PlantedBugsTest {
 
-    /** A rule removed, and within how many seeds it must be found. */
+    /** A removed rule, and the number of seeds within which it must be detected. */
     record Planted(String bug, Supplier<Seams> seams, int seeds) {
 
         boolean isFoundBy(Scenario scenario) {
@@ -58,7 +58,7 @@ class PlantedBugsTest {
                 .isLessThanOrEqualTo(planted.seeds());
     }
 
-    /** Rules of who may be promoted; in clusters where something is. */
+    /** The promotion rules, in clusters with a promotable clone. */
     static Stream<Planted> bugsOfPromotion() {
         return Stream.of(
                 new Planted("adopted promotion owns nothing",
@@ -87,7 +87,7 @@ class PlantedBugsTest {
                 .isLessThanOrEqualTo(planted.seeds());
     }
 
-    /** Instances that are told apart are resources of their own, and yet only one of them is promoted. */
+    /** The instances of a unique clone are separate resources, but only one may be promoted. */
     @Test
     void aPromotionThatForgetsTheOtherInstancesIsFound() {
         var planted = new Planted("other instances are forgotten",
@@ -103,12 +103,12 @@ class PlantedBugsTest {
                 .as("without the bug, seed %d", seed).isEmpty();
     }
 
-    /** Where the lost one can start nowhere else, the other is promoted without waiting for that. */
+    /** The lost instance can start nowhere else, so the other is promoted without waiting for that start. */
     private static Scenario instances(long seed) {
         return Scenario.directed(seed, Shape.TWO_AND_ARBITER, Story.LOST_AND_CUT).with(Cib.INSTANCES);
     }
 
-    /** Those that only agents which behave badly bring about, while somebody moves what is promoted. */
+    /** Bugs that show only with misbehaving agents, while the promoted role is moved. */
     static Stream<Arguments> bugsOfPromotionWithBadAgents() {
         return Stream.of(
                 Arguments.of(
@@ -133,7 +133,7 @@ class PlantedBugsTest {
                 .isLessThanOrEqualTo(planted.seeds());
     }
 
-    /** Those that matter where only fencing ends what is promoted. */
+    /** Bugs that matter when only fencing ends the promoted role. */
     static Stream<Arguments> bugsOfPromotionWithFencing() {
         return Stream.of(
                 Arguments.of(new Planted("killing demotes", PlantedInClaims.KillingDemotes::new, 40),
@@ -177,7 +177,7 @@ class PlantedBugsTest {
                 .with(troubles).lasting(Duration.ofSeconds(6));
     }
 
-    /** What chance hardly ever brings about is told as a story, with all else left to chance. */
+    /** Bugs that random faults rarely expose. Each gets a scripted story with random details. */
     static Stream<Arguments> storiedBugs() {
         return Stream.of(
                 Arguments.of(new Planted("no budget", PlantedInMembership.NoBudget::new, 40),

@@ -22,15 +22,15 @@ import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
-/** Rules of who may be promoted, each removed where the pure parts meet. */
+/** Planted bugs in the promotion rules (docs/design/leases.md). Each comment describes the bug. */
 final class PlantedInClaims {
 
     private PlantedInClaims() {}
 
-    /** What the log has of possible owners after an entry, but for those that the planted bug forgets. */
+    /** A bug that drops possible owners from the state after an entry. */
     abstract static class Forgetful extends Seams {
 
-        /** Whom an entry makes forget; empty for nobody. */
+        /** The owners that this entry drops; empty for none. */
         abstract Optional<Predicate<Owner>> forgotten(ClusterState before, Command command);
 
         @Override
@@ -78,7 +78,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** A promotion that failed, or took too long, has not promoted. */
+    /** A failed or timed-out promotion is assumed to have had no effect. */
     static final class FailedPromotionOwnsNothing extends Forgetful {
 
         @Override
@@ -88,7 +88,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** A node that joins again has nothing any more, whether or not its machine was started anew. */
+    /** A node that rejoins loses its claims, even if its machine did not reboot. */
     static final class JoiningEndsClaims extends Forgetful {
 
         @Override
@@ -99,7 +99,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** A monitor that finds it not promoted any more has seen its end. */
+    /** A recurring monitor that reports "unpromoted" ends the claim. */
     static final class MonitorEndsClaims extends Forgetful {
 
         @Override
@@ -110,7 +110,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** A demotion, a stop or a probe counts whatever has been promoted since it was adopted. */
+    /** A demotion, stop or probe also ends promotions that were adopted after it. */
     static class LateResultEndsLaterClaims extends Forgetful {
 
         @Override
@@ -129,7 +129,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** Fencing ends what its target has now, not what it had when that was ordered. */
+    /** Fencing also ends claims that its target made after the fencing was ordered. */
     static final class FencingEndsLaterClaims extends Forgetful {
 
         @Override
@@ -142,7 +142,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** A new life leaves the agents of the one before it alone. */
+    /** A restarted daemon does not kill the old agents. A slow one can then act after the new probes. */
     static final class OldAgentsRunOn extends Seams {
 
         @Override
@@ -151,7 +151,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** What is promoted is taken to end with its processes, whatever was said of it. */
+    /** Killing is assumed to end the promoted role, whatever the isolation option says. */
     static final class KillingDemotes extends Seams {
 
         @Override
@@ -181,7 +181,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** A demotion that has failed counts as one that has not. */
+    /** A failed demotion counts as successful. */
     static final class FailedDemotionCounts extends Seams {
 
         @Override
@@ -199,7 +199,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** A promotion does not ask whether owners that are lost can still be promoted. */
+    /** A promotion does not wait until lost owners cannot be promoted any more. */
     static final class PromotionAsksNobody extends Seams {
 
         @Override
@@ -208,7 +208,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** Of instances that are told apart, a promotion asks only for the owners of its own. */
+    /** The promotion of a unique clone instance ignores the owners of the other instances. */
     static final class OtherInstancesAreForgotten extends Seams {
 
         @Override
@@ -225,7 +225,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** Hands that do not look at the lease. */
+    /** The node controller ignores the end of its lease. */
     static final class PromotionWithoutLease extends Seams {
 
         private static final Duration LONGER = Duration.ofSeconds(10);
@@ -240,7 +240,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** When the lease ends only what runs is stopped, and what is promoted goes on. */
+    /** When the lease ends, resources are stopped but promoted ones are not demoted. */
     static final class PromotedGoesOn extends Seams {
 
         @Override

@@ -28,17 +28,17 @@ import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Owners;
 
-/** Rules of lease and takeover, each removed where the pure parts meet (reference/lease.md). */
+/** Planted bugs in the lease and takeover rules (docs/design/leases.md). Each comment describes the bug. */
 final class PlantedInMembership {
 
     private PlantedInMembership() {}
 
-    /** A question that asks for less. */
+    /** The same question with another wait. */
     private static TakeoverQuestion waiting(TakeoverQuestion question, Duration leastAge) {
         return new TakeoverQuestion(question.id(), question.requiredIndex(), question.owners(), leastAge);
     }
 
-    /** The takeover waits for the lease alone: L is 60 % of L + B. */
+    /** The takeover waits only for L, which is 60 % of L + B. It starts while the old owner is stopping. */
     static final class NoBudget extends Seams {
 
         @Override
@@ -47,6 +47,7 @@ final class PlantedInMembership {
         }
     }
 
+    /** The takeover does not wait for the old owner's lease to end. */
     static final class NoAge extends Seams {
 
         @Override
@@ -55,6 +56,7 @@ final class PlantedInMembership {
         }
     }
 
+    /** The takeover omits the 3 % for clock drift. */
     static final class NoDriftMargin extends Seams {
 
         @Override
@@ -63,7 +65,10 @@ final class PlantedInMembership {
         }
     }
 
-    /** Asks about the last of the possible owners alone. */
+    /**
+     * The takeover asks only about the last possible owner. After a chain of losses that one may long be
+     * silent, while an earlier owner still holds its lease.
+     */
     static final class OneOwnerAsked extends Seams {
 
         @Override
@@ -73,7 +78,10 @@ final class PlantedInMembership {
         }
     }
 
-    /** A voter tells ages although it has not applied the loss. */
+    /**
+     * A voter confirms a takeover before it has applied the loss. It can then still answer "member" to the
+     * old owner, which renews its lease while the new owner starts.
+     */
     static final class NoAppliedIndex extends Seams {
 
         @Override
@@ -101,7 +109,10 @@ final class PlantedInMembership {
         }
     }
 
-    /** Where a voter has no age to give it says "a day" instead of its uptime. */
+    /**
+     * A restarted voter reports a day instead of its uptime as the age of its last answer. The takeover then
+     * starts although a lease from before the restart is still valid.
+     */
     static final class UnknownAgeIsInfinite extends Seams {
 
         @Override
@@ -110,7 +121,10 @@ final class PlantedInMembership {
         }
     }
 
-    /** A voter counts as soon as it lives. */
+    /**
+     * A voter counts as soon as it starts. It can confirm a loss, restart with a log from before that loss,
+     * and answer "member" to the old owner again.
+     */
     static final class NoEntryOfThisLife extends Seams {
 
         @Override
@@ -119,6 +133,7 @@ final class PlantedInMembership {
         }
     }
 
+    /** The lease counts from the receipt of an answer, so a delayed answer extends it too far. */
     static final class LeaseFromReceipt extends Seams {
 
         @Override
@@ -130,7 +145,7 @@ final class PlantedInMembership {
         }
     }
 
-    /** A node that leads, or is answered by the leader, takes that for its lease. */
+    /** Being the leader, or getting the leader's answer, counts as a lease. */
     static final class LeadersWord extends Seams {
 
         private static final long LEASE = Duration.ofMillis(300).toNanos();
@@ -161,7 +176,10 @@ final class PlantedInMembership {
         }
     }
 
-    /** What a voter says counts, whatever list of voters it has applied. */
+    /**
+     * An answer counts whatever voter list it was given under. Three voters grow to five while the owner lags
+     * two lists behind. Cut off with one voter, it still has a majority of its old list and renews forever.
+     */
     static final class AnyListCounts extends Seams {
 
         @Override
@@ -186,7 +204,10 @@ final class PlantedInMembership {
         }
     }
 
-    /** A takeover waits for the times in force now, not for those that the owner may still go by. */
+    /**
+     * A takeover uses the current timings. If failure detection was just shortened, a lagging owner still
+     * runs on the old, longer lease when the new owner starts.
+     */
     static final class ShortenedTimesForAll extends Seams {
 
         @Override
@@ -195,6 +216,7 @@ final class PlantedInMembership {
         }
     }
 
+    /** The guardian spares a paused daemon, which resumes and starts an agent after its lease. */
     static final class DaemonSpared extends Seams {
 
         @Override
@@ -203,7 +225,10 @@ final class PlantedInMembership {
         }
     }
 
-    /** A new life extends the deadline of what it has not looked at yet. */
+    /**
+     * A restarted daemon extends the guardian's deadline for resources that it has not probed yet. They keep
+     * running, while the takeover waits only for the old incarnation.
+     */
     static final class ReattachedWithoutTheLog extends Seams {
 
         @Override
@@ -216,7 +241,10 @@ final class PlantedInMembership {
         }
     }
 
-    /** The leader takes a lost incarnation back when it hears it again. */
+    /**
+     * The leader readmits a lost incarnation when it hears it again. The old owner renews its lease, while
+     * the new owner already holds a valid confirmation.
+     */
     static final class SameIncarnationReturns extends Seams {
 
         private static final String READMIT = "readmit";

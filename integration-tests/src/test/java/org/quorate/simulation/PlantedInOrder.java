@@ -18,7 +18,7 @@ import org.quorate.state.Transition;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
-/** Rules of what waits until a promotion, or a demotion, has ended; each removed wherever it is kept. */
+/** Planted bugs in the rules that wait for a promotion or demotion. Each removes all copies of its rule. */
 final class PlantedInOrder {
 
     private PlantedInOrder() {}
@@ -34,7 +34,7 @@ final class PlantedInOrder {
         return action.work() instanceof Run run && run.task() == task;
     }
 
-    /** A promotion begins although the demotion elsewhere has not ended, and that node may be promoted. */
+    /** A promotion starts before the demotion on the other node has ended. */
     static final class PromotionDoesNotWait extends Seams {
 
         @Override
@@ -52,8 +52,8 @@ final class PlantedInOrder {
     }
 
     /**
-     * A demotion is ordered, begun and counted while a promotion still runs on that node. The DC, the node
-     * and the log each keep it from that.
+     * A demotion is ordered, started and counted while a promotion still runs on that node. Normally the DC,
+     * the node and the log each prevent this.
      */
     static final class DemotionDoesNotWait extends PlantedInClaims.LateResultEndsLaterClaims {
 
@@ -96,7 +96,7 @@ final class PlantedInOrder {
         }
     }
 
-    /** A node whose lease has ended lets an agent go on that still promotes. */
+    /** A node whose lease has ended does not kill a running promotion. */
     static final class PromotionSpared extends Seams {
 
         @Override

@@ -20,7 +20,7 @@ import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
-/** Rules of the log and of transitions, each removed where the pure parts meet. */
+/** Planted bugs in the rules of the log and of transitions. Each comment describes the bug. */
 final class PlantedInState {
 
     private PlantedInState() {}
@@ -45,7 +45,7 @@ final class PlantedInState {
         }
     }
 
-    /** A resource that is found running is given to who found it, whoever else was given it. */
+    /** A node whose probe finds a resource running gets it, even if a start elsewhere was adopted. */
     static final class ReattachedThoughGivenAway extends Seams {
 
         @Override
@@ -72,7 +72,7 @@ final class PlantedInState {
         }
     }
 
-    /** Starts what a transition orders when the entry streams by. */
+    /** A node runs a transition's starts as soon as it applies the entry. */
     static final class StreamedEntryActedOn extends Seams {
 
         @Override
@@ -90,7 +90,7 @@ final class PlantedInState {
         }
     }
 
-    /** A new transition leaves out what is under way, and the log lets it. */
+    /** A new transition omits the actions in flight, and the log accepts it. */
     static final class InFlightForgotten extends Seams {
 
         @Override
@@ -128,7 +128,7 @@ final class PlantedInState {
         }
     }
 
-    /** Whatever a transition was computed from, it is taken over. */
+    /** A transition is adopted even if it was computed from a stale state. */
     static final class OlderIndexAccepted extends Seams {
 
         @Override
@@ -142,7 +142,7 @@ final class PlantedInState {
         }
     }
 
-    /** A result counts for whatever this node is ordered to do of the same kind now. */
+    /** A late result is matched to the node's current action of the same kind. */
     static final class LateResultMatched extends Seams {
 
         @Override

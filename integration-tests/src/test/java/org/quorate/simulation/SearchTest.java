@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** A seed that breaks something is made smaller and told, and can be replayed: end to end, with a bug. */
+/** An end-to-end test with a planted bug: a failing seed is shrunk and printed with its replay command. */
 class SearchTest {
 
     private static final Pattern LEAST = Pattern.compile("least: (\\d+) of (\\d+) troubles");

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What every change has to pass; more seeds by {@code ./verify --seeds N}. */
+/** The seeds of every build. {@code ./verify --seeds N} runs more. */
 class SeedsSimulationTest {
 
-    /** In all seeds together. */
+    /** How often each kind of fault must take effect, over all seeds. */
     private static final int LEAST = 5;
 
     @Test
@@ -32,7 +32,7 @@ class SeedsSimulationTest {
 
         assertThat(status).as(out.toString(StandardCharsets.UTF_8)).isZero();
         assertThat(faults().filter(fault -> search.happenings().of(fault) < LEAST))
-                .as("what took hold: %s", search.happenings()).isEmpty();
+                .as("faults that took effect: %s", search.happenings()).isEmpty();
     }
 
     private static Stream<Enum<?>> faults() {
@@ -41,79 +41,119 @@ class SeedsSimulationTest {
                 PowerSwitch.Fault.values()).flatMap(Arrays::stream);
     }
 
-    /** Seeds that once found something; what it was stands in the last column. */
+    /** Seeds that found a bug, in scenarios with fixed voters. The comment above a seed describes its bug. */
     @ParameterizedTest
-    @CsvSource({"3, 2+1, the guardian killed later than the takeover waits",
-            "16, 3, the same by SIGSTOP of the active node",
-            "82, 3, the same: active twice",
-            "2, 3, the controller was woken just before its time and looked in circles",
-            "15, 2+1, of three monitors the wrong one was ended and what waited for it waited for ever",
-            "27, 2+1, the same in another order",
-            "911, 2+1, a start waited for a survey and the survey, after a refresh, for the start",
-            "7, 2+1, a start was planned that did not wait for a new stop: transitions grew for ever",
-            "2535, 2+1, 'of the simulator: a cut swallowed a token, so a voter never counted'",
-            "3008513, 2+1, the log had the result of a stop after that of the next start: active, unguarded",
-            "3009040, 3, 'of the simulator: a stop begun before the faults were over lied after it'",
-            "3013231, 2+1, the same",
-            "3027834, 3, the same", "3045301, 2+1, the same",
-            "3011383, 2+1, a node that left asked for it again and again until it had applied that it did",
-            "3054376, 3, the same",
-            "912, 3, of the test: what is over was judged by another clock than the one that decides"})
-    void whatASeedOnceFoundStaysMended(long seed, String shape, String found) {
+    @CsvSource({
+            // The guardian killed later than the takeover waited, so a resource was active twice. In seed 16
+            // the active node's daemon was paused with SIGSTOP.
+            "3, 2+1", "16, 3", "82, 3",
+            // The controller was woken just before its timer was due, and looped.
+            "2, 3",
+            // The wrong one of three monitors was cancelled. The action that waited for the cancel never ran.
+            "15, 2+1", "27, 2+1",
+            // Deadlock: a start waited for the probes of leftover resources. After a refresh, those waited
+            // for the start.
+            "911, 2+1",
+            // A start was planned that did not wait for a new stop. Transitions then grew without end.
+            "7, 2+1",
+            // Simulator bug: a cut dropped a life's token, so that voter never counted.
+            "2535, 2+1",
+            // The result of a stop reached the log after that of the next start. The resource was then active
+            // without the guardian's protection.
+            "3008513, 2+1",
+            // Simulator bug: a stop that began during the faults reported falsely after they had ended.
+            "3009040, 3", "3013231, 2+1", "3027834, 3", "3045301, 2+1",
+            // A node that had left kept asking to leave until it had applied its own leave.
+            "3011383, 2+1", "3054376, 3",
+            // Test bug: expiry was judged by another clock than the DC's.
+            "912, 3"})
+    void whatASeedOnceFoundStaysMended(long seed, String shape) {
         var scenario = Scenario.withTheVotersOfTheSetUp(seed, Shape.of(shape).orElseThrow(),
                 Scenario.DRIFT_BOUND);
 
-        assertThat(Simulation.run(scenario, Trace.Reader.NOBODY).broken()).as(found).isEmpty();
+        assertThat(Simulation.run(scenario, Trace.Reader.NOBODY).broken()).as("seed %d", seed).isEmpty();
     }
 
     /** The same, for seeds of scenarios in which voters come and go and snapshots are taken. */
     @ParameterizedTest
-    @CsvSource({"33, 2+1, a node that left while it was behind the log offered its leaving with each answer",
-            "6000119, 3, a start carried on left the lost an owner: that voter could never be removed",
-            "6500208, 3, the same", "6500388, 3, the same",
-            "6500369, 3, a fourth voter was taken in while one of three was down: the log stood still"})
-    void whatASeedWithOtherVotersOnceFoundStaysMended(long seed, String shape, String found) {
+    @CsvSource({
+            // A node that left while it lagged behind the log resubmitted its leave after every answer.
+            "33, 2+1",
+            // A start that was carried over left the lost node a possible owner. That voter could never be
+            // removed.
+            "6000119, 3", "6500208, 3", "6500388, 3",
+            // A fourth voter was added while one of three was down. The leader was cut off just after it
+            // wrote the new replica list. The new voter could not vote yet, so no leader was elected and the
+            // log stalled.
+            "6500369, 3"})
+    void whatASeedWithOtherVotersOnceFoundStaysMended(long seed, String shape) {
         var result = Simulation.run(Scenario.withoutFencing(seed, Shape.of(shape).orElseThrow(),
                 Scenario.DRIFT_BOUND), Trace.Reader.NOBODY);
 
-        assertThat(result.broken()).as(found).isEmpty();
+        assertThat(result.broken()).as("seed %d", seed).isEmpty();
     }
 
     /** The same, for seeds in which something may have to be fenced. */
     @ParameterizedTest
-    @CsvSource({"40000051, 2+1, what may run on several nodes kept a lost one a voter for ever",
-            "41000536, 3, 'of the simulator: what stops was typed on a node that was about to go'",
-            "50009413, 2+1, 'of the simulator: what may run on several nodes was taken to keep a voter'",
-            "57502214, 2+1, 'an agent that could not look ended what an earlier life had: started unfenced'",
-            "57302159, 2+1, 'of the simulator: its guardian slept on when its deadline came nearer'",
-            "57113292, 3, 'of the simulator: nothing was agreed for long, but for want of a majority'",
-            "51044359, 2+1, 'of the simulator: a newcomer answered a replica under its former number'",
-            "58507521, 2+1, 'of the simulator: results came late after the faults were over, too'",
-            "58521789, 2+1, 'what an earlier life left could not be told: a start and a leaving waited'",
-            "51024252, 3, 'a probe that came late undid the failure that a monitor had told of'",
-            "982, 3, 'of the simulator: nobody vouched for a voter that left without its lease'",
-            "920018699, 2+1, 'the token of a life came within a snapshot: that voter never counted again'",
-            "101053, 2+1, 'a start of a clone was taken for a look at what an earlier life had promoted'",
-            "1780, 3, 'what something rested on was demoted though that could not be stopped'",
-            "1997, 2+1, 'the same, while its group could not be stopped elsewhere'",
-            "3441, 2+1, 'the same, while nobody knew whether it ran'",
-            "30000035, 5, 'of the simulator: a command was typed on a machine that was off, every time'"})
-    void whatASeedWithFencingOnceFoundStaysMended(long seed, String shape, String found) {
+    @CsvSource({
+            // A resource that may run on several nodes blocked the removal of a lost voter forever.
+            "40000051, 2+1",
+            // Simulator bug: a stop command was typed on a node that was about to leave.
+            "41000536, 3",
+            // Simulator bug: a resource that may run on several nodes was assumed to block a voter's removal.
+            "50009413, 2+1",
+            // A database survived its daemon. The new daemon's probe exited with 2 or 5, which counted as
+            // stopped. Another node started the database without fencing.
+            "57502214, 2+1",
+            // Simulator bug: the guardian kept sleeping when its deadline moved earlier.
+            "57302159, 2+1",
+            // Simulator bug: the log counted as idle when it only lacked a majority.
+            "57113292, 3",
+            // Simulator bug: a new voter answered a replica under its former number.
+            "51044359, 2+1",
+            // Simulator bug: results were still delayed after the faults had ended.
+            "58507521, 2+1",
+            // The guardian killed a leftover resource and its probe, so it counted as failed on that node. A
+            // failed stop elsewhere had blocked it, so nobody stopped it. The node's starts, planned restart
+            // and leave waited for 20 minutes.
+            "58521789, 2+1",
+            // A late probe result erased a failure that a monitor had reported.
+            "51024252, 3",
+            // Simulator bug: nobody confirmed a voter dead that had left without its lease.
+            "982, 3",
+            // A life's token arrived inside a snapshot, so that voter never counted again.
+            "920018699, 2+1",
+            // The start of a clone instance was mistaken for a probe of what an earlier life had promoted.
+            "101053, 2+1",
+            // A resource was demoted although its dependent could not be stopped.
+            "1780, 3",
+            // A resource was demoted although its dependent group could not be stopped elsewhere.
+            "1997, 2+1",
+            // A resource was demoted although it was unknown whether its dependent ran.
+            "3441, 2+1",
+            // Simulator bug: every retry of a command was typed on a machine that was off.
+            "30000035, 5"})
+    void whatASeedWithFencingOnceFoundStaysMended(long seed, String shape) {
         var result = Simulation.run(Scenario.withoutMigration(seed, Shape.of(shape).orElseThrow(),
                 Scenario.DRIFT_BOUND), Trace.Reader.NOBODY);
 
-        assertThat(result.broken()).as(found).isEmpty();
+        assertThat(result.broken()).as("seed %d", seed).isEmpty();
     }
 
     /** The same, for seeds with live migration and slow decisions. */
     @ParameterizedTest
-    @CsvSource({"930004637, 2+1, 'a migration target rebooted, received the service and was no owner'",
-            "930004472, 3, 'a monitor wrongly said promoted, and its next success counted as a failure'"})
-    void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape, String found) {
+    @CsvSource({
+            // The target of a live migration rebooted before its loss was noticed. The service arrived before
+            // the new daemon had joined. After the join, the log did not list that node as a possible owner.
+            "930004637, 2+1",
+            // A monitor wrongly reported promoted, and its next success counted as a failure. So two failures
+            // were counted as three.
+            "930004472, 3"})
+    void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape) {
         var result = Simulation.run(Scenario.draw(seed, Shape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),
                 Trace.Reader.NOBODY);
 
-        assertThat(result.broken()).as(found).isEmpty();
+        assertThat(result.broken()).as("seed %d", seed).isEmpty();
     }
 
     @Test

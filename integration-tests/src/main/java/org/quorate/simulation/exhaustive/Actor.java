@@ -38,7 +38,7 @@ import org.quorate.state.ActionId;
 import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 
-/** One host in the course of one event: the wiring of a daemon, as small as it can be. */
+/** Processes one event on one host, with the minimal wiring of a daemon. */
 final class Actor extends Standpoint {
 
     private final Instance instance;
@@ -173,7 +173,7 @@ final class Actor extends Standpoint {
         seams.begun(this);
     }
 
-    /** What the guardian kills is dead when the budget is over: the last tenth of it is for the killing. */
+    /** The guardian's kill takes effect at the end of the budget, whose last tenth is for killing. */
     private void timePassed() {
         renew = null;
         long killing = Timings.DEFAULT.isolationBudget().toNanos() / 10;
@@ -211,7 +211,7 @@ final class Actor extends Standpoint {
         }
     }
 
-    /** Who was heard when and how far it is does not matter here: each Renew is as good as the other. */
+    /** Normalizes each Renew, because its applied index and hearing do not matter in this search. */
     @Override
     public void send(NodeName to, Message message) {
         switch (message) {
@@ -269,7 +269,7 @@ final class Actor extends Standpoint {
         }
     }
 
-    /** Those that promote or demote take some time, and may run beside each other; all others take none. */
+    /** Promotions and demotions take time and may overlap. All other actions are instant. */
     private void begin(ActionId action, AgentCall call) {
         boolean takesTime = call.action() == AgentAction.PROMOTE || call.action() == AgentAction.DEMOTE;
         if (takesTime && !isTooLate(call)) {
@@ -283,7 +283,7 @@ final class Actor extends Standpoint {
         offer(new NodeEvent.ActionEnded(action, new AgentOutcome.Exited(code, "", ""), Duration.ZERO));
     }
 
-    /** Only the life that began it hears of its end. */
+    /** Only the life that started the agent receives its result. */
     private void ends(Ground.Agent agent, LocalEvent.Ending ending) {
         boolean isWell = ending == LocalEvent.Ending.WELL;
         ground = ground.without(agent.action());
@@ -295,13 +295,13 @@ final class Actor extends Standpoint {
         }
     }
 
-    /** A daemon that has stood still begins nothing that its guardian would have to end. */
+    /** A daemon that was paused past its guardian's deadline starts and promotes nothing. */
     private boolean isTooLate(AgentCall call) {
         return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE)
                 && new GuardUntil(ground.guard()).hasPassed(now);
     }
 
-    /** This one does at once what it says. */
+    /** Runs an instant, truthful agent. */
     private ExitCode ran(AgentCall call) {
         if (isTooLate(call)) {
             return ExitCode.ERROR;

@@ -7,11 +7,11 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
 /**
- * One entry of an agreed log, with all before it: there is one object for each sequence of entries.
+ * A log entry, linked to all entries before it. Each distinct sequence of entries has one object.
  *
- * @param number different for each
- * @param commandIndex of the newest entry up to here that is a command
- * @param state after this entry
+ * @param number a unique id
+ * @param commandIndex the index of the newest command up to here
+ * @param state the state after this entry
  */
 record Agreed(int number, @Nullable Agreed before, long index, long commandIndex, Content content,
         ClusterState state, Standings standings) {

@@ -26,10 +26,10 @@ import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
 
-/** A cluster that has come to rest, in no time: all are members and hold leases, one runs the resource. */
+/** Builds the initial state at time zero: all nodes are members with leases, and one runs the resource. */
 final class Beginning {
 
-    /** A cluster that has not come to rest after so many rounds never does. */
+    /** The limit of rounds for the cluster to settle. */
     private static final int MOST_ROUNDS = 60;
 
     private final Instance instance;
@@ -139,7 +139,7 @@ final class Beginning {
         throw new IllegalStateException("no rest after " + MOST_ROUNDS + " rounds");
     }
 
-    /** Everything that helps, once. */
+    /** Takes each kind of fault-free step once. */
     private Whole round(Whole from) {
         var whole = from;
         for (int i = 0; i < whole.hosts().size(); i++) {
@@ -184,7 +184,7 @@ final class Beginning {
                 edits);
     }
 
-    /** Rather on the first node than on the next; no agent says more. */
+    /** Prefers earlier nodes for promotion. Agents set no scores. */
     private List<ConfigurationEdit> promotable(ResourceId db) {
         var clone = new ResourceId("db-clone");
         var edits = new ArrayList<ConfigurationEdit>();

@@ -7,15 +7,15 @@ import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.exhaustive.Instance.Opening;
 import org.quorate.simulation.exhaustive.Instance.Owned;
 
-/** Searches the small instances of one size, each to its end or to its share of states. */
+/** Searches the instances of one size, each completely or up to its state limit. */
 public final class Exhaustive {
 
     private static final int LARGEST = 3;
 
     /**
-     * An instance to be searched.
+     * An instance to search.
      *
-     * @param most states after which it is broken off; takes about 150 bytes each
+     * @param most the state limit; each state takes about 150 bytes
      */
     public record Task(Instance instance, long most) {
 
@@ -27,7 +27,7 @@ public final class Exhaustive {
 
     private Exhaustive() {}
 
-    /** Exits with 0 when nowhere two machines were active, 1 when they were, 2 when it did not understand. */
+    /** Exits with 0 if no state has two owners, 1 if one has, and 2 on a usage error. */
     public static void main(String... arguments) {
         var size = arguments.length == 0 ? "1" : arguments[0];
         if (arguments.length > 1 || !size.matches("[1-" + LARGEST + "]")) {
@@ -44,7 +44,7 @@ public final class Exhaustive {
         System.exit(violated ? 1 : 0);
     }
 
-    /** The larger sizes hold the smaller ones; size 1 is searched at every build. */
+    /** Larger sizes include the smaller ones. Every build searches size 1. */
     public static List<Task> ofSize(int size) {
         var tasks = new ArrayList<>(started(size));
         tasks.addAll(promoted(size));

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Instance.Limits;
 
-/** Goes through all that can happen in an instance, the shortest first, until two machines are active. */
+/** Searches all states of an instance breadth-first, until it finds one with two owners. */
 public final class Exploration {
 
     private static final Limits NONE = new Limits(0, 0, 0, 0, 0, 1000);
@@ -42,12 +42,12 @@ public final class Exploration {
     }
 
     /**
-     * What was found.
+     * The result of a search.
      *
-     * @param story the steps to two active machines; empty when there is no way to them
-     * @param states different moments seen
-     * @param steps from one to another
-     * @param complete whether all was seen that the limits allow
+     * @param story the steps that lead to two owners; empty if none were found
+     * @param states the distinct states visited
+     * @param steps the steps taken between states
+     * @param complete whether all states within the limits were visited
      */
     public record Result(Instance instance, List<String> story, long states, long steps, long nanos,
             Completeness complete) {
@@ -75,9 +75,9 @@ public final class Exploration {
     }
 
     /**
-     * Searches all of it.
+     * Searches an instance.
      *
-     * @param most states after which it is broken off
+     * @param most the state limit
      */
     public static Result of(Instance instance, Seams seams, long most) {
         return new Exploration(instance, seams).run(most);

@@ -8,24 +8,24 @@ import org.quorate.node.NodeEffect.GuardUntil;
 import org.quorate.state.ActionId;
 
 /**
- * What is on a machine outside the daemon, and outlives it.
+ * The state of a machine that survives its daemon.
  *
- * @param agents those that promote or demote, and have not ended
- * @param guard the guardian's deadline, by the clock of the machine
- * @param guardedBy the life that it answers for
+ * @param agents the running promotions and demotions
+ * @param guard the guardian's deadline, on the machine's clock
+ * @param guardedBy the life that set the deadline
  */
 record Ground(Service service, List<Agent> agents, long guard, int guardedBy) {
 
-    /** What has become of the resource. */
+    /** The state of the resource. */
     enum Service {
         INACTIVE,
         /** It runs, and may run elsewhere too. */
         SHARED,
-        /** It runs, or is promoted, and must nowhere else. */
+        /** It has the role that must be exclusive: started or promoted. */
         OWNED
     }
 
-    /** An agent that is on its way, begun by that life of the daemon. */
+    /** A running agent, and the life of the daemon that started it. */
     record Agent(ActionId action, AgentAction does, int life) {
 
         @Override
@@ -62,14 +62,14 @@ record Ground(Service service, List<Agent> agents, long guard, int guardedBy) {
         return new Ground(service, agents, bootNanos, life);
     }
 
-    /** The guardian has killed what it knows of: that ends all but a device that is promoted. */
+    /** The state after the guardian's kill. Only a promoted device survives. */
     Ground killed(Instance.Owned what) {
         return what == Instance.Owned.PROMOTED_DEVICE && service == Service.OWNED
                 ? BARE.with(Service.OWNED)
                 : BARE;
     }
 
-    /** What an agent does that does what it says. */
+    /** The state after a successful action. */
     Ground after(AgentAction action, Instance.Owned what) {
         return switch (action) {
             case START -> with(what == Instance.Owned.STARTED ? Service.OWNED : Service.SHARED);

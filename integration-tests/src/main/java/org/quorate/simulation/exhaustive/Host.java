@@ -12,7 +12,7 @@ import org.quorate.node.NodeEffect;
 import org.quorate.node.LocalState;
 import org.quorate.state.NodeStatus;
 
-/** A machine: its daemon, what its guardian knows, what has become of the resource there. */
+/** A machine: its daemon, its guardian's deadline and the state of the resource. */
 final class Host {
 
     /** Whether the daemon runs. */
@@ -20,15 +20,15 @@ final class Host {
         UP, DOWN
     }
 
-    /** Which machine it is, and in which of its lives. */
+    /** The machine's name, and the state and life of its daemon. */
     record Being(NodeName name, Health health, int life) {}
 
     /**
-     * What was sent or is to be, and has not arrived.
+     * The messages in transit.
      *
-     * @param renew the newest, the same for every voter; gone when time passes
-     * @param asks the newest of each voter
-     * @param late answers to this node that stay on their way
+     * @param renew the newest Renew, the same for every voter; dropped when time passes
+     * @param asks the newest takeover question to each voter
+     * @param late delayed answers to this node
      * @param offers commands for the log
      */
     record Post(Message.@Nullable Renew renew, SortedMap<NodeName, Message.TakeoverAsk> asks,
@@ -37,7 +37,7 @@ final class Host {
         static final Post EMPTY = new Post(null, new TreeMap<>(), new TreeMap<>(), List.of());
     }
 
-    /** The heartbeats and the hands of one life, and when they want to be woken. */
+    /** The states of the heartbeats and of the node controller, with their wake-up times. */
     record Mind(HeartbeatState heartbeats, long heartbeatsWake, LocalState hands, long nodeWake) {
 
         static Mind none(NodeName name, NodeStatus.Kind kind, Standings known) {
@@ -55,7 +55,7 @@ final class Host {
     final Agreed applied;
     final Mind mind;
     final Post post;
-    /** Different for each host that differs in what matters; set once by {@link Hosts}. */
+    /** Identifies equivalent hosts. Set once by {@link Hosts}. */
     int number = -1;
 
     Host(Being being, Ground ground, Agreed applied, Mind mind, Post post) {
@@ -72,14 +72,14 @@ final class Host {
         return health == Health.UP;
     }
 
-    /** Whether what must have one owner is active, or promoted, here. */
+    /** Whether the resource has its exclusive role here. */
     boolean isActive() {
         return ground.service() == Ground.Service.OWNED;
     }
 
     /**
-     * All that what comes can depend on, as far as leases and takeovers go. Whom it heard when, and whom it
-     * watches, decides about silence only; here anybody may be declared lost at any time.
+     * The fields that can affect future leases and takeovers. Failure detection state is left out, because in
+     * this search any node may be declared lost at any time.
      */
     List<Object> essence() {
         if (!isUp()) {

@@ -7,16 +7,13 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.lease.Message;
 import org.quorate.simulation.Seams;
 
-/**
- * What each host does at each event. It is worked out once: the same host in the same event at the same
- * time does the same.
- */
+/** Caches each host's reaction to each event. The same host, event and time always give the same result. */
 final class Hosts {
 
     /** A message to another node. */
     record Sent(NodeName to, Message message) {}
 
-    /** @param replies what is to go out at once */
+    /** @param replies the messages to send at once */
     record Reaction(Host after, List<Sent> replies) {
 
         Reaction {

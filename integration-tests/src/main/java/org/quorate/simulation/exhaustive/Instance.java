@@ -25,7 +25,7 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
     public enum Owned {
         /** A primitive that is started. */
         STARTED,
-        /** What is promoted of a clone that runs everywhere. */
+        /** The promoted role of a clone that runs everywhere. */
         PROMOTED,
         /** The same; it stays promoted when its processes are killed. */
         PROMOTED_DEVICE
@@ -36,31 +36,31 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
         /** All are members, hold leases and have applied everything. */
         AT_REST,
         /**
-         * The daemon of the first node was killed while the resource ran. Its former membership was declared
-         * lost and a start elsewhere adopted; then it came back and joined anew, and is to look at what runs.
-         * Nobody else knows of any of this yet.
+         * The first node's daemon was killed while the resource ran. Its incarnation was declared lost, and a
+         * start elsewhere was adopted. It has rejoined and is about to probe. No other node has applied any
+         * of this yet.
          */
         GIVEN_AWAY,
-        /** What is promoted is being moved: the first node has demoted it, the second promotes it. */
+        /** The promoted role is moving: the first node has demoted, and the second is promoting. */
         MOVING,
         /**
-         * The daemon of the first node has said that it restarts, and has ended; what it has runs on. Time
-         * goes in steps as long as that needs.
+         * The first node's daemon has announced a restart and exited. Its resource keeps running. Time steps
+         * are long enough for the restart window.
          */
         RESTARTING
     }
 
     /**
-     * How much may happen.
+     * The limits that make the search finite.
      *
-     * @param times steps of time
-     * @param losses members that are declared lost
-     * @param restarts daemons that are killed, and come back with an older state
-     * @param late answers that stay on their way while time passes
-     * @param moves commands of an operator to move the resource
-     * @param entries of the log
-     * @param failures agents that promote and then say that they failed, or fail to demote
-     * @param planned restarts of a daemon that are announced, so that what its node has runs on
+     * @param times time steps
+     * @param losses members declared lost
+     * @param restarts daemons that are killed and return with an older state
+     * @param late answers that are delayed across a time step
+     * @param moves move commands of an operator
+     * @param entries log entries
+     * @param failures agents that promote but report failure, or fail to demote
+     * @param planned announced daemon restarts, during which resources keep running
      */
     public record Limits(int times, int losses, int restarts, int late, int moves, int entries,
             int failures, int planned) {
@@ -81,13 +81,13 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
     /** The takeover's wait is as long as three steps of time, to the nanosecond. */
     private static final Duration THIRD = WAIT.plusNanos(2).dividedBy(3);
     private static final Duration HALF = WAIT.plusNanos(1).dividedBy(2);
-    /** Two steps are the wait for an owner that has said that its daemon restarts. */
+    /** Two steps equal the takeover wait for an owner that has announced a restart. */
     private static final Duration HALF_OF_A_RESTART = WAIT
             .plus(Timings.withDrift(Command.NodeRestarting.WINDOW)).plusNanos(1).dividedBy(2);
-    /** Two steps are lease and budget by true time: over for a fast clock, and not yet for a slow one. */
+    /** Two steps equal L + B in true time. A fast clock has then passed L + B, and a slow one has not. */
     private static final Duration HALF_WITHOUT_MARGIN = Timings.DEFAULT.lease()
             .plus(Timings.DEFAULT.isolationBudget()).dividedBy(2);
-    /** Two steps are the takeover's wait by a fast clock. */
+    /** Two steps equal the takeover wait on a fast clock. */
     private static final Duration HALF_BY_FAST_CLOCK = WAIT.multipliedBy(100).dividedBy(101).plusNanos(20)
             .dividedBy(2);
 
@@ -130,7 +130,7 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
                 limits);
     }
 
-    /** The same; a takeover comes as soon as it may. */
+    /** Like {@link #drifting}, with the takeover at the earliest allowed time. */
     public static Instance driftingToTheEdge(Limits limits) {
         return new Instance("3 voters, clocks drift, to the edge", THREE, DRIFTING, HALF_BY_FAST_CLOCK,
                 Owned.STARTED,
@@ -165,7 +165,7 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
         return Objects.requireNonNull(machines.get(node));
     }
 
-    /** What a node's clock shows after so many steps of time. */
+    /** A node's clock after this many time steps. */
     long boot(NodeName node, int time) {
         long world = time * quantum.toNanos();
         return MILLION * MILLION * 1000 + world + world / MILLION * ppm.getOrDefault(node, 0L);

@@ -14,12 +14,12 @@ import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.MembershipFacts;
 
-/** All logs that can come about; the log itself is taken to be right, each entry is applied once. */
+/** The tree of all reachable logs. The log is assumed to be correct, and each entry is applied once. */
 final class Journal {
 
     private record Follower(Agreed before, Content content) {}
 
-    /** @param entry missing where the entry would change nothing: then it is left out */
+    /** @param entry empty if the entry would change nothing and is therefore omitted */
     record Appended(Optional<Agreed> entry, Outcome outcome) {}
 
     private final Seams seams;

@@ -7,12 +7,12 @@ import org.quorate.state.Outcome;
 /** What can happen to one host. */
 sealed interface LocalEvent {
 
-    /** It looks at its clock. */
+    /** The host checks its timers. */
     record Look() implements LocalEvent {}
 
     record Receive(NodeName from, Message message) implements LocalEvent {}
 
-    /** An answer to it stays on its way. */
+    /** An answer to the host is delayed. */
     record Delay(NodeName voter, Message.Answer answer) implements LocalEvent {}
 
     /** The delayed answer arrives. */
@@ -24,22 +24,22 @@ sealed interface LocalEvent {
     /** The log has answered one of its offers. */
     record Answered(int offer, Outcome outcome) implements LocalEvent {}
 
-    /** The daemon is killed, if it lives, and begins anew with an older state. */
+    /** The daemon is killed, if it runs, and restarts with an older state. */
     record Restart(Agreed from) implements LocalEvent {}
 
-    /** An administrator wants its daemon started anew, and what it has to run on. */
+    /** An administrator requests a daemon restart that leaves resources running. */
     record RestartAsked() implements LocalEvent {}
 
-    /** One of the agents that are on their way here ends. */
+    /** One of the host's running agents ends. */
     record AgentEnds(Ground.Agent agent, Ending ending) implements LocalEvent {}
 
-    /** What an agent has done, and says. */
+    /** The outcome of an agent. */
     enum Ending {
         WELL,
-        /** It says that it failed: a promotion has come about all the same, a demotion has not. */
+        /** It reports failure. A promotion has happened anyway; a demotion has not. */
         BADLY
     }
 
-    /** A step of time has passed; the guardian has done its duty. */
+    /** One time step has passed, and the guardian has enforced its deadline. */
     record TimePassed() implements LocalEvent {}
 }

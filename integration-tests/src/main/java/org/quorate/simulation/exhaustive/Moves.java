@@ -21,13 +21,13 @@ import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Work;
 
-/** What can happen next. What is not delivered is lost; who does nothing stands still. */
+/** Generates the possible next steps. An undelivered message is lost; a host that takes no step is paused. */
 final class Moves {
 
     static final Instant AT = Instant.parse("2026-01-01T12:00:00Z");
     private static final ResourceId DB = new ResourceId("db");
 
-    /** A step, in words, and where it leads to. */
+    /** A step's description and the resulting state. */
     record Next(Supplier<String> what, Whole whole) {}
 
     private final Instance instance;
@@ -39,7 +39,7 @@ final class Moves {
     private final Agreed base;
     private final Map<Agreed, Optional<Command>> decisions = new HashMap<>();
 
-    /** @param base what every daemon finds on its disk, and begins from */
+    /** @param base the log that every daemon finds on its disk at a restart */
     Moves(Instance instance, Seams seams, Hosts hosts, Journal journal, Agreed base) {
         this.instance = instance;
         this.limits = instance.limits();
@@ -50,7 +50,7 @@ final class Moves {
         this.base = base;
     }
 
-    /** All of them, always in the same order. */
+    /** All possible steps, always in the same order. */
     List<Next> of(Whole whole) {
         var found = new ArrayList<Next>();
         if (whole.time() < limits.times()) {
@@ -73,8 +73,8 @@ final class Moves {
     }
 
     /**
-     * Who runs nothing and knows of nothing to start need not ask for a lease before that changes. Who runs
-     * an instance that is not promoted has to hold one by the time at which it is to be.
+     * A host needs no lease while it runs nothing and has nothing to start. A host with an unpromoted
+     * instance needs one by the time of its promotion.
      */
     private boolean mayUseALease(Host host, int time) {
         return host.isActive() || isConcerned(host.applied, host.name)
@@ -105,7 +105,7 @@ final class Moves {
         }
     }
 
-    /** Between a host, which looks at its clock first, and a voter. */
+    /** Adds the exchanges between a host and a voter. The host checks its timers first. */
     void talk(Whole whole, Host host, Host voter, List<Next> found) {
         if (voter == host) {
             return;
@@ -135,13 +135,13 @@ final class Moves {
         }
     }
 
-    /** Where it makes a difference to stand. */
+    /** Whether stopping the catch-up at this entry can make a difference. */
     private static boolean isTurningPoint(Agreed entry) {
         return !(entry.content() instanceof Agreed.Ordered(var command))
                 || !(command instanceof Command.ActionResult || command instanceof Command.ActionResults);
     }
 
-    /** A voter that does not count does not ask to join, as the daemon's admission has it. */
+    /** A voter that does not count yet does not ask to join, as in the daemon's {@code JoinGate}. */
     void offers(Whole whole, Host host, List<Next> found) {
         if (isFull(whole)) {
             return;
@@ -178,7 +178,7 @@ final class Moves {
         return whole.newest().index() - base.index() >= limits.entries();
     }
 
-    /** What is on its way there ends, whether or not its daemon lives. */
+    /** Ends running agents, whether or not their daemon is alive. */
     void agents(Whole whole, Host host, List<Next> found) {
         for (var agent : host.ground.agents()) {
             var well = hosts.react(host, whole.time(), new LocalEvent.AgentEnds(agent, Ending.WELL)).after();

@@ -8,10 +8,10 @@ import org.quorate.simulation.Site;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
-/** Which life of which node this is, what time it is there, and what it has applied. */
+/** A node's name, life, local time and applied state. */
 abstract class Standpoint implements Site {
 
-    /** Commands differ by what they say, not by when: the scheduler is not to see time pass. */
+    /** A fixed wall time, so that equal commands stay equal and the scheduler sees no time pass. */
     static final Instant WALL = Instant.parse("2026-01-01T12:00:00Z");
 
     final NodeName name;
@@ -63,6 +63,6 @@ abstract class Standpoint implements Site {
 
     @Override
     public void propose(Command command) {
-        throw new IllegalStateException("a temptation is what is proposed here");
+        throw new IllegalStateException("the exhaustive search takes proposals only from Seams.extraProposals");
     }
 }

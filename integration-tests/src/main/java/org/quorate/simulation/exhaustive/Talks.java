@@ -9,7 +9,7 @@ import org.quorate.membership.Standing;
 import org.quorate.membership.lease.Message;
 import org.quorate.simulation.exhaustive.Hosts.Sent;
 
-/** What can pass between a host and a voter at one time; worked out once for each two. */
+/** The possible exchanges between a host and a voter at one time, cached for each pair. */
 final class Talks {
 
     private record Meeting(int asker, int voter, int time) {}
@@ -19,7 +19,7 @@ final class Talks {
         AT_ONCE, LATE
     }
 
-    /** Both as they are afterwards. */
+    /** An exchange, with both hosts after it. */
     record Talk(Supplier<String> what, Host asker, Host voter, Arrival arrival) {}
 
     private final Hosts hosts;
@@ -29,7 +29,7 @@ final class Talks {
         this.hosts = hosts;
     }
 
-    /** The host looks at its clock first; the voter answers at once. */
+    /** The host checks its timers first. The voter answers at once. */
     List<Talk> of(Host host, Host voter, int time) {
         var meeting = new Meeting(host.number, voter.number, time);
         var talks = known.get(meeting);
@@ -59,7 +59,7 @@ final class Talks {
         return List.copyOf(found);
     }
 
-    /** Another answer than "member" extends nothing, and is lost. */
+    /** Drops answers other than "member", which extend no lease. */
     private void renewal(Host asker, Host voter, int time, Message.Renew renew, List<Talk> found) {
         var asked = hosts.react(voter, time, new LocalEvent.Receive(asker.name, renew));
         for (var sent : asked.replies()) {

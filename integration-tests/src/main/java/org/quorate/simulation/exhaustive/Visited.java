@@ -3,8 +3,7 @@ package org.quorate.simulation.exhaustive;
 import java.util.Arrays;
 
 /**
- * The moments that have been seen, exactly, in the order in which they were first seen, and from which one of
- * them each was reached by which step.
+ * The exact set of visited states, in order of discovery, each with its parent and the step that reached it.
  */
 final class Visited {
 
@@ -35,7 +34,7 @@ final class Visited {
         return step[number];
     }
 
-    /** Its number, or -1 when it was seen before. */
+    /** Adds a state and returns its number, or -1 if it was already visited. */
     int add(Whole whole, int parent, int ordinal) {
         long a = 0;
         for (var host : whole.hosts()) {

@@ -5,15 +5,15 @@ import java.util.List;
 import org.quorate.membership.NodeName;
 
 /**
- * The cluster at one moment.
+ * The state of the whole cluster.
  *
- * @param time steps of time since the beginning
- * @param newest of the agreed log
- * @param hosts in the order of their names
+ * @param time the time steps since the start
+ * @param newest the last entry of the agreed log
+ * @param hosts sorted by name
  */
 record Whole(int time, Agreed newest, List<Host> hosts, Spent spent) {
 
-    /** What has happened of that which may happen so often only. */
+    /** How many of the limited events have happened. */
     record Spent(int losses, int restarts, int late, int moves, int failures, int planned) {
 
         static final Spent NOTHING = new Spent(0, 0, 0, 0, 0, 0);
@@ -72,7 +72,7 @@ record Whole(int time, Agreed newest, List<Host> hosts, Spent spent) {
         return new Whole(time + 1, newest, then, spent);
     }
 
-    /** On how many machines that is active, or promoted, which must be on one at most. */
+    /** The number of machines on which the resource has its exclusive role. */
     long active() {
         return hosts.stream().filter(Host::isActive).count();
     }

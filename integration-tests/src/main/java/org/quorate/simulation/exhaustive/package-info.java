@@ -1,6 +1,7 @@
 /**
- * Every order of steps of small clusters, as far as given limits: the product's lease, hands, scheduler and
- * state under an agreed log that is right, with time in a few large steps.
+ * Searches every order of steps in small clusters, within given limits. It runs the product's lease rules,
+ * node controller, scheduler and state. The log is assumed to be correct, and time advances in a few large
+ * steps.
  *
  * <p>Kind: pure, but for the command line.
  */
