@@ -24,13 +24,9 @@ import org.quorate.simulation.Trouble.Moment;
 import org.quorate.state.ActionId;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Kind;
-import org.quorate.state.Outcome;
 import org.quorate.state.Owners;
 import org.quorate.state.MembershipFacts;
-import org.quorate.state.VoterChange;
-import org.quorate.state.Work;
 
 /** A whole simulated cluster and its environment. */
 final class World {
@@ -62,6 +58,7 @@ final class World {
     private final SortedMap<NodeName, Machine> machines = new TreeMap<>();
     private final SortedSet<NodeName> voters;
     private final Operator operator = new Operator(this);
+    private final CommitObserver observer = new CommitObserver(this);
     private final TroubleMaker troubleMaker;
     private final List<Invariant> invariants;
     private final List<Invariant> alwaysLooking;
@@ -304,68 +301,12 @@ final class World {
             }
             trace.add(machine, () -> index + " " + Words.of(ordered.command()) + " -> " + applied.outcome());
             invariants.forEach(invariant -> invariant.agreed(this, agreed));
-            moments(ordered.command(), applied);
+            observer.committed(ordered.command(), applied);
         } else {
             invariants.forEach(invariant -> invariant.applied(machine, known.agreed(), applied.state()));
             return known.applied();
         }
         return applied;
-    }
-
-    private void moments(Command command, Applied applied) {
-        switch (command) {
-            case Command.AdoptTransition(var transition, var _) when applied.state().progress().transition()
-                    .id() == transition.id() ->
-                transition.actions().forEach(action -> {
-                    if (action.work() instanceof Work.Run run) {
-                        adopted(run);
-                    }
-                });
-            case Command.ActionResult result -> noteFencing(result, applied);
-            case Command.ConfirmDead _ -> note(Happening.CONFIRMED_DEAD, applied);
-            case Command.NodeLeft _ -> note(Happening.NODE_LEFT, applied);
-            case Command.VotersSettled _ -> note(Happening.VOTERS_SETTLED, applied);
-            case Command.ChangeVoters change when change.change() instanceof VoterChange.Remove ->
-                note(Happening.VOTER_REMOVED, applied);
-            case Command.NodeLost lost -> {
-                note(Happening.NODE_LOST, applied);
-                troubleMaker.moment(Moment.DECLARED_LOST, machine(lost.node()));
-            }
-            case Command.NodeJoined joined -> troubleMaker.moment(Moment.JOINED, machine(joined.node()));
-            case Command.VoterAdmitted _ -> {
-                note(Happening.VOTER_ADMITTED, applied);
-                troubleMaker.momentOfTheActive(Moment.VOTERS_CHANGED);
-            }
-            default -> {
-            }
-        }
-    }
-
-    private void adopted(Work.Run run) {
-        boolean isPromotable = claim(run.resource()) == Claim.PROMOTE;
-        if (run.task() == Work.Task.PROMOTE || (run.task() == Work.Task.START && !isPromotable)) {
-            troubleMaker.moment(Moment.START_ADOPTED, machine(run.node()));
-        } else if (run.task() == Work.Task.DEMOTE || (run.task() == Work.Task.STOP && !isPromotable)) {
-            troubleMaker.moment(Moment.STOP_ADOPTED, machine(run.node()));
-        }
-    }
-
-    private void note(Happening what, Applied applied) {
-        if (applied.outcome() instanceof Outcome.Accepted) {
-            happened(what);
-        }
-    }
-
-    private void noteFencing(Command.ActionResult result, Applied applied) {
-        var known = applied.state().progress().transition().action(result.action());
-        if (known.isEmpty() || !(known.get().work() instanceof Work.Fence fence)) {
-            return;
-        }
-        var target = applied.state().nodes().get(fence.target());
-        boolean isOfPresentLife = target != null && target.incarnation().equals(fence.incarnation());
-        note(result.result().exit() != 0
-                ? Happening.FENCING_FAILED
-                : isOfPresentLife ? Happening.FENCED : Happening.FENCED_OF_AN_EARLIER_LIFE, applied);
     }
 
     void begins(Machine machine, ActionId action, AgentCall call) {
