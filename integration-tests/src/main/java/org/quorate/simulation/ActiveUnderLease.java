@@ -15,12 +15,12 @@ final class ActiveUnderLease implements Invariant {
             if (machine.services().owned().isEmpty()) {
                 continue;
             }
-            if (world.agenda().now() <= machine.tenure().until()) {
+            if (world.agenda().now() <= machine.longestLease().until()) {
                 continue;
             }
-            long end = machine.tenure().until() == Long.MIN_VALUE
+            long end = machine.longestLease().until() == Long.MIN_VALUE
                     ? Long.MIN_VALUE
-                    : machine.tenure().until() + grace(world).toNanos();
+                    : machine.longestLease().until() + grace(world).toNanos();
             if (world.agenda().now() > end) {
                 machine.services().owned().forEach((resource, truth) -> require(
                         truth != Truth.HONEST

@@ -8,7 +8,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.simulation.Manner.Conduct;
+import org.quorate.simulation.AgentBehaviour.Conduct;
 import org.quorate.state.Boot;
 
 /** One run of an agent: a process of its machine, which may outlive the daemon that began it. */
@@ -35,7 +35,7 @@ final class AgentRun {
     private AgentRun(Machine machine, AgentCall call, Purpose purpose, Consumer<AgentOutcome> then) {
         this.machine = machine;
         this.call = call;
-        this.conduct = machine.manner().next(call.action());
+        this.conduct = machine.behaviour().next(call.action());
         this.begun = machine.world().agenda().now();
         this.purpose = purpose;
         this.then = then;

@@ -34,8 +34,8 @@ final class Daemon implements LogPeer.Surroundings, Site {
     private final Life life;
     private final LogPeer log;
     private final Submitter submitter;
-    private final Heart heart;
-    private final Brain brain;
+    private final SimulatedHeartbeats heartbeats;
+    private final EventLoops loops;
     private final SimulatedEffects performer;
     private final VoterKeeper keeper = new VoterKeeper(this);
     private ClusterState state = ClusterState.EMPTY;
@@ -51,7 +51,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
         var world = machine.world();
         log = new LogPeer(machine, world, life, this);
         submitter = new Submitter(life, world.agenda(), log::leader, this::send);
-        heart = new Heart(this, new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::told);
+        heartbeats = new SimulatedHeartbeats(this, new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::told);
         performer = new SimulatedEffects(this);
         var traits = new NodeStatus.Traits(machine.kind(), world.power().isGuarded(machine.name())
                 ? NodeStatus.Isolation.GUARDIAN
@@ -59,7 +59,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
         var leftover = machine.guardian().deadline() == GuardUntil.NOTHING
                 ? Leftover.NOTHING
                 : Leftover.GUARDED_RESOURCES;
-        brain = new Brain(this,
+        loops = new EventLoops(this,
                 LocalState.initial(new LocalState.Self(machine.name(), machine.name() + "-" + life.number(),
                         traits, leftover, machine.guardian().deadline())),
                 DcState.initial(machine.name()), performer);
@@ -69,7 +69,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
         log.begin();
         wired = true;
         changed();
-        heart.post(new HeartbeatEvent.LogApplied(commandIndex, log.applied()));
+        heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, log.applied()));
         offerToken();
         machine.world().seams().begun(this);
     }
@@ -110,12 +110,12 @@ final class Daemon implements LogPeer.Surroundings, Site {
 
     @Override
     public void post(HeartbeatEvent event) {
-        heart.post(event);
+        heartbeats.post(event);
     }
 
     @Override
     public void offer(NodeEvent event) {
-        brain.offer(event);
+        loops.offer(event);
     }
 
     @Override
@@ -125,7 +125,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
 
     @Override
     public void send(NodeName to, Message message) {
-        heart.send(to, message);
+        heartbeats.send(to, message);
     }
 
     @Override
@@ -151,12 +151,12 @@ final class Daemon implements LogPeer.Surroundings, Site {
         return log;
     }
 
-    Heart heart() {
-        return heart;
+    SimulatedHeartbeats heartbeats() {
+        return heartbeats;
     }
 
-    Brain brain() {
-        return brain;
+    EventLoops loops() {
+        return loops;
     }
 
     @Override
@@ -169,7 +169,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
         submitter.offer(call, new Entry.Token(call), TOKEN_LIMIT, answer -> {
             if (answer instanceof Answer.Agreed(var outcome)
                     && outcome instanceof Outcome.Accepted(var index)) {
-                heart.post(new HeartbeatEvent.TokenAgreed(index));
+                heartbeats.post(new HeartbeatEvent.TokenAgreed(index));
             } else {
                 offerToken();
             }
@@ -229,7 +229,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
 
     @Override
     public boolean hasContact() {
-        return heart.hasContact();
+        return heartbeats.hasContact();
     }
 
     @Override
@@ -248,17 +248,17 @@ final class Daemon implements LogPeer.Surroundings, Site {
     public void applied(long index, Content content) {
         if (content instanceof Entry.Token(var call) && call.by().equals(machine.name())
                 && call.life() == life.number()) {
-            heart.post(new HeartbeatEvent.TokenAgreed(index));
+            heartbeats.post(new HeartbeatEvent.TokenAgreed(index));
         }
         if (wired) {
-            heart.post(new HeartbeatEvent.LogApplied(commandIndex, index));
+            heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, index));
         }
     }
 
     @Override
     public void leadershipMoved() {
         if (wired) {
-            life.in(0, heart::look);
+            life.in(0, heartbeats::look);
             life.in(0, keeper::look);
         }
     }
@@ -269,15 +269,15 @@ final class Daemon implements LogPeer.Surroundings, Site {
         commandIndex = snapshot.position().index();
         if (wired) {
             changed();
-            heart.post(new HeartbeatEvent.LogApplied(commandIndex, log.applied()));
+            heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, log.applied()));
         }
     }
 
     private void changed() {
-        heart.post(new HeartbeatEvent.StandingsApplied(standings()));
-        heart.post(new HeartbeatEvent.Watch(machine.world().members(state)));
+        heartbeats.post(new HeartbeatEvent.StandingsApplied(standings()));
+        heartbeats.post(new HeartbeatEvent.Watch(machine.world().members(state)));
         machine.exempt(state.configuration());
-        brain.stateChanged();
+        loops.stateChanged();
         keeper.look();
     }
 
@@ -285,23 +285,23 @@ final class Daemon implements LogPeer.Surroundings, Site {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
                 machine.leaseTold(until);
-                brain.offer(new NodeEvent.LeaseHeld(mine, until, lease));
+                loops.offer(new NodeEvent.LeaseHeld(mine, until, lease));
             }
             case MembershipEvent.LeaseEnded(var mine, var why) -> {
                 machine.world().happened(Happening.LEASE_ENDED);
                 machine.world().trace().add(machine, () -> "lease of " + mine + " ended: " + why);
-                brain.offer(new NodeEvent.LeaseEnded(mine, why));
+                loops.offer(new NodeEvent.LeaseEnded(mine, why));
             }
-            case MembershipEvent.DeclaredLost(var mine) -> brain.offer(new NodeEvent.DeclaredLost(mine));
+            case MembershipEvent.DeclaredLost(var mine) -> loops.offer(new NodeEvent.DeclaredLost(mine));
             case MembershipEvent.LeadershipChanged(var leadership) -> {
                 machine.world().happened(Happening.LEADER_CHANGED);
                 machine.world().trace().add(machine, leadership::toString);
-                brain.offer(new DcEvent.LeadershipChanged(leadership));
+                loops.offer(new DcEvent.LeadershipChanged(leadership));
             }
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
-                brain.offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + silentFor));
+                loops.offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + silentFor));
             case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stood) ->
-                brain.offer(new DcEvent.NodeSilent(node, incarnation, "its log stands at " + index + " for "
+                loops.offer(new DcEvent.NodeSilent(node, incarnation, "its log stands at " + index + " for "
                         + stood.toMillis() + " ms"));
             case MembershipEvent.TakeoverCleared(var question) -> performer.takeoverCleared(question);
             case MembershipEvent.ContactLost _,MembershipEvent.Notice _ ->
@@ -312,8 +312,8 @@ final class Daemon implements LogPeer.Surroundings, Site {
 
     /** The log cannot be written: what runs here is given up, then the daemon ends. */
     void logFailed() {
-        brain.offer(new NodeEvent.LeaveAsked());
-        brain.offer(new NodeEvent.LeaseEnded(brain.hands().mine(), "the log cannot be written"));
+        loops.offer(new NodeEvent.LeaveAsked());
+        loops.offer(new NodeEvent.LeaseEnded(loops.local().mine(), "the log cannot be written"));
         life.in(5_000_000_000L, () -> machine.exit("the log failed"));
     }
 }

@@ -20,12 +20,12 @@ final class EverythingRuns implements Invariant {
                 continue;
             }
             var living = machine.daemon();
-            require(living != null && living.brain().hands().phase() instanceof Phase.In,
+            require(living != null && living.loops().local().phase() instanceof Phase.In,
                     () -> machine + " is not a member: "
-                            + (living == null ? "its daemon does not run" : living.brain().hands().phase()));
+                            + (living == null ? "its daemon does not run" : living.loops().local().phase()));
         }
         var state = world.newest();
-        require(world.voterDesk().isIdle() && state.voters().haveSettled(),
+        require(world.voterAdmin().isIdle() && state.voters().haveSettled(),
                 () -> "a change of voters has not finished: " + state.voters());
         for (var primitive : state.configuration().instances()) {
             if (primitive.isFenceDevice() || primitive.id().isInstance()) {

@@ -25,9 +25,9 @@ final class Machine {
     private final LocalClock clock;
     private final Disk disk;
     private final Services services;
-    private final Manner manner;
+    private final AgentBehaviour behaviour;
     private final Guardian guardian;
-    private final Tenure tenure = new Tenure();
+    private final LongestLease longestLease = new LongestLease();
     private Set<ResourceId> exempt = new TreeSet<>();
     private Configuration exemptBy = Configuration.EMPTY;
     private @Nullable Daemon daemon;
@@ -46,7 +46,7 @@ final class Machine {
         this.clock = clock;
         this.disk = new Disk(world.peersAtSetUp());
         this.services = new Services(world::claim);
-        this.manner = new Manner(dice, world.happenings());
+        this.behaviour = new AgentBehaviour(dice, world.happenings());
         this.guardian = new Guardian(this);
     }
 
@@ -74,16 +74,16 @@ final class Machine {
         return services;
     }
 
-    Manner manner() {
-        return manner;
+    AgentBehaviour behaviour() {
+        return behaviour;
     }
 
     Guardian guardian() {
         return guardian;
     }
 
-    Tenure tenure() {
-        return tenure;
+    LongestLease longestLease() {
+        return longestLease;
     }
 
     @Nullable
@@ -190,7 +190,7 @@ final class Machine {
         killDaemon();
         services.clear();
         guardian.forget();
-        tenure.forget();
+        longestLease.forget();
         world.off(this);
     }
 
@@ -248,15 +248,15 @@ final class Machine {
             return;
         }
         world.trace().add(this, () -> "daemon goes on");
-        living.heart().afterStop(clock.boot() - stoppedAt);
+        living.heartbeats().afterStop(clock.boot() - stoppedAt);
         living.life().goOn();
     }
 
-    void receive(Heart.Datagram datagram) {
+    void receive(SimulatedHeartbeats.Datagram datagram) {
         var living = daemon;
         if (living != null) {
             long now = world.agenda().now();
-            living.life().run(() -> living.heart().receive(datagram, now));
+            living.life().run(() -> living.heartbeats().receive(datagram, now));
         }
     }
 
@@ -281,15 +281,15 @@ final class Machine {
         exemptBy = configuration;
     }
 
-    /** Records the reported end of the lease in {@link Tenure}. */
+    /** Records the reported end of the lease in {@link LongestLease}. */
     void leaseTold(long untilBoot) {
-        tenure.told(clock.worldAt(untilBoot));
+        longestLease.told(clock.worldAt(untilBoot));
     }
 
     /** Kills the resource's processes and removes its addresses. An unkillable resource survives this. */
     void kill(ResourceId resource) {
         services.runs().stream().filter(run -> run.resource().equals(resource)).forEach(AgentRun::kill);
-        if (services.isActive(resource) && !world.power().clings(resource)) {
+        if (services.isActive(resource) && !world.power().isUnkillable(resource)) {
             world.trace().add(this, () -> "killed " + resource);
             world.happened(Happening.SERVICE_DIED);
             services.die(resource);

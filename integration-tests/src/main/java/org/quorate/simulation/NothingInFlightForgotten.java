@@ -20,7 +20,7 @@ final class NothingInFlightForgotten implements Invariant {
         var living = machine.daemon();
         if (living != null && call.action() != AgentAction.MONITOR
                 && call.action() != AgentAction.NOTIFY) {
-            begun.put(action, new Begun(machine, living.brain().hands().mine()));
+            begun.put(action, new Begun(machine, living.loops().local().mine()));
         }
     }
 
@@ -48,6 +48,6 @@ final class NothingInFlightForgotten implements Invariant {
 
     private static boolean hasEnded(ActionId action, Begun by) {
         var living = by.machine().daemon();
-        return living == null || !living.brain().hands().actions().begun().contains(action);
+        return living == null || !living.loops().local().actions().begun().contains(action);
     }
 }

@@ -54,7 +54,7 @@ final class OrderHolds implements Invariant {
             boolean isOfPromotion) {
         boolean holds = machine.world().machines().stream().filter(m -> !together || m == machine)
                 .anyMatch(m -> (isOfPromotion ? m.services().isPromoted(first) : m.services().isActive(first))
-                        || m.services().hasDied(first) || m.manner().hasLied());
+                        || m.services().hasDied(first) || m.behaviour().hasLied());
         require(holds, () -> then + " is started on " + machine + " though " + first
                 + (isOfPromotion ? " is not promoted " : " does not run ")
                 + (together ? "there" : "anywhere"));
@@ -62,7 +62,7 @@ final class OrderHolds implements Invariant {
 
     private void requireGone(Machine machine, ResourceId first, List<ResourceId> thens) {
         for (var then : thens) {
-            require(machine.services().active().get(then) != Truth.HONEST || machine.manner().hasLied(),
+            require(machine.services().active().get(then) != Truth.HONEST || machine.behaviour().hasLied(),
                     () -> first + " is stopped, or demoted, on " + machine + " though " + then
                             + " still runs there");
         }

@@ -28,11 +28,11 @@ final class Plots {
         LEFT_BEHIND_BY_TWO_LISTS, CUT_OFF_WITH_THE_OLD_LIST, TIMES_SHORTENED, FENCED_LATE;
 
         /** The fencing set-up that it needs. */
-        Power power() {
+        FencingSetup power() {
             return this == FENCED_LATE
-                    ? new Power(List.of(PowerDraw.FIRST_DEVICE), new TreeSet<>(),
+                    ? new FencingSetup(List.of(FencingDraw.FIRST_DEVICE), new TreeSet<>(),
                             new TreeSet<>(List.of(new ResourceId("db"))))
-                    : Power.NONE;
+                    : FencingSetup.NONE;
         }
     }
 
@@ -208,12 +208,12 @@ final class Plots {
         long again = at + dice.millis(3600, 4400);
         return List.of(new Trouble.Operation(at, Operator.Act.STANDBY, SECOND),
                 new Trouble.Operation(at, Operator.Act.STANDBY, new NodeName("n3")),
-                new Trouble.BadSwitch(at, 2_500_000_000L, PowerDraw.FIRST_DEVICE,
+                new Trouble.BadSwitch(at, 2_500_000_000L, FencingDraw.FIRST_DEVICE,
                         PowerSwitch.Fault.ANSWERS_LATE),
                 strike(at + 700_000_000, dice.millis(800, 1200), Target.ACTIVE, Reaction.CUT),
                 new Trouble.Operation(again, Operator.Act.ONLINE, SECOND),
                 strike(again - 20_000_000, 4_000_000_000L, Target.ACTIVE, Reaction.HANGING_AGENTS),
-                new Trouble.BadSwitch(again - 10_000_000, 4_000_000_000L, PowerDraw.FIRST_DEVICE,
+                new Trouble.BadSwitch(again - 10_000_000, 4_000_000_000L, FencingDraw.FIRST_DEVICE,
                         PowerSwitch.Fault.REQUEST_LOST),
                 strike(again, 4_000_000_000L, Target.ACTIVE, Reaction.CUT));
     }

@@ -37,7 +37,7 @@ final class PromotionScores {
             return;
         }
         daemon.submit(new Command.SetAttributes("score-" + daemon.name() + daemon.lifeNumber() + "-" + ++keys,
-                daemon.name(), daemon.brain().hands().mine(), new TreeMap<>(Map.of(name, runs ? "10" : "")),
+                daemon.name(), daemon.loops().local().mine(), new TreeMap<>(Map.of(name, runs ? "10" : "")),
                 Duration.ZERO, daemon.wall()), LIMIT, _ -> {});
     }
 }

@@ -59,10 +59,10 @@ final class Recovery {
                 machine.boot();
                 world.agenda().in(200_000_000L, machine::startDaemon);
             } else {
-                world.voterDesk().replace(machine.name(), 0);
+                world.voterAdmin().replace(machine.name(), 0);
             }
         }
-        world.voterDesk().hurry();
+        world.voterAdmin().hurry();
         world.agenda().in(2 * LOOK_EVERY, this::look);
     }
 
@@ -106,7 +106,7 @@ final class Recovery {
 
     private static boolean isIn(Machine machine) {
         var living = machine.daemon();
-        return living != null && living.brain().hands().phase() instanceof Phase.In(var _, var intent)
+        return living != null && living.loops().local().phase() instanceof Phase.In(var _, var intent)
                 && intent == Intent.STAY;
     }
 }

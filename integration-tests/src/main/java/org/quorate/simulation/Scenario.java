@@ -19,7 +19,7 @@ import org.quorate.model.ConfigurationEdit;
  * @param power the fencing set-up
  */
 record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, Duration chaos, Duration rest,
-        List<Trouble> troubles, Power power) {
+        List<Trouble> troubles, FencingSetup power) {
 
     /** Clocks drift by at most 1 %, the bound that the takeover margin is designed for. */
     static final long DRIFT_BOUND = 10_000;
@@ -68,7 +68,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
         var promoting = dice.chance(PROMOTABLES_PERCENT)
                 ? scenario.with(dice.pick(Cib.PROMOTABLES))
                 : scenario;
-        return new PowerDraw(Dice.of(~seed * 37 + shape.machines().size()), promoting).draw();
+        return new FencingDraw(Dice.of(~seed * 37 + shape.machines().size()), promoting).draw();
     }
 
     /** As {@link #draw}, but nothing needs fencing, and nothing is promoted. */
@@ -90,7 +90,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
         var chaos = Duration.ofSeconds(dice.between(4, 14));
         var troubles = new TroubleDraw(dice.split(), shape, Duration.ofSeconds(3), chaos).draw();
         return new Scenario(dice.seed(), shape, cib, ppm, chaos, Duration.ofSeconds(20), troubles,
-                Power.NONE);
+                FencingSetup.NONE);
     }
 
     /** Machines that are not there from the start: those that a trouble adds. */
@@ -118,7 +118,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
         return new Scenario(seed, shape, other, ppm, chaos, rest, troubles, power);
     }
 
-    Scenario with(Power other) {
+    Scenario with(FencingSetup other) {
         return new Scenario(seed, shape, cib, ppm, chaos, rest, troubles, other);
     }
 

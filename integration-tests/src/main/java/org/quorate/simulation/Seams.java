@@ -77,7 +77,7 @@ public class Seams {
     }
 
     /** Extra commands that a DC might propose, for the exhaustive search, which has no DC. */
-    public List<Command> temptations(ClusterState newest) {
+    public List<Command> extraProposals(ClusterState newest) {
         return List.of();
     }
 

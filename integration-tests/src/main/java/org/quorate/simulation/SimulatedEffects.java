@@ -40,7 +40,7 @@ final class SimulatedEffects {
 
     void propose(long number, Command command) {
         daemon.submit(machine.world().seams().proposed(daemon, command), limit(command),
-                answer -> daemon.brain().offer(new DcEvent.ProposalEnded(number,
+                answer -> daemon.loops().offer(new DcEvent.ProposalEnded(number,
                         answer instanceof Answer.Agreed agreed
                                 && !(agreed.outcome() instanceof Outcome.Refused)
                                         ? DcEvent.Answer.TOOK_EFFECT
@@ -50,7 +50,7 @@ final class SimulatedEffects {
     void perform(NodeEffect effect) {
         switch (effect) {
             case NodeEffect.RunAction(var action, var call) when stoodStill(call) ->
-                daemon.brain().offer(new NodeEvent.ActionEnded(action,
+                daemon.loops().offer(new NodeEvent.ActionEnded(action,
                         new AgentOutcome.CouldNotRun("stood still"), Duration.ZERO));
             case NodeEffect.RunAction(var action, var call) -> {
                 machine.world().begins(machine, action, call);
@@ -58,7 +58,7 @@ final class SimulatedEffects {
                         (outcome, took) -> {
                             machine.world().ended(machine, call, outcome);
                             scores.ended(call, outcome);
-                            daemon.brain().offer(new NodeEvent.ActionEnded(action, outcome, took));
+                            daemon.loops().offer(new NodeEvent.ActionEnded(action, outcome, took));
                         });
             }
             case NodeEffect.KillAction(var action) -> executor.cancel(action);
@@ -67,7 +67,7 @@ final class SimulatedEffects {
                 executor.watch(ticket, call, interval, (outcome, took) -> {
                     machine.world().ended(machine, call, outcome);
                     scores.ended(call, outcome);
-                    daemon.brain().offer(new NodeEvent.MonitorReported(ticket, outcome, took));
+                    daemon.loops().offer(new NodeEvent.MonitorReported(ticket, outcome, took));
                 });
             case NodeEffect.CancelMonitor(var ticket) -> executor.unwatch(ticket);
             case NodeEffect.Submit submit when submit.command() instanceof Command.NodeJoined ->
@@ -76,22 +76,22 @@ final class SimulatedEffects {
             case NodeEffect.Ask(var action, var question) -> {
                 machine.world().happened(Happening.TAKEOVER_WAITED);
                 questions.put(question.id(), action);
-                daemon.heart().post(
+                daemon.heartbeats().post(
                         new HeartbeatEvent.Asked(machine.world().seams().asked(daemon, question)));
             }
             case NodeEffect.Withdraw(var question) -> {
                 questions.remove(question);
-                daemon.heart().post(new HeartbeatEvent.Withdrawn(question));
+                daemon.heartbeats().post(new HeartbeatEvent.Withdrawn(question));
             }
             case NodeEffect.TakeIncarnation(var incarnation) ->
-                daemon.heart().post(new HeartbeatEvent.IncarnationTaken(incarnation));
+                daemon.heartbeats().post(new HeartbeatEvent.IncarnationTaken(incarnation));
             case NodeEffect.GuardUntil until -> {
                 guard = until;
                 machine.guardian().until(until.bootNanos(), daemon.life().number());
             }
             case NodeEffect.Isolate(var chains, var deadline) -> chains.forEach(chain -> executor
                     .isolate(chain, deadline,
-                            resource -> daemon.brain().offer(new NodeEvent.Isolated(resource, "let go"))));
+                            resource -> daemon.loops().offer(new NodeEvent.Isolated(resource, "let go"))));
             case NodeEffect.Exit(var why) -> machine.exit(why);
             case NodeEffect.WakeAt _,NodeEffect.Say _ ->
                 throw new IllegalStateException("done by the loop");
@@ -102,27 +102,27 @@ final class SimulatedEffects {
         var world = machine.world();
         long asked = world.agenda().now();
         world.powerSwitch().reboot(fence.device(), world.machine(fence.target()), fence.timeout(),
-                outcome -> daemon.life().run(() -> daemon.brain().offer(new NodeEvent.ActionEnded(action,
+                outcome -> daemon.life().run(() -> daemon.loops().offer(new NodeEvent.ActionEnded(action,
                         outcome, Duration.ofNanos(world.agenda().now() - asked)))));
     }
 
     /** Mirrors the daemon's {@code JoinGate}. */
     private void submitWhenAllowed(NodeEffect.Submit submit, long until) {
-        var view = daemon.heart().state().view(machine.clock().boot());
+        var view = daemon.heartbeats().state().view(machine.clock().boot());
         if (AskingToJoin.isAllowed(machine.name(), daemon.standings().voters(), view)) {
             submit(submit);
         } else if (machine.clock().boot() < until) {
             daemon.life().in(LOOK_EVERY, () -> submitWhenAllowed(submit, until));
         } else {
             machine.world().happened(Happening.NOT_ADMITTED);
-            daemon.brain().offer(new NodeEvent.NotAnswered(submit,
+            daemon.loops().offer(new NodeEvent.NotAnswered(submit,
                     "it hears no majority of voters, or is behind the log"));
         }
     }
 
     private void submit(NodeEffect.Submit submit) {
         daemon.submit(submit.command(), limit(submit.command()),
-                answer -> daemon.brain().offer(switch (answer) {
+                answer -> daemon.loops().offer(switch (answer) {
                     case Answer.Agreed(var outcome) -> new NodeEvent.Answered(submit, outcome);
                     case Answer.NotTaken(var why) -> new NodeEvent.NotAnswered(submit, why);
                     case Answer.Unknown(var why) -> new NodeEvent.NotAnswered(submit, why);
@@ -139,7 +139,7 @@ final class SimulatedEffects {
         var action = questions.remove(question);
         if (action != null) {
             machine.world().happened(Happening.TAKEOVER_CLEARED);
-            daemon.brain().offer(new NodeEvent.TakeoverCleared(action, question));
+            daemon.loops().offer(new NodeEvent.TakeoverCleared(action, question));
         }
     }
 

@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import java.util.List;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.simulation.Manner.Vice;
+import org.quorate.simulation.AgentBehaviour.Defect;
 import org.quorate.simulation.Network.Kind;
 import org.quorate.simulation.Network.Way;
 import org.quorate.simulation.Network.Weather;
@@ -56,7 +56,7 @@ sealed interface Trouble {
     /** A running voter loses its data and is replaced. Its daemon starts after {@code length}. */
     record VoterReplaced(long at, long length, NodeName node) implements Trouble {}
 
-    record BadAgents(long at, long length, NodeName node, Vice vice) implements Trouble {}
+    record BadAgents(long at, long length, NodeName node, Defect defect) implements Trouble {}
 
     /** All services on the node crash. */
     record ServicesDie(long at, NodeName node) implements Trouble {}

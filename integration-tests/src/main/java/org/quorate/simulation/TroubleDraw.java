@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.quorate.membership.NodeName;
-import org.quorate.simulation.Manner.Vice;
+import org.quorate.simulation.AgentBehaviour.Defect;
 import org.quorate.simulation.Network.Kind;
 import org.quorate.simulation.Network.Way;
 import org.quorate.simulation.Network.Weather;
@@ -49,7 +49,7 @@ final class TroubleDraw {
         for (int i = 0; i < count; i++) {
             troubles.add(dice.chance(45) ? ambush() : anywhere());
             if (agents && dice.chance(40)) {
-                troubles.add(new Trouble.BadAgents(when(), length(), dice.pick(dataNodes), vice()));
+                troubles.add(new Trouble.BadAgents(when(), length(), dice.pick(dataNodes), defect()));
             }
             if (operator) {
                 troubles.add(new Trouble.Operation(when(), dice.pick(List.of(Operator.Act.values())),
@@ -117,8 +117,8 @@ final class TroubleDraw {
         return dice.pick(PAUSES) * 1_000_000 + dice.millis(0, 50);
     }
 
-    private Vice vice() {
-        return dice.pick(List.of(Vice.values()));
+    private Defect defect() {
+        return dice.pick(List.of(Defect.values()));
     }
 
     private Trouble anywhere() {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
 import org.quorate.node.NodeEvent;
-import org.quorate.simulation.Manner.Vice;
+import org.quorate.simulation.AgentBehaviour.Defect;
 import org.quorate.simulation.Network.Kind;
 import org.quorate.simulation.Network.Way;
 import org.quorate.simulation.Network.Weather;
@@ -44,7 +44,7 @@ final class TroubleMaker {
             case Trouble.DaemonStopped(_, var length, var node) ->
                 world.machine(node).stopDaemon(within(length));
             case Trouble.StoppedAtStart(_, var length, var node) -> daemon(world.machine(node))
-                    .ifPresent(living -> living.brain().stopAtStart(within(length)));
+                    .ifPresent(living -> living.loops().stopAtStart(within(length)));
             case Trouble.Cut(_, var length, var kinds, var ways) -> cut(kinds, ways, length);
             case Trouble.BadWeather(_, var length, var weather) -> weather(weather, length);
             case Trouble.SlowDisk(_, var length, var node, var slowest) ->
@@ -54,26 +54,26 @@ final class TroubleMaker {
             case Trouble.StaleDisk(_, var node) -> diskLost(world.machine(node), Disk.Health.STALE);
             case Trouble.SnapshotTaken(_, var node) -> daemon(world.machine(node))
                     .ifPresent(living -> living.life().run(() -> living.log().takeSnapshot()));
-            case Trouble.VoterComes(_, var length, var node) -> world.voterDesk().add(node, within(length));
-            case Trouble.VoterGoes(_, var node) -> world.voterDesk().remove(node);
+            case Trouble.VoterComes(_, var length, var node) -> world.voterAdmin().add(node, within(length));
+            case Trouble.VoterGoes(_, var node) -> world.voterAdmin().remove(node);
             case Trouble.VoterReplaced(_, var length, var node) -> {
                 diskLost(world.machine(node), Disk.Health.WIPED);
-                world.voterDesk().replace(node, within(length));
+                world.voterAdmin().replace(node, within(length));
             }
-            case Trouble.BadAgents bad -> worsen(world.machine(bad.node()).manner(), bad);
+            case Trouble.BadAgents bad -> worsen(world.machine(bad.node()).behaviour(), bad);
             case Trouble.ServicesDie(_, var node) -> servicesDie(world.machine(node).services());
             case Trouble.LaggingReplica(_, var length, var node, var lag) ->
                 lag(world.machine(node), lag, length);
             case Trouble.SlowLoop(_, var length, var node, var slowest) -> daemon(world.machine(node))
-                    .ifPresent(living -> slowLoop(living.brain(), slowest, length));
+                    .ifPresent(living -> slowLoop(living.loops(), slowest, length));
             case Trouble.SlowDecisions(_, var length, var slowest) ->
                 world.machines().forEach(machine -> daemon(machine)
-                        .ifPresent(living -> slowDecisions(living.brain(), slowest, length)));
+                        .ifPresent(living -> slowDecisions(living.loops(), slowest, length)));
             case Trouble.LateResults(_, var length, var node) ->
                 daemon(world.machine(node)).ifPresent(living -> living.resultsLate(length));
             case Trouble.WallClockSet(_, var node, var by) -> setWallClock(world.machine(node), by);
             case Trouble.Leave(_, var node) -> daemon(world.machine(node))
-                    .ifPresent(living -> living.brain().offer(new NodeEvent.LeaveAsked()));
+                    .ifPresent(living -> living.loops().offer(new NodeEvent.LeaveAsked()));
             case Trouble.BadSwitch bad -> worsen(bad);
             case Trouble.ConfirmedDead(_, var length, var node) ->
                 confirmedDead(world.machine(node), length);
@@ -109,14 +109,14 @@ final class TroubleMaker {
         }
     }
 
-    private void slowLoop(Brain brain, long slowest, long length) {
-        brain.slowest(slowest);
-        later(length, () -> brain.slowest(Brain.USUALLY_SLOWEST));
+    private void slowLoop(EventLoops loops, long slowest, long length) {
+        loops.slowest(slowest);
+        later(length, () -> loops.slowest(EventLoops.USUALLY_SLOWEST));
     }
 
-    private void slowDecisions(Brain brain, long slowest, long length) {
-        brain.slowestDecision(slowest);
-        later(length, () -> brain.slowestDecision(0));
+    private void slowDecisions(EventLoops loops, long slowest, long length) {
+        loops.slowestDecision(slowest);
+        later(length, () -> loops.slowestDecision(0));
     }
 
     private void setWallClock(Machine machine, long by) {
@@ -136,9 +136,9 @@ final class TroubleMaker {
         }
     }
 
-    private void worsen(Manner manner, Trouble.BadAgents bad) {
-        manner.add(bad.vice());
-        later(bad.length(), () -> manner.remove(bad.vice()));
+    private void worsen(AgentBehaviour behaviour, Trouble.BadAgents bad) {
+        behaviour.add(bad.defect());
+        later(bad.length(), () -> behaviour.remove(bad.defect()));
     }
 
     /** Triggers the faults that wait for this event. */
@@ -205,8 +205,8 @@ final class TroubleMaker {
             case STOP_DAEMON -> machine.stopDaemon(within(length));
             case LAG -> lag(machine, length, length);
             case HANGING_AGENTS -> {
-                machine.manner().add(Vice.HANGS);
-                later(length, () -> machine.manner().remove(Vice.HANGS));
+                machine.behaviour().add(Defect.HANGS);
+                later(length, () -> machine.behaviour().remove(Defect.HANGS));
             }
         }
     }

@@ -42,9 +42,9 @@ final class VoterKeeper {
         if (!isNeeded()) {
             return;
         }
-        var heart = daemon.heart().state();
-        var seen = new VoterDuty.Seen(daemon.machine().world().seams().votersSettled(daemon, heart),
-                heart.votersAnswering(daemon.boot()));
+        var heartbeats = daemon.heartbeats().state();
+        var seen = new VoterDuty.Seen(daemon.machine().world().seams().votersSettled(daemon, heartbeats),
+                heartbeats.votersAnswering(daemon.boot()));
         var duty = VoterDuty.next(daemon.state().voters(), peers(daemon.log().peers()), seen, daemon.wall());
         switch (duty) {
             case VoterDuty.Nothing _,VoterDuty.Waits _ -> look();

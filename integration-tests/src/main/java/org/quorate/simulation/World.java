@@ -35,9 +35,9 @@ final class World {
     private static final long REALLY_APPLIED = 8;
 
     /** The size of the cache of membership facts; a power of two. */
-    private static final int ROLLS = 16;
+    private static final int CACHED_STATES = 16;
 
-    private record Called(ClusterState state, Standings standings, SortedSet<Owner> members) {}
+    private record CachedFacts(ClusterState state, Standings standings, SortedSet<Owner> members) {}
 
     /** The result of an entry's first application. */
     private record Known(Agreed agreed, Applied applied) {
@@ -65,11 +65,11 @@ final class World {
     private final Map<Long, Known> log = new HashMap<>();
     private ClusterState newest = ClusterState.EMPTY;
     private final List<Machine> machineList;
-    private final @Nullable Called[] called = new Called[ROLLS];
+    private final @Nullable CachedFacts[] facts = new CachedFacts[CACHED_STATES];
     private Timings longestTimings = Timings.DEFAULT;
-    private final VoterDesk voterDesk = new VoterDesk(this);
+    private final VoterAdministrator voterAdmin = new VoterAdministrator(this);
     private final Cib cib;
-    private final Power power;
+    private final FencingSetup power;
     private final PowerSwitch powerSwitch;
     private final Happenings happenings = new Happenings();
     private Machine applier;
@@ -112,11 +112,11 @@ final class World {
         return Collections.unmodifiableSortedMap(peers);
     }
 
-    VoterDesk voterDesk() {
-        return voterDesk;
+    VoterAdministrator voterAdmin() {
+        return voterAdmin;
     }
 
-    Power power() {
+    FencingSetup power() {
         return power;
     }
 
@@ -148,22 +148,22 @@ final class World {
     }
 
     Standings standings(ClusterState state) {
-        return called(state).standings();
+        return facts(state).standings();
     }
 
     SortedSet<Owner> members(ClusterState state) {
-        return called(state).members();
+        return facts(state).members();
     }
 
     /** Caches the membership facts of a state, which machines at the same index share. */
     @SuppressWarnings("ReferenceEquality")
-    private Called called(ClusterState state) {
-        int place = (int) state.position().index() & (ROLLS - 1);
-        var known = called[place];
+    private CachedFacts facts(ClusterState state) {
+        int place = (int) state.position().index() & (CACHED_STATES - 1);
+        var known = facts[place];
         if (known == null || known.state() != state) {
-            known = new Called(state, MembershipFacts.standings(state, voters),
+            known = new CachedFacts(state, MembershipFacts.standings(state, voters),
                     MembershipFacts.members(state));
-            called[place] = known;
+            facts[place] = known;
         }
         return known;
     }
@@ -299,7 +299,7 @@ final class World {
                         ? timings
                         : longestTimings;
             }
-            trace.add(machine, () -> index + " " + Words.of(ordered.command()) + " -> " + applied.outcome());
+            trace.add(machine, () -> index + " " + CommandText.of(ordered.command()) + " -> " + applied.outcome());
             invariants.forEach(invariant -> invariant.agreed(this, agreed));
             observer.committed(ordered.command(), applied);
         } else {

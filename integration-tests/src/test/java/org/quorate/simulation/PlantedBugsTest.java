@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.membership.NodeName;
-import org.quorate.simulation.Manner.Vice;
+import org.quorate.simulation.AgentBehaviour.Defect;
 import org.quorate.simulation.Plots.Story;
 
 /**
@@ -113,18 +113,18 @@ class PlantedBugsTest {
         return Stream.of(
                 Arguments.of(
                         new Planted("a monitor ends claims", PlantedInClaims.MonitorEndsClaims::new, 400),
-                        Vice.RANDOM_CODE),
+                        Defect.RANDOM_CODE),
                 Arguments.of(
                         new Planted("failed demotion counts", PlantedInClaims.FailedDemotionCounts::new, 40),
-                        Vice.FAILS));
+                        Defect.FAILS));
     }
 
     @ParameterizedTest
     @MethodSource("bugsOfPromotionWithBadAgents")
-    void aPlantedBugOfPromotionIsFoundByBadAgents(Planted planted, Vice vice) {
+    void aPlantedBugOfPromotionIsFoundByBadAgents(Planted planted, Defect defect) {
         long seed = 1;
-        while (seed <= planted.seeds() && !planted.isFoundBy(withBadAgents(seed, vice))) {
-            assertThat(Simulation.run(withBadAgents(seed, vice), Trace.Reader.NOBODY).violation())
+        while (seed <= planted.seeds() && !planted.isFoundBy(withBadAgents(seed, defect))) {
+            assertThat(Simulation.run(withBadAgents(seed, defect), Trace.Reader.NOBODY).violation())
                     .as("without the bug, seed %d", seed).isEmpty();
             seed++;
         }
@@ -160,14 +160,14 @@ class PlantedBugsTest {
 
     private static Scenario withoutADevice(long seed) {
         return Scenario.withoutFencing(seed, shape(seed), Scenario.DRIFT_BOUND).with(Cib.PROMOTABLE)
-                .with(new Power(List.of(), new TreeSet<>(), new TreeSet<>(List.of(Cib.DB))));
+                .with(new FencingSetup(List.of(), new TreeSet<>(), new TreeSet<>(List.of(Cib.DB))));
     }
 
-    static Scenario withBadAgents(long seed, Vice vice) {
+    static Scenario withBadAgents(long seed, Defect defect) {
         var troubles = new ArrayList<Trouble>();
         long at = Simulation.BOOT;
         for (var node : List.of(new NodeName("n1"), new NodeName("n2"))) {
-            troubles.add(new Trouble.BadAgents(at, 5_000_000_000L, node, vice));
+            troubles.add(new Trouble.BadAgents(at, 5_000_000_000L, node, defect));
         }
         for (int i = 1; i <= 5; i++) {
             troubles.add(new Trouble.Operation(at + i * 900_000_000L, Operator.Act.MOVE,

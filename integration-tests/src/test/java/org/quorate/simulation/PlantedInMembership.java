@@ -272,7 +272,7 @@ final class PlantedInMembership {
         }
 
         @Override
-        public List<Command> temptations(ClusterState newest) {
+        public List<Command> extraProposals(ClusterState newest) {
             return newest.nodes().entrySet().stream()
                     .filter(entry -> entry.getValue().presence() == Presence.LOST)
                     .map(entry -> readmission(entry.getKey(), entry.getValue().incarnation(),

@@ -58,7 +58,7 @@ final class PlantedInOrder {
     static final class DemotionDoesNotWait extends PlantedInClaims.LateResultEndsLaterClaims {
 
         @Override
-        public List<Command> temptations(ClusterState newest) {
+        public List<Command> extraProposals(ClusterState newest) {
             return InFlight.of(newest).stream().filter(action -> is(action, Task.PROMOTE))
                     .flatMap(action -> newest.nodes().entrySet().stream()
                             .filter(node -> node.getValue().isMember()

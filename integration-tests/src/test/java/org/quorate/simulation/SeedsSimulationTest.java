@@ -36,7 +36,7 @@ class SeedsSimulationTest {
     }
 
     private static Stream<Enum<?>> faults() {
-        return Stream.of(Happening.values(), Manner.Vice.values(), Operator.Act.values(),
+        return Stream.of(Happening.values(), AgentBehaviour.Defect.values(), Operator.Act.values(),
                 Trouble.Moment.values(), Trouble.Reaction.values(), Trouble.Target.values(),
                 PowerSwitch.Fault.values()).flatMap(Arrays::stream);
     }
@@ -159,13 +159,13 @@ class SeedsSimulationTest {
     @Test
     void everyKindOfTroubleIsDrawn() {
         var kinds = new HashSet<Class<?>>();
-        var vices = EnumSet.noneOf(Manner.Vice.class);
+        var defects = EnumSet.noneOf(AgentBehaviour.Defect.class);
         var acts = EnumSet.noneOf(Operator.Act.class);
         for (long seed = 1; seed <= 2000; seed++) {
             for (var trouble : Scenario.draw(seed, Shape.THREE).troubles()) {
                 kinds.add(trouble.getClass());
                 if (trouble instanceof Trouble.BadAgents bad) {
-                    vices.add(bad.vice());
+                    defects.add(bad.defect());
                 } else if (trouble instanceof Trouble.Operation operation) {
                     acts.add(operation.act());
                 }
@@ -173,7 +173,7 @@ class SeedsSimulationTest {
         }
 
         assertThat(kinds).containsExactlyInAnyOrder(Trouble.class.getPermittedSubclasses());
-        assertThat(vices).containsExactlyInAnyOrder(Manner.Vice.values());
+        assertThat(defects).containsExactlyInAnyOrder(AgentBehaviour.Defect.values());
         assertThat(acts).containsExactlyInAnyOrder(Operator.Act.values());
     }
 }

@@ -14,12 +14,12 @@ public final class Exploration {
 
     private static final Limits NONE = new Limits(0, 0, 0, 0, 0, 1000);
 
-    private record Open(int number, Whole whole) {}
+    private record Open(int number, SearchState whole) {}
 
     private final Instance instance;
     private final Hosts hosts;
     private final Moves moves;
-    private final Whole beginning;
+    private final SearchState beginning;
     private final Visited visited = new Visited();
     private long steps;
 
@@ -30,7 +30,7 @@ public final class Exploration {
                 new TreeSet<>(instance.machines().keySet())));
         var empty = journal.empty();
         var calm = new Moves(instance.with(NONE), seams, hosts, journal, empty);
-        var begun = new Beginning(instance, hosts, journal, calm, empty);
+        var begun = new InitialState(instance, hosts, journal, calm, empty);
         var atRest = begun.whole();
         beginning = switch (instance.opening()) {
             case AT_REST -> atRest;

@@ -21,7 +21,7 @@ final class Host {
     }
 
     /** The machine's name, and the state and life of its daemon. */
-    record Being(NodeName name, Health health, int life) {}
+    record Identity(NodeName name, Health health, int life) {}
 
     /**
      * The messages in transit.
@@ -38,10 +38,10 @@ final class Host {
     }
 
     /** The states of the heartbeats and of the node controller, with their wake-up times. */
-    record Mind(HeartbeatState heartbeats, long heartbeatsWake, LocalState hands, long nodeWake) {
+    record DaemonState(HeartbeatState heartbeats, long heartbeatsWake, LocalState local, long nodeWake) {
 
-        static Mind none(NodeName name, NodeStatus.Kind kind, Standings known) {
-            return new Mind(HeartbeatState.begin(known, 0), Long.MAX_VALUE, LocalState.initial(
+        static DaemonState none(NodeName name, NodeStatus.Kind kind, Standings known) {
+            return new DaemonState(HeartbeatState.begin(known, 0), Long.MAX_VALUE, LocalState.initial(
                     new LocalState.Self(name, name.value(), new NodeStatus.Traits(kind,
                             NodeStatus.Isolation.GUARDIAN, 1), LocalState.Leftover.NOTHING)),
                     Long.MAX_VALUE);
@@ -51,20 +51,20 @@ final class Host {
     final NodeName name;
     final Health health;
     final int life;
-    final Ground ground;
+    final MachineState machine;
     final Agreed applied;
-    final Mind mind;
+    final DaemonState daemon;
     final Post post;
     /** Identifies equivalent hosts. Set once by {@link Hosts}. */
     int number = -1;
 
-    Host(Being being, Ground ground, Agreed applied, Mind mind, Post post) {
-        this.name = being.name();
-        this.health = being.health();
-        this.life = being.life();
-        this.ground = ground;
+    Host(Identity identity, MachineState machine, Agreed applied, DaemonState daemon, Post post) {
+        this.name = identity.name();
+        this.health = identity.health();
+        this.life = identity.life();
+        this.machine = machine;
         this.applied = applied;
-        this.mind = mind;
+        this.daemon = daemon;
         this.post = post;
     }
 
@@ -74,21 +74,21 @@ final class Host {
 
     /** Whether the resource has its exclusive role here. */
     boolean isActive() {
-        return ground.service() == Ground.Service.OWNED;
+        return machine.service() == MachineState.Service.OWNED;
     }
 
     /**
      * The fields that can affect future leases and takeovers. Failure detection state is left out, because in
      * this search any node may be declared lost at any time.
      */
-    List<Object> essence() {
+    List<Object> equivalenceKey() {
         if (!isUp()) {
-            return List.of(name, life, ground, post.late());
+            return List.of(name, life, machine, post.late());
         }
-        var heartbeats = mind.heartbeats();
-        var hands = mind.hands();
-        return List.of(name, life, ground, applied.number(), post, heartbeats.holder(), heartbeats.book(),
-                heartbeats.takeovers(), heartbeats.nextRenewAt(), heartbeats.counts(), hands.phase(),
-                hands.lease(), hands.actions(), hands.outbox(), hands.self().leftover());
+        var heartbeats = daemon.heartbeats();
+        var local = daemon.local();
+        return List.of(name, life, machine, applied.number(), post, heartbeats.holder(), heartbeats.book(),
+                heartbeats.takeovers(), heartbeats.nextRenewAt(), heartbeats.counts(), local.phase(),
+                local.lease(), local.actions(), local.outbox(), local.self().leftover());
     }
 }

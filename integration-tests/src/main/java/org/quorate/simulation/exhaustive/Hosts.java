@@ -34,7 +34,7 @@ final class Hosts {
     }
 
     Host intern(Host host) {
-        var same = known.putIfAbsent(host.essence(), host);
+        var same = known.putIfAbsent(host.equivalenceKey(), host);
         if (same != null) {
             return same;
         }
@@ -46,7 +46,7 @@ final class Hosts {
         var which = new Case(host.number, time, event);
         var reaction = reactions.get(which);
         if (reaction == null) {
-            var actor = new Actor(instance, seams, host, time);
+            var actor = new HostStep(instance, seams, host, time);
             actor.take(event);
             reaction = new Reaction(intern(actor.host()), actor.replies());
             reactions.put(which, reaction);

@@ -31,7 +31,7 @@ sealed interface LocalEvent {
     record RestartAsked() implements LocalEvent {}
 
     /** One of the host's running agents ends. */
-    record AgentEnds(Ground.Agent agent, Ending ending) implements LocalEvent {}
+    record AgentEnds(MachineState.Agent agent, Ending ending) implements LocalEvent {}
 
     /** The outcome of an agent. */
     enum Ending {

@@ -11,10 +11,10 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.decision.Scheduler;
 import org.quorate.simulation.Seams;
-import org.quorate.simulation.Words;
+import org.quorate.simulation.CommandText;
 import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.exhaustive.LocalEvent.Ending;
-import org.quorate.simulation.exhaustive.Whole.Spent;
+import org.quorate.simulation.exhaustive.SearchState.Spent;
 import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -28,13 +28,13 @@ final class Moves {
     private static final ResourceId DB = new ResourceId("db");
 
     /** A step's description and the resulting state. */
-    record Next(Supplier<String> what, Whole whole) {}
+    record Next(Supplier<String> what, SearchState whole) {}
 
     private final Instance instance;
     private final Limits limits;
     private final Seams seams;
     private final Hosts hosts;
-    private final Talks talks;
+    private final Exchanges exchanges;
     private final Journal journal;
     private final Agreed base;
     private final Map<Agreed, Optional<Command>> decisions = new HashMap<>();
@@ -45,13 +45,13 @@ final class Moves {
         this.limits = instance.limits();
         this.seams = seams;
         this.hosts = hosts;
-        this.talks = new Talks(hosts);
+        this.exchanges = new Exchanges(hosts);
         this.journal = journal;
         this.base = base;
     }
 
     /** All possible steps, always in the same order. */
-    List<Next> of(Whole whole) {
+    List<Next> of(SearchState whole) {
         var found = new ArrayList<Next>();
         if (whole.time() < limits.times()) {
             found.add(new Next(() -> "time passes", later(whole)));
@@ -60,7 +60,7 @@ final class Moves {
             if (host.isUp()) {
                 if (mayUseALease(host, whole.time())) {
                     look(whole, host, found);
-                    whole.hosts().forEach(voter -> talk(whole, host, voter, found));
+                    whole.hosts().forEach(voter -> exchange(whole, host, voter, found));
                 }
                 catchUps(whole, host, found);
                 offers(whole, host, found);
@@ -78,8 +78,8 @@ final class Moves {
      */
     private boolean mayUseALease(Host host, int time) {
         return host.isActive() || isConcerned(host.applied, host.name)
-                || (host.ground.service() == Ground.Service.SHARED
-                        && host.mind.hands().lease().untilBootNanos() <= instance.boot(host.name, time));
+                || (host.machine.service() == MachineState.Service.SHARED
+                        && host.daemon.local().lease().untilBootNanos() <= instance.boot(host.name, time));
     }
 
     /** Whether it may own the resource, or is ordered to start or promote it. */
@@ -92,13 +92,13 @@ final class Moves {
                                 && run.node().equals(node));
     }
 
-    private Whole later(Whole whole) {
+    private SearchState later(SearchState whole) {
         return whole.later(whole.hosts().stream()
                 .map(p -> hosts.react(p, whole.time() + 1, new LocalEvent.TimePassed()).after())
                 .toList());
     }
 
-    private void look(Whole whole, Host host, List<Next> found) {
+    private void look(SearchState whole, Host host, List<Next> found) {
         var after = hosts.react(host, whole.time(), new LocalEvent.Look()).after();
         if (after != host) {
             found.add(new Next(() -> host.name + " looks", whole.with(after)));
@@ -106,24 +106,24 @@ final class Moves {
     }
 
     /** Adds the exchanges between a host and a voter. The host checks its timers first. */
-    void talk(Whole whole, Host host, Host voter, List<Next> found) {
+    void exchange(SearchState whole, Host host, Host voter, List<Next> found) {
         if (voter == host) {
             return;
         }
-        for (var talk : talks.of(host, voter, whole.time())) {
-            var after = whole.with(talk.voter()).with(talk.asker());
-            switch (talk.arrival()) {
-                case AT_ONCE -> found.add(new Next(talk.what(), after));
+        for (var exchange : exchanges.of(host, voter, whole.time())) {
+            var after = whole.with(exchange.voter()).with(exchange.asker());
+            switch (exchange.arrival()) {
+                case AT_ONCE -> found.add(new Next(exchange.what(), after));
                 case LATE -> {
                     if (whole.spent().late() < limits.late()) {
-                        found.add(new Next(talk.what(), after.with(whole.spent().oneMore(Spent.Kind.LATE))));
+                        found.add(new Next(exchange.what(), after.with(whole.spent().oneMore(Spent.Kind.LATE))));
                     }
                 }
             }
         }
     }
 
-    private void catchUps(Whole whole, Host host, List<Next> found) {
+    private void catchUps(SearchState whole, Host host, List<Next> found) {
         for (var entry = whole.newest(); entry != null
                 && entry.index() > host.applied.index(); entry = entry.before()) {
             var to = entry;
@@ -142,25 +142,25 @@ final class Moves {
     }
 
     /** A voter that does not count yet does not ask to join, as in the daemon's {@code JoinGate}. */
-    void offers(Whole whole, Host host, List<Next> found) {
+    void offers(SearchState whole, Host host, List<Next> found) {
         if (isFull(whole)) {
             return;
         }
         var token = new Agreed.Token(host.name, host.life);
-        if (!host.mind.heartbeats().counts() && !holds(whole.newest(), token)) {
+        if (!host.daemon.heartbeats().counts() && !holds(whole.newest(), token)) {
             var entry = journal.append(whole.newest(), token);
             found.add(new Next(() -> entry + ": " + host.name + " lives, life " + host.life,
                     whole.with(entry)));
         }
         for (int i = 0; i < host.post.offers().size(); i++) {
             var command = host.post.offers().get(i).command();
-            if (command instanceof Command.NodeJoined && !host.mind.heartbeats().counts()) {
+            if (command instanceof Command.NodeJoined && !host.daemon.heartbeats().counts()) {
                 continue;
             }
             var appended = journal.append(whole.newest(), command);
             var told = hosts
                     .react(host, whole.time(), new LocalEvent.Answered(i, appended.outcome())).after();
-            found.add(new Next(() -> Words.of(command) + " -> " + appended.outcome(),
+            found.add(new Next(() -> CommandText.of(command) + " -> " + appended.outcome(),
                     whole.with(told).with(appended.entry().orElse(whole.newest()))));
         }
     }
@@ -174,13 +174,13 @@ final class Moves {
         return false;
     }
 
-    private boolean isFull(Whole whole) {
+    private boolean isFull(SearchState whole) {
         return whole.newest().index() - base.index() >= limits.entries();
     }
 
     /** Ends running agents, whether or not their daemon is alive. */
-    void agents(Whole whole, Host host, List<Next> found) {
-        for (var agent : host.ground.agents()) {
+    void agents(SearchState whole, Host host, List<Next> found) {
+        for (var agent : host.machine.agents()) {
             var well = hosts.react(host, whole.time(), new LocalEvent.AgentEnds(agent, Ending.WELL)).after();
             found.add(new Next(() -> agent + " of " + host.name + " succeeds", whole.with(well)));
             if (whole.spent().failures() < limits.failures()) {
@@ -192,7 +192,7 @@ final class Moves {
         }
     }
 
-    private void restart(Whole whole, Host host, List<Next> found) {
+    private void restart(SearchState whole, Host host, List<Next> found) {
         var spent = whole.spent();
         if (host.isUp() && host.isActive() && spent.planned() < limits.planned()) {
             var asked = hosts.react(host, whole.time(), new LocalEvent.RestartAsked()).after();
@@ -207,14 +207,14 @@ final class Moves {
                 whole.with(after).with(host.isUp() ? spent.oneMore(Spent.Kind.RESTART) : spent)));
     }
 
-    private void decisions(Whole whole, List<Next> found) {
+    private void decisions(SearchState whole, List<Next> found) {
         if (isFull(whole)) {
             return;
         }
         var newest = whole.newest();
         var spent = whole.spent();
         decided(newest).ifPresent(adopt -> agreed(whole, adopt, spent, found));
-        seams.temptations(newest.state()).forEach(command -> agreed(whole, command, spent, found));
+        seams.extraProposals(newest.state()).forEach(command -> agreed(whole, command, spent, found));
         if (spent.losses() < limits.losses()) {
             var more = spent.oneMore(Spent.Kind.LOSS);
             newest.state().nodes().forEach((node, status) -> {
@@ -237,9 +237,9 @@ final class Moves {
         return new Command.MoveResource("move" + number, DB, to, AT.plusSeconds(60), AT);
     }
 
-    private void agreed(Whole whole, Command command, Spent spent, List<Next> found) {
+    private void agreed(SearchState whole, Command command, Spent spent, List<Next> found) {
         journal.append(whole.newest(), command).entry().ifPresent(entry -> found.add(
-                new Next(() -> entry + ": " + Words.of(command), whole.with(entry).with(spent))));
+                new Next(() -> entry + ": " + CommandText.of(command), whole.with(entry).with(spent))));
     }
 
     /** What a DC that has applied everything proposes. */

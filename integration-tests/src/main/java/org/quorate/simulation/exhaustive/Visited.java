@@ -35,7 +35,7 @@ final class Visited {
     }
 
     /** Adds a state and returns its number, or -1 if it was already visited. */
-    int add(Whole whole, int parent, int ordinal) {
+    int add(SearchState whole, int parent, int ordinal) {
         long a = 0;
         for (var host : whole.hosts()) {
             a = a << HOST_BITS | within(host.number, HOST_BITS);

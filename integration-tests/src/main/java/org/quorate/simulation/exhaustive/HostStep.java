@@ -31,7 +31,7 @@ import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.Now;
 import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Host.Health;
-import org.quorate.simulation.exhaustive.Host.Mind;
+import org.quorate.simulation.exhaustive.Host.DaemonState;
 import org.quorate.simulation.exhaustive.Host.Post;
 import org.quorate.simulation.exhaustive.Hosts.Sent;
 import org.quorate.state.ActionId;
@@ -39,7 +39,7 @@ import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 
 /** Processes one event on one host, with the minimal wiring of a daemon. */
-final class Actor extends Standpoint {
+final class HostStep extends HostSite {
 
     private final Instance instance;
     private final Seams seams;
@@ -47,27 +47,27 @@ final class Actor extends Standpoint {
     private final Queue<NodeEvent> events = new ArrayDeque<>();
     private final List<Sent> replies = new ArrayList<>();
     private Health health;
-    private Ground ground;
+    private MachineState machine;
     private HeartbeatState heartbeats;
     private long heartbeatsWake;
-    private LocalState hands;
+    private LocalState local;
     private long nodeWake;
     private Message.@Nullable Renew renew;
     private final SortedMap<NodeName, Message.TakeoverAsk> asks;
     private final SortedMap<NodeName, Message.Answer> late;
     private final List<NodeEffect.Submit> offers;
 
-    Actor(Instance instance, Seams seams, Host host, int time) {
+    HostStep(Instance instance, Seams seams, Host host, int time) {
         super(host, instance.boot(host.name, time));
         this.instance = instance;
         this.seams = seams;
         this.core = new HeartbeatCore(name, Timings.DEFAULT);
         this.health = host.health;
-        this.ground = host.ground;
-        this.heartbeats = host.mind.heartbeats();
-        this.heartbeatsWake = host.mind.heartbeatsWake();
-        this.hands = host.mind.hands();
-        this.nodeWake = host.mind.nodeWake();
+        this.machine = host.machine;
+        this.heartbeats = host.daemon.heartbeats();
+        this.heartbeatsWake = host.daemon.heartbeatsWake();
+        this.local = host.daemon.local();
+        this.nodeWake = host.daemon.nodeWake();
         this.renew = host.post.renew();
         this.asks = new TreeMap<>(host.post.asks());
         this.late = new TreeMap<>(host.post.late());
@@ -75,11 +75,11 @@ final class Actor extends Standpoint {
     }
 
     Host host() {
-        if (hands.actions().questions().isEmpty()) {
+        if (local.actions().questions().isEmpty()) {
             asks.clear();
         }
-        return new Host(new Host.Being(name, health, life), ground, applied,
-                new Mind(heartbeats, heartbeatsWake, hands, nodeWake),
+        return new Host(new Host.Identity(name, health, life), machine, applied,
+                new DaemonState(heartbeats, heartbeatsWake, local, nodeWake),
                 new Post(renew, new TreeMap<>(asks), new TreeMap<>(late), List.copyOf(offers)));
     }
 
@@ -148,12 +148,12 @@ final class Actor extends Standpoint {
     }
 
     private void restart(Agreed from) {
-        boolean guarded = ground.guard() != GuardUntil.NOTHING;
+        boolean guarded = machine.guard() != GuardUntil.NOTHING;
         health = Health.UP;
         life++;
-        ground = ground.guardedUntil(ground.guard(), 0);
+        machine = machine.guardedUntil(machine.guard(), 0);
         if (!seams.newLifeSparesAgents()) {
-            ground = ground.with(List.of());
+            machine = machine.with(List.of());
         }
         applied = from;
         renew = null;
@@ -163,10 +163,10 @@ final class Actor extends Standpoint {
         heartbeats = seams.begin(from.standings(), now);
         heartbeatsWake = now;
         nodeWake = Long.MAX_VALUE;
-        hands = LocalState.initial(new LocalState.Self(name, name + "-" + life,
+        local = LocalState.initial(new LocalState.Self(name, name + "-" + life,
                 new NodeStatus.Traits(instance.kind(name), NodeStatus.Isolation.GUARDIAN,
                         FeatureLevel.NEWEST),
-                guarded ? Leftover.GUARDED_RESOURCES : Leftover.NOTHING, ground.guard()));
+                guarded ? Leftover.GUARDED_RESOURCES : Leftover.NOTHING, machine.guard()));
         post(new HeartbeatEvent.LogGrew(new LogEnd(1, 1)));
         post(new HeartbeatEvent.LogApplied(from.commandIndex(), from.index()));
         offer(new NodeEvent.Applied(seams.shown(this, from.state())));
@@ -177,18 +177,18 @@ final class Actor extends Standpoint {
     private void timePassed() {
         renew = null;
         long killing = Timings.DEFAULT.isolationBudget().toNanos() / 10;
-        if (ground.guard() != GuardUntil.NOTHING && now >= ground.guard() + killing) {
-            if (ground.guardedBy() == life) {
+        if (machine.guard() != GuardUntil.NOTHING && now >= machine.guard() + killing) {
+            if (machine.guardedBy() == life) {
                 health = Health.DOWN;
             }
-            ground = ground.killed(instance.owned());
+            machine = machine.killed(instance.owned());
         }
     }
 
     private void workOff() {
         for (var event = events.poll(); event != null; event = events.poll()) {
-            var step = NodeController.step(hands, event, new Now(WALL, now));
-            hands = step.state();
+            var step = NodeController.step(local, event, new Now(WALL, now));
+            local = step.state();
             nodeWake = Long.MAX_VALUE;
             step.effects().forEach(effect -> perform(seams.wanted(this, effect)));
         }
@@ -231,7 +231,7 @@ final class Actor extends Standpoint {
             case MembershipEvent.LeaseEnded(var mine, var why) -> offer(new NodeEvent.LeaseEnded(mine, why));
             case MembershipEvent.DeclaredLost(var mine) -> offer(new NodeEvent.DeclaredLost(mine));
             case MembershipEvent.TakeoverCleared(var question) ->
-                hands.actions().questions().forEach((action, asked) -> {
+                local.actions().questions().forEach((action, asked) -> {
                     if (asked.question() == question) {
                         offer(new NodeEvent.TakeoverCleared(action, question));
                     }
@@ -248,7 +248,7 @@ final class Actor extends Standpoint {
     private void perform(NodeEffect effect) {
         switch (effect) {
             case NodeEffect.RunAction(var action, var call) -> begin(action, call);
-            case NodeEffect.KillAction(var action) -> ground = ground.without(action);
+            case NodeEffect.KillAction(var action) -> machine = machine.without(action);
             case NodeEffect.Submit submit -> offers.add(submit);
             case NodeEffect.Ask(var _, var question) ->
                 post(new HeartbeatEvent.Asked(seams.asked(this, question)));
@@ -273,7 +273,7 @@ final class Actor extends Standpoint {
     private void begin(ActionId action, AgentCall call) {
         boolean takesTime = call.action() == AgentAction.PROMOTE || call.action() == AgentAction.DEMOTE;
         if (takesTime && !isTooLate(call)) {
-            ground = ground.with(new Ground.Agent(action, call.action(), life));
+            machine = machine.with(new MachineState.Agent(action, call.action(), life));
         } else {
             ended(action, ran(call));
         }
@@ -284,11 +284,11 @@ final class Actor extends Standpoint {
     }
 
     /** Only the life that started the agent receives its result. */
-    private void ends(Ground.Agent agent, LocalEvent.Ending ending) {
+    private void ends(MachineState.Agent agent, LocalEvent.Ending ending) {
         boolean isWell = ending == LocalEvent.Ending.WELL;
-        ground = ground.without(agent.action());
+        machine = machine.without(agent.action());
         if (isWell || agent.does() == AgentAction.PROMOTE) {
-            ground = ground.after(agent.does(), instance.owned());
+            machine = machine.after(agent.does(), instance.owned());
         }
         if (health == Health.UP && agent.life() == life) {
             ended(agent.action(), isWell ? ExitCode.OK : ExitCode.ERROR);
@@ -298,7 +298,7 @@ final class Actor extends Standpoint {
     /** A daemon that was paused past its guardian's deadline starts and promotes nothing. */
     private boolean isTooLate(AgentCall call) {
         return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE)
-                && new GuardUntil(ground.guard()).hasPassed(now);
+                && new GuardUntil(machine.guard()).hasPassed(now);
     }
 
     /** Runs an instant, truthful agent. */
@@ -307,9 +307,9 @@ final class Actor extends Standpoint {
             return ExitCode.ERROR;
         }
         if (call.action() == AgentAction.MONITOR) {
-            return ground.seen(instance.owned());
+            return machine.seen(instance.owned());
         }
-        ground = ground.after(call.action(), instance.owned());
+        machine = machine.after(call.action(), instance.owned());
         return ExitCode.OK;
     }
 
@@ -320,12 +320,12 @@ final class Actor extends Standpoint {
 
     @Override
     public long guardedUntil() {
-        return ground.guard();
+        return machine.guard();
     }
 
     @Override
     public void guardUntil(long bootNanos) {
-        ground = ground.guardedUntil(bootNanos, life);
+        machine = machine.guardedUntil(bootNanos, life);
     }
 
     @Override

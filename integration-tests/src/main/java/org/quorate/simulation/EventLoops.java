@@ -20,7 +20,7 @@ import org.quorate.node.Now;
  * Simulates the daemon's {@code Loop} and {@code DcLoop}. Each event is one step of the node controller or of
  * the DC's controller.
  */
-final class Brain {
+final class EventLoops {
 
     static final long USUALLY_SLOWEST = 200_000;
     private static final long NEVER = Long.MAX_VALUE;
@@ -30,7 +30,7 @@ final class Brain {
     private final SimulatedEffects performer;
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final Queue<DcEvent> undecided = new ArrayDeque<>();
-    private LocalState hands;
+    private LocalState local;
     private DcState dc;
     private long nodeWake = NEVER;
     private long dcWake = NEVER;
@@ -43,16 +43,16 @@ final class Brain {
     private long slowestDecision;
     private boolean deciding;
 
-    Brain(Daemon daemon, LocalState hands, DcState dc, SimulatedEffects performer) {
+    EventLoops(Daemon daemon, LocalState local, DcState dc, SimulatedEffects performer) {
         this.daemon = daemon;
         this.machine = daemon.machine();
-        this.hands = hands;
+        this.local = local;
         this.dc = dc;
         this.performer = performer;
     }
 
-    LocalState hands() {
-        return hands;
+    LocalState local() {
+        return local;
     }
 
     DcState dc() {
@@ -147,10 +147,10 @@ final class Brain {
     }
 
     private void step(List<NodeEvent> events) {
-        var before = hands;
-        var step = NodeController.step(hands, events,
+        var before = local;
+        var step = NodeController.step(local, events,
                 new Now(machine.clock().wall(), machine.clock().boot()));
-        hands = step.state();
+        local = step.state();
         nodeWake = NEVER;
         if (stopAtStart > 0 && step.effects().stream().anyMatch(this::isStart)) {
             long length = stopAtStart;
@@ -158,7 +158,7 @@ final class Brain {
             machine.world().happened(Happening.STOPPED_AT_START);
             machine.stopDaemon(length);
         }
-        machine.world().stepped(machine, before, hands);
+        machine.world().stepped(machine, before, local);
         for (var effect : step.effects()) {
             switch (effect) {
                 case NodeEffect.WakeAt(var when) -> wakeNode(when);
@@ -230,7 +230,7 @@ final class Brain {
                 case DcEffect.Say(var line) -> machine.world().trace().add(machine, () -> line);
                 case DcEffect.Propose(var number, var command) -> performer.propose(number, command);
                 case DcEffect.TransferLeadership(var to) ->
-                    daemon.heart().post(new HeartbeatEvent.HandOverAsked(to));
+                    daemon.heartbeats().post(new HeartbeatEvent.HandOverAsked(to));
             }
         }
     }

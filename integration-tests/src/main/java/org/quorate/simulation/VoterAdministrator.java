@@ -22,7 +22,7 @@ import org.quorate.state.VoterChange;
  * An administrator who adds, removes and replaces voters as documented. It retries the command until it is
  * accepted, sets the machine up under its awaited number, and starts its daemon.
  */
-final class VoterDesk {
+final class VoterAdministrator {
 
     private static final long LOOK_EVERY = 400_000_000L;
     private static final long LIMIT = 3_000_000_000L;
@@ -49,7 +49,7 @@ final class VoterDesk {
     private int round;
     private int patient;
 
-    VoterDesk(World world) {
+    VoterAdministrator(World world) {
         this.world = world;
     }
 
@@ -193,7 +193,7 @@ final class VoterDesk {
             var living = machine.daemon();
             if (living != null) {
                 machine.staysDown();
-                living.brain().offer(new NodeEvent.LeaveAsked());
+                living.loops().offer(new NodeEvent.LeaveAsked());
             }
         } else {
             if (machine.daemon() == null && ++patient % CONFIRMS == 0) {

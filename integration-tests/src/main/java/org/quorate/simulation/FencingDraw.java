@@ -9,7 +9,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.simulation.PowerSwitch.Fault;
 
 /** Adds a random fencing set-up and fencing faults to some scenarios. */
-final class PowerDraw {
+final class FencingDraw {
 
     static final ResourceId FIRST_DEVICE = new ResourceId("fence-a");
     static final ResourceId SECOND_DEVICE = new ResourceId("fence-b");
@@ -23,7 +23,7 @@ final class PowerDraw {
     private final long from;
     private final long until;
 
-    PowerDraw(Dice dice, Scenario scenario) {
+    FencingDraw(Dice dice, Scenario scenario) {
         this.dice = dice;
         this.scenario = scenario;
         this.nodes = scenario.shape().machines().keySet().stream()
@@ -38,16 +38,16 @@ final class PowerDraw {
         }
         var unguarded = new TreeSet<NodeName>();
         nodes.stream().filter(_ -> dice.chance(25)).forEach(unguarded::add);
-        var clinging = new TreeSet<ResourceId>();
+        var unkillable = new TreeSet<ResourceId>();
         if (unguarded.isEmpty() || dice.chance(60)) {
-            clinging.add(DB);
+            unkillable.add(DB);
         }
         var devices = switch (dice.below(5)) {
             case 0 -> List.<ResourceId>of();
             case 1 -> List.of(FIRST_DEVICE, SECOND_DEVICE);
             default -> List.of(FIRST_DEVICE);
         };
-        var power = new Power(devices, unguarded, clinging);
+        var power = new FencingSetup(devices, unguarded, unkillable);
         var troubles = new ArrayList<>(scenario.troubles());
         if (!devices.isEmpty() && dice.chance(70)) {
             int count = 1 + dice.below(3);

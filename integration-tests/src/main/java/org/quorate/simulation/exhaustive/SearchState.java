@@ -11,7 +11,7 @@ import org.quorate.membership.NodeName;
  * @param newest the last entry of the agreed log
  * @param hosts sorted by name
  */
-record Whole(int time, Agreed newest, List<Host> hosts, Spent spent) {
+record SearchState(int time, Agreed newest, List<Host> hosts, Spent spent) {
 
     /** How many of the limited events have happened. */
     record Spent(int losses, int restarts, int late, int moves, int failures, int planned) {
@@ -42,7 +42,7 @@ record Whole(int time, Agreed newest, List<Host> hosts, Spent spent) {
         }
     }
 
-    Whole {
+    SearchState {
         hosts = List.copyOf(hosts);
     }
 
@@ -50,26 +50,26 @@ record Whole(int time, Agreed newest, List<Host> hosts, Spent spent) {
         return hosts.stream().filter(host -> host.name.equals(name)).findFirst().orElseThrow();
     }
 
-    Whole with(Host changed) {
+    SearchState with(Host changed) {
         var others = new ArrayList<>(hosts);
         for (int i = 0; i < others.size(); i++) {
             if (others.get(i).name.equals(changed.name)) {
                 others.set(i, changed);
             }
         }
-        return new Whole(time, newest, others, spent);
+        return new SearchState(time, newest, others, spent);
     }
 
-    Whole with(Agreed entry) {
-        return new Whole(time, entry, hosts, spent);
+    SearchState with(Agreed entry) {
+        return new SearchState(time, entry, hosts, spent);
     }
 
-    Whole with(Spent more) {
-        return new Whole(time, newest, hosts, more);
+    SearchState with(Spent more) {
+        return new SearchState(time, newest, hosts, more);
     }
 
-    Whole later(List<Host> then) {
-        return new Whole(time + 1, newest, then, spent);
+    SearchState later(List<Host> then) {
+        return new SearchState(time + 1, newest, then, spent);
     }
 
     /** The number of machines on which the resource has its exclusive role. */

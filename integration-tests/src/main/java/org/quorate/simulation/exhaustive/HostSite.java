@@ -9,7 +9,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
 /** A node's name, life, local time and applied state. */
-abstract class Standpoint implements Site {
+abstract class HostSite implements Site {
 
     /** A fixed wall time, so that equal commands stay equal and the scheduler sees no time pass. */
     static final Instant WALL = Instant.parse("2026-01-01T12:00:00Z");
@@ -19,7 +19,7 @@ abstract class Standpoint implements Site {
     int life;
     Agreed applied;
 
-    Standpoint(Host host, long now) {
+    HostSite(Host host, long now) {
         this.name = host.name;
         this.now = now;
         this.life = host.life;

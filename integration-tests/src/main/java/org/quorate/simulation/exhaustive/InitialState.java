@@ -18,16 +18,16 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 import org.quorate.simulation.exhaustive.Host.Health;
-import org.quorate.simulation.exhaustive.Host.Mind;
+import org.quorate.simulation.exhaustive.Host.DaemonState;
 import org.quorate.simulation.exhaustive.Host.Post;
 import org.quorate.simulation.exhaustive.Instance.Owned;
-import org.quorate.simulation.exhaustive.Whole.Spent;
+import org.quorate.simulation.exhaustive.SearchState.Spent;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
 
 /** Builds the initial state at time zero: all nodes are members with leases, and one runs the resource. */
-final class Beginning {
+final class InitialState {
 
     /** The limit of rounds for the cluster to settle. */
     private static final int MOST_ROUNDS = 60;
@@ -38,7 +38,7 @@ final class Beginning {
     private final Moves moves;
     private final Agreed empty;
 
-    Beginning(Instance instance, Hosts hosts, Journal journal, Moves moves, Agreed empty) {
+    InitialState(Instance instance, Hosts hosts, Journal journal, Moves moves, Agreed empty) {
         this.instance = instance;
         this.hosts = hosts;
         this.journal = journal;
@@ -46,12 +46,12 @@ final class Beginning {
         this.empty = empty;
     }
 
-    Whole whole() {
+    SearchState whole() {
         var down = new ArrayList<Host>();
         instance.machines()
-                .forEach((name, kind) -> down.add(hosts.intern(new Host(new Host.Being(name, Health.DOWN, 0),
-                        Ground.BARE, empty, Mind.none(name, kind, empty.standings()), Post.EMPTY))));
-        var whole = settled(new Whole(0, empty, down.stream()
+                .forEach((name, kind) -> down.add(hosts.intern(new Host(new Host.Identity(name, Health.DOWN, 0),
+                        MachineState.BARE, empty, DaemonState.none(name, kind, empty.standings()), Post.EMPTY))));
+        var whole = settled(new SearchState(0, empty, down.stream()
                 .map(p -> hosts.react(p, 0, new LocalEvent.Restart(empty)).after()).toList(),
                 Spent.NOTHING));
         var configured = journal.append(whole.newest(), configuration()).entry().orElseThrow();
@@ -63,7 +63,7 @@ final class Beginning {
     }
 
     /** See {@link Instance.Opening#GIVEN_AWAY}. */
-    Whole givenAway(Whole atRest) {
+    SearchState givenAway(SearchState atRest) {
         var owner = atRest.host(first(atRest, Host::isActive));
         var whole = atRest.with(hosts.react(owner, 0, new LocalEvent.Restart(atRest.newest())).after());
         whole = caughtUp(
@@ -77,7 +77,7 @@ final class Beginning {
     }
 
     /** See {@link Instance.Opening#MOVING}. */
-    Whole moving(Whole atRest) {
+    SearchState moving(SearchState atRest) {
         var from = first(atRest, Host::isActive);
         var to = first(atRest, host -> !host.isActive() && instance.kind(host.name) == NodeStatus.Kind.NODE);
         var whole = agreed(atRest, Moves.move(to, 0));
@@ -88,13 +88,13 @@ final class Beginning {
     }
 
     /** See {@link Instance.Opening#RESTARTING}. */
-    Whole restarting(Whole atRest) {
+    SearchState restarting(SearchState atRest) {
         var owner = first(atRest, Host::isActive);
         var asked = hosts.react(atRest.host(owner), 0, new LocalEvent.RestartAsked()).after();
         return caughtUp(next(atRest.with(asked), owner, moves::offers));
     }
 
-    private Whole caughtUp(Whole from) {
+    private SearchState caughtUp(SearchState from) {
         var whole = from;
         for (var host : from.hosts()) {
             whole = caughtUp(whole, host.name);
@@ -102,32 +102,32 @@ final class Beginning {
         return whole;
     }
 
-    private static NodeName first(Whole whole, Predicate<Host> which) {
+    private static NodeName first(SearchState whole, Predicate<Host> which) {
         return whole.hosts().stream().filter(which).findFirst().orElseThrow().name;
     }
 
     private interface Steps {
 
-        void find(Whole whole, Host host, List<Moves.Next> found);
+        void find(SearchState whole, Host host, List<Moves.Next> found);
     }
 
     /** The first of those steps that this host can take now. */
-    private static Whole next(Whole whole, NodeName name, Steps steps) {
+    private static SearchState next(SearchState whole, NodeName name, Steps steps) {
         var found = new ArrayList<Moves.Next>();
         steps.find(whole, whole.host(name), found);
         return found.getFirst().whole();
     }
 
-    private Whole caughtUp(Whole whole, NodeName name) {
+    private SearchState caughtUp(SearchState whole, NodeName name) {
         return whole.with(
                 hosts.react(whole.host(name), 0, new LocalEvent.CatchUp(whole.newest())).after());
     }
 
-    private Whole agreed(Whole whole, Command command) {
+    private SearchState agreed(SearchState whole, Command command) {
         return whole.with(journal.append(whole.newest(), command).entry().orElseThrow());
     }
 
-    private Whole settled(Whole from) {
+    private SearchState settled(SearchState from) {
         var whole = from;
         for (int round = 0; round < MOST_ROUNDS; round++) {
             var next = round(whole);
@@ -140,7 +140,7 @@ final class Beginning {
     }
 
     /** Takes each kind of fault-free step once. */
-    private Whole round(Whole from) {
+    private SearchState round(SearchState from) {
         var whole = from;
         for (int i = 0; i < whole.hosts().size(); i++) {
             var offered = new ArrayList<Moves.Next>();
@@ -157,7 +157,7 @@ final class Beginning {
             }
             for (int v = 0; v < whole.hosts().size(); v++) {
                 var exchanged = new ArrayList<Moves.Next>();
-                moves.talk(whole, whole.hosts().get(i), whole.hosts().get(v), exchanged);
+                moves.exchange(whole, whole.hosts().get(i), whole.hosts().get(v), exchanged);
                 if (!exchanged.isEmpty()) {
                     whole = exchanged.getFirst().whole();
                 }
@@ -171,7 +171,7 @@ final class Beginning {
 
     private Command configuration() {
         var operations = Stream.of("start", "stop", "monitor", "promote", "demote")
-                .map(Beginning::operation).toList();
+                .map(InitialState::operation).toList();
         var db = new ResourceId("db");
         var edits = new ArrayList<ConfigurationEdit>();
         edits.add(new ConfigurationEdit.PutResource(new Resource.Primitive(db,

@@ -1,7 +1,7 @@
 package org.quorate.simulation;
 
 /** The latest lease end ever reported to a machine, in true time. */
-final class Tenure {
+final class LongestLease {
 
     private long until = Long.MIN_VALUE;
 

@@ -6,10 +6,10 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
 
 /** How the agents of a machine behave at present. */
-final class Manner {
+final class AgentBehaviour {
 
     /** What is wrong with an agent. */
-    enum Vice {
+    enum Defect {
         SLOW, HANGS, FAILS,
         /** Reports a start or promotion that did not happen. */
         IDLE_START,
@@ -56,10 +56,10 @@ final class Manner {
 
     private final Dice dice;
     private final Happenings happenings;
-    private final Map<Vice, Integer> vices = new EnumMap<>(Vice.class);
+    private final Map<Defect, Integer> defects = new EnumMap<>(Defect.class);
     private boolean lied;
 
-    Manner(Dice dice, Happenings happenings) {
+    AgentBehaviour(Dice dice, Happenings happenings) {
         this.dice = dice;
         this.happenings = happenings;
     }
@@ -69,19 +69,19 @@ final class Manner {
         return lied;
     }
 
-    void add(Vice vice) {
-        lied |= vice == Vice.IDLE_START || vice == Vice.FALSE_STOP || vice == Vice.RANDOM_CODE;
-        vices.merge(vice, 1, Integer::sum);
+    void add(Defect defect) {
+        lied |= defect == Defect.IDLE_START || defect == Defect.FALSE_STOP || defect == Defect.RANDOM_CODE;
+        defects.merge(defect, 1, Integer::sum);
     }
 
-    void remove(Vice vice) {
-        vices.computeIfPresent(vice, (_, count) -> count > 1 ? count - 1 : null);
+    void remove(Defect defect) {
+        defects.computeIfPresent(defect, (_, count) -> count > 1 ? count - 1 : null);
     }
 
-    private boolean shows(Vice vice) {
-        boolean shows = vices.containsKey(vice) && dice.chance(70);
+    private boolean shows(Defect defect) {
+        boolean shows = defects.containsKey(defect) && dice.chance(70);
         if (shows) {
-            happenings.note(vice);
+            happenings.note(defect);
         }
         return shows;
     }
@@ -96,22 +96,22 @@ final class Manner {
 
     Conduct next(AgentAction action) {
         long duration = action == AgentAction.MONITOR ? dice.millis(2, 8) : dice.millis(5, 60);
-        if (shows(Vice.HANGS)) {
+        if (shows(Defect.HANGS)) {
             duration = FOR_EVER;
-        } else if (shows(Vice.SLOW)) {
+        } else if (shows(Defect.SLOW)) {
             duration = dice.millis(100, 3000);
         }
         long effectAfter = dice.chance(15) ? 0 : dice.between(0, Math.min(duration, 3_000_000_000L));
         var code = ExitCode.OK;
         var effect = Effect.of(action);
-        if (shows(Vice.FAILS)) {
+        if (shows(Defect.FAILS)) {
             code = ExitCode.ERROR;
             effect = dice.chance(50) ? effect : Effect.NOTHING;
-        } else if (shows(Vice.RANDOM_CODE)) {
+        } else if (shows(Defect.RANDOM_CODE)) {
             code = CODES[dice.below(CODES.length)];
             effect = effect == Effect.LOOK ? Effect.NOTHING : dice.chance(50) ? effect : Effect.NOTHING;
-        } else if ((isBeginning(action) && shows(Vice.IDLE_START))
-                || (isEnding(action) && shows(Vice.FALSE_STOP))) {
+        } else if ((isBeginning(action) && shows(Defect.IDLE_START))
+                || (isEnding(action) && shows(Defect.FALSE_STOP))) {
             effect = Effect.NOTHING;
         }
         return new Conduct(duration, effectAfter, effect, code);

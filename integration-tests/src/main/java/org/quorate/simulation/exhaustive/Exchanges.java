@@ -10,7 +10,7 @@ import org.quorate.membership.lease.Message;
 import org.quorate.simulation.exhaustive.Hosts.Sent;
 
 /** The possible exchanges between a host and a voter at one time, cached for each pair. */
-final class Talks {
+final class Exchanges {
 
     private record Meeting(int asker, int voter, int time) {}
 
@@ -20,28 +20,28 @@ final class Talks {
     }
 
     /** An exchange, with both hosts after it. */
-    record Talk(Supplier<String> what, Host asker, Host voter, Arrival arrival) {}
+    record Exchange(Supplier<String> what, Host asker, Host voter, Arrival arrival) {}
 
     private final Hosts hosts;
-    private final Map<Meeting, List<Talk>> known = new HashMap<>();
+    private final Map<Meeting, List<Exchange>> known = new HashMap<>();
 
-    Talks(Hosts hosts) {
+    Exchanges(Hosts hosts) {
         this.hosts = hosts;
     }
 
     /** The host checks its timers first. The voter answers at once. */
-    List<Talk> of(Host host, Host voter, int time) {
+    List<Exchange> of(Host host, Host voter, int time) {
         var meeting = new Meeting(host.number, voter.number, time);
-        var talks = known.get(meeting);
-        if (talks == null) {
-            talks = find(host, voter, time);
-            known.put(meeting, talks);
+        var exchanges = known.get(meeting);
+        if (exchanges == null) {
+            exchanges = find(host, voter, time);
+            known.put(meeting, exchanges);
         }
-        return talks;
+        return exchanges;
     }
 
-    private List<Talk> find(Host host, Host voter, int time) {
-        var found = new ArrayList<Talk>();
+    private List<Exchange> find(Host host, Host voter, int time) {
+        var found = new ArrayList<Exchange>();
         var asker = hosts.react(host, time, new LocalEvent.Look()).after();
         var renew = asker.post.renew();
         if (voter.isUp() && renew != null) {
@@ -53,35 +53,35 @@ final class Talks {
         }
         if (host.post.late().containsKey(voter.name)) {
             var after = hosts.react(host, time, new LocalEvent.ReceiveLate(voter.name)).after();
-            found.add(new Talk(() -> "the answer of " + voter.name + " reaches " + host.name + " late", after,
+            found.add(new Exchange(() -> "the answer of " + voter.name + " reaches " + host.name + " late", after,
                     voter, Arrival.AT_ONCE));
         }
         return List.copyOf(found);
     }
 
     /** Drops answers other than "member", which extend no lease. */
-    private void renewal(Host asker, Host voter, int time, Message.Renew renew, List<Talk> found) {
+    private void renewal(Host asker, Host voter, int time, Message.Renew renew, List<Exchange> found) {
         var asked = hosts.react(voter, time, new LocalEvent.Receive(asker.name, renew));
         for (var sent : asked.replies()) {
             if (isFor(asker, sent) && sent.message() instanceof Message.Answer answer
                     && answer.standing() == Standing.MEMBER) {
                 var told = hosts.react(asker, time, new LocalEvent.Receive(voter.name, answer)).after();
-                found.add(new Talk(() -> asker.name + " asks " + voter.name + ": " + answer.standing(), told,
+                found.add(new Exchange(() -> asker.name + " asks " + voter.name + ": " + answer.standing(), told,
                         asked.after(), Arrival.AT_ONCE));
                 var waits = hosts.react(asker, time, new LocalEvent.Delay(voter.name, answer)).after();
-                found.add(new Talk(
+                found.add(new Exchange(
                         () -> asker.name + " asks " + voter.name + ", whose answer is on its way", waits,
                         asked.after(), Arrival.LATE));
             }
         }
     }
 
-    private void confirmation(Host asker, Host voter, int time, Message.TakeoverAsk ask, List<Talk> found) {
+    private void confirmation(Host asker, Host voter, int time, Message.TakeoverAsk ask, List<Exchange> found) {
         var asked = hosts.react(voter, time, new LocalEvent.Receive(asker.name, ask));
         for (var sent : asked.replies()) {
             if (isFor(asker, sent) && sent.message() instanceof Message.TakeoverTell tell) {
                 var told = hosts.react(asker, time, new LocalEvent.Receive(voter.name, tell)).after();
-                found.add(new Talk(() -> voter.name + " tells " + asker.name + " the ages "
+                found.add(new Exchange(() -> voter.name + " tells " + asker.name + " the ages "
                         + tell.memberAges() + " of " + ask.owners(), told, asked.after(), Arrival.AT_ONCE));
             }
         }

@@ -14,7 +14,7 @@ import org.quorate.state.ActionId;
  * @param guard the guardian's deadline, on the machine's clock
  * @param guardedBy the life that set the deadline
  */
-record Ground(Service service, List<Agent> agents, long guard, int guardedBy) {
+record MachineState(Service service, List<Agent> agents, long guard, int guardedBy) {
 
     /** The state of the resource. */
     enum Service {
@@ -34,43 +34,43 @@ record Ground(Service service, List<Agent> agents, long guard, int guardedBy) {
         }
     }
 
-    static final Ground BARE = new Ground(Service.INACTIVE, List.of(), GuardUntil.NOTHING, 0);
+    static final MachineState BARE = new MachineState(Service.INACTIVE, List.of(), GuardUntil.NOTHING, 0);
 
-    Ground {
+    MachineState {
         agents = List.copyOf(agents);
     }
 
-    Ground with(Service next) {
-        return new Ground(next, agents, guard, guardedBy);
+    MachineState with(Service next) {
+        return new MachineState(next, agents, guard, guardedBy);
     }
 
-    Ground with(List<Agent> others) {
-        return new Ground(service, others, guard, guardedBy);
+    MachineState with(List<Agent> others) {
+        return new MachineState(service, others, guard, guardedBy);
     }
 
-    Ground with(Agent begun) {
+    MachineState with(Agent begun) {
         var more = new ArrayList<>(agents);
         more.add(begun);
         return with(more);
     }
 
-    Ground without(ActionId ended) {
+    MachineState without(ActionId ended) {
         return with(agents.stream().filter(agent -> !agent.action().equals(ended)).toList());
     }
 
-    Ground guardedUntil(long bootNanos, int life) {
-        return new Ground(service, agents, bootNanos, life);
+    MachineState guardedUntil(long bootNanos, int life) {
+        return new MachineState(service, agents, bootNanos, life);
     }
 
     /** The state after the guardian's kill. Only a promoted device survives. */
-    Ground killed(Instance.Owned what) {
+    MachineState killed(Instance.Owned what) {
         return what == Instance.Owned.PROMOTED_DEVICE && service == Service.OWNED
                 ? BARE.with(Service.OWNED)
                 : BARE;
     }
 
     /** The state after a successful action. */
-    Ground after(AgentAction action, Instance.Owned what) {
+    MachineState after(AgentAction action, Instance.Owned what) {
         return switch (action) {
             case START -> with(what == Instance.Owned.STARTED ? Service.OWNED : Service.SHARED);
             case PROMOTE -> service == Service.INACTIVE ? this : with(Service.OWNED);

@@ -6,22 +6,22 @@ import org.quorate.state.Command;
 import org.quorate.state.Work;
 
 /** Formats commands briefly for traces. */
-public final class Words {
+public final class CommandText {
 
-    private Words() {}
+    private CommandText() {}
 
     public static String of(Command command) {
         return switch (command) {
             case Command.AdoptTransition(var transition, var _) -> "adopt " + transition.id() + " based on "
                     + transition.basedOn() + " ["
-                    + transition.actions().stream().map(Words::of).collect(Collectors.joining("; ")) + "]";
+                    + transition.actions().stream().map(CommandText::of).collect(Collectors.joining("; ")) + "]";
             case Command.NodeJoined joined -> "joined " + joined.node() + "#" + joined.incarnation();
             case Command.NodeLost lost ->
                 "lost " + lost.node() + "#" + lost.incarnation() + ": " + lost.why();
             case Command.ActionResult result -> "result " + result.action() + " of " + result.node() + "#"
                     + result.incarnation() + " exit=" + result.result().exit();
             case Command.ActionResults(var results, var _) ->
-                results.stream().map(Words::of).collect(Collectors.joining(", "));
+                results.stream().map(CommandText::of).collect(Collectors.joining(", "));
             case Command.MonitorChanged changed -> "monitor " + changed.resource() + " on " + changed.node()
                     + " exit=" + changed.result().exit();
             case Command.EditConfiguration edit -> "edit " + edit.edits();

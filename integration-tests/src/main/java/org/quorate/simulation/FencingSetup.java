@@ -20,41 +20,41 @@ import org.quorate.model.ResourceId;
  *
  * @param devices independent paths to one power switch; each can fence every node
  * @param unguarded nodes without a guardian
- * @param clinging resources that only their stop or a power loss ends for certain
+ * @param unkillable resources that only their stop or a power loss ends for certain
  */
-record Power(List<ResourceId> devices, SortedSet<NodeName> unguarded, SortedSet<ResourceId> clinging) {
+record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguarded, SortedSet<ResourceId> unkillable) {
 
     /** Everything can be killed, every node has a guardian, and there is no switch. */
-    static final Power NONE = new Power(List.of(), Collections.emptySortedSet(),
+    static final FencingSetup NONE = new FencingSetup(List.of(), Collections.emptySortedSet(),
             Collections.emptySortedSet());
 
     /** The fencing timeout. It is short because a simulated run is short. */
     private static final String TIMEOUT = "9s";
     private static final AgentName AGENT = AgentName.parse("stonith:fence_switch").orElseThrow();
 
-    Power {
+    FencingSetup {
         devices = List.copyOf(devices);
         unguarded = Collections.unmodifiableSortedSet(new TreeSet<>(unguarded));
-        clinging = Collections.unmodifiableSortedSet(new TreeSet<>(clinging));
+        unkillable = Collections.unmodifiableSortedSet(new TreeSet<>(unkillable));
     }
 
     boolean isGuarded(NodeName node) {
         return !unguarded.contains(node);
     }
 
-    boolean clings(ResourceId resource) {
-        return clinging.contains(resource.resource());
+    boolean isUnkillable(ResourceId resource) {
+        return unkillable.contains(resource.resource());
     }
 
     /** Whether the resource is sure to have stopped on that node after the takeover wait. */
     boolean isEndedByWaiting(ResourceId resource, NodeName node) {
-        return isGuarded(node) && !clings(resource);
+        return isGuarded(node) && !isUnkillable(resource);
     }
 
     /** The configuration edits for this set-up. They follow those that create the resources. */
     List<ConfigurationEdit> edits(SortedSet<NodeName> hosts) {
         var edits = new ArrayList<ConfigurationEdit>();
-        clinging.forEach(id -> edits.add(new ConfigurationEdit.SetMeta(id, "isolation", "fence")));
+        unkillable.forEach(id -> edits.add(new ConfigurationEdit.SetMeta(id, "isolation", "fence")));
         var list = String.join(" ", hosts.stream().map(NodeName::value).toList());
         for (var device : devices) {
             edits.add(new ConfigurationEdit.PutResource(new Resource.Primitive(device, AGENT,

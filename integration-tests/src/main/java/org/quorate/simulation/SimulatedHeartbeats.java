@@ -15,7 +15,7 @@ import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
 
 /** The heartbeats of one life: steps the core as {@code Heartbeats} does, on virtual time. */
-final class Heart {
+final class SimulatedHeartbeats {
 
     /** A datagram with the fields for replay protection. */
     record Datagram(NodeName from, int fromLife, int toLife, long sequence, Message message) {}
@@ -32,7 +32,7 @@ final class Heart {
     private long sequence;
     private long deafUntil;
 
-    Heart(Daemon daemon, Standings known, Consumer<MembershipEvent> listener) {
+    SimulatedHeartbeats(Daemon daemon, Standings known, Consumer<MembershipEvent> listener) {
         this.daemon = daemon;
         this.machine = daemon.machine();
         this.listener = listener;
