@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.faults.Scenario.Victim;
+import org.quorate.inventory.Listed;
 
 /** Runs the chosen scenarios in sequence on one cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -44,6 +45,7 @@ abstract class ClusterUnderFaults {
         return chosen.stream();
     }
 
+    @Listed("fault scenario")
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("scenarios")
     @Timeout(value = 4, unit = TimeUnit.MINUTES)

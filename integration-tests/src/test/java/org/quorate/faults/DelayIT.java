@@ -16,6 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.demo.View;
+import org.quorate.inventory.Listed;
 
 /**
  * Delays packets by 200 ms each way. With default settings an answer is then older than the 300 ms lease, so
@@ -56,6 +57,7 @@ class DelayIT {
                 view -> view.places().containsKey(Canary.NAME) && view.isSettled());
     }
 
+    @Listed("fault scenario")
     @Test
     @Order(1)
     void anActiveNodeFarAwayLosesItsLeaseAndWhatItRan() throws IOException {
@@ -74,6 +76,7 @@ class DelayIT {
         assertThat(Running.overlaps(runs())).isEmpty();
     }
 
+    @Listed("fault scenario")
     @Test
     @Order(2)
     void whereAllAreFarApartNothingRunsTwiceAndTheStatusSaysWhy() throws IOException {
@@ -97,6 +100,7 @@ class DelayIT {
         return false;
     }
 
+    @Listed("fault scenario")
     @Test
     @Order(3)
     void withMoreTimeToDetectFailuresItRunsWell() throws IOException {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.inventory.Listed;
 import org.quorate.simulation.exhaustive.Exhaustive;
 import org.quorate.simulation.exhaustive.Exploration;
 import org.quorate.simulation.exhaustive.Instance;
@@ -73,7 +74,8 @@ class ExhaustiveSearchTest {
                         Instance.drifting(new Limits(2, 1, 0, 0, 0, 2))));
     }
 
-    @ParameterizedTest
+    @Listed("planted bug")
+    @ParameterizedTest(name = "{0}")
     @MethodSource("bugs")
     void aPlantedBugLeadsToTwoOwners(Planted planted) {
         var result = Exploration.of(planted.instance(), planted.seams().get(), MOST);
@@ -118,7 +120,8 @@ class ExhaustiveSearchTest {
                         promoted(Owned.PROMOTED_DEVICE, Opening.AT_REST, new Limits(2, 1, 0, 0, 0, 3))));
     }
 
-    @ParameterizedTest
+    @Listed("planted bug")
+    @ParameterizedTest(name = "{0}")
     @MethodSource("bugsOfPromotion")
     void aPlantedBugLeadsToTwoPromotions(Planted planted) {
         aPlantedBugLeadsToTwoOwners(planted);

@@ -9,11 +9,13 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.inventory.Listed;
 import org.quorate.membership.NodeName;
 import org.quorate.simulation.AgentBehaviour.Defect;
 import org.quorate.simulation.Plots.Story;
@@ -46,7 +48,8 @@ class PlantedBugsTest {
                 new Planted("older index accepted", PlantedInState.OlderIndexAccepted::new, 200));
     }
 
-    @ParameterizedTest
+    @Listed("planted bug")
+    @ParameterizedTest(name = "{0}")
     @MethodSource("bugs")
     void aPlantedBugIsFound(Planted planted) {
         long seed = 1;
@@ -74,7 +77,8 @@ class PlantedBugsTest {
                         PlantedInClaims.LateResultEndsLaterClaims::new, 100));
     }
 
-    @ParameterizedTest
+    @Listed("planted bug")
+    @ParameterizedTest(name = "{0}")
     @MethodSource("bugsOfPromotion")
     void aPlantedBugOfPromotionIsFound(Planted planted) {
         long seed = 1;
@@ -88,6 +92,8 @@ class PlantedBugsTest {
     }
 
     /** The instances of a unique clone are separate resources, but only one may be promoted. */
+    @Listed("planted bug")
+    @DisplayName("other instances are forgotten")
     @Test
     void aPromotionThatForgetsTheOtherInstancesIsFound() {
         var planted = new Planted("other instances are forgotten",
@@ -119,7 +125,8 @@ class PlantedBugsTest {
                         Defect.FAILS));
     }
 
-    @ParameterizedTest
+    @Listed("planted bug")
+    @ParameterizedTest(name = "{0}")
     @MethodSource("bugsOfPromotionWithBadAgents")
     void aPlantedBugOfPromotionIsFoundByBadAgents(Planted planted, Defect defect) {
         long seed = 1;
@@ -144,7 +151,8 @@ class PlantedBugsTest {
                                 .directed(seed, shape(seed), Story.FENCED_LATE).with(Cib.PROMOTABLE)));
     }
 
-    @ParameterizedTest
+    @Listed("planted bug")
+    @ParameterizedTest(name = "{0}")
     @MethodSource("bugsOfPromotionWithFencing")
     void aPlantedBugOfPromotionIsFoundWhereThatIsFenced(Planted planted, LongFunction<Scenario> scenarios) {
         long seed = 1;
@@ -199,7 +207,8 @@ class PlantedBugsTest {
                         PlantedInMembership.ShortenedTimesForAll::new, 40), Story.TIMES_SHORTENED));
     }
 
-    @ParameterizedTest
+    @Listed("planted bug")
+    @ParameterizedTest(name = "{0}")
     @MethodSource("storiedBugs")
     void aPlantedBugIsFoundByItsStory(Planted planted, Story story) {
         long seed = 1;
@@ -211,7 +220,8 @@ class PlantedBugsTest {
                 .isLessThanOrEqualTo(planted.seeds());
     }
 
-    @ParameterizedTest
+    @Listed("simulated story")
+    @ParameterizedTest(name = "{0}")
     @EnumSource(Story.class)
     void withAllRulesEveryStoryEndsWell(Story story) {
         for (long seed = 1; seed <= 40; seed++) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.inventory.Listed;
 
 /** The seeds of every build. {@code ./verify --seeds N} runs more. */
 class SeedsSimulationTest {
@@ -42,7 +43,8 @@ class SeedsSimulationTest {
     }
 
     /** Seeds that found a bug, in scenarios with fixed voters. The comment above a seed describes its bug. */
-    @ParameterizedTest
+    @Listed("fixed seed")
+    @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({
             // The guardian killed later than the takeover waited, so a resource was active twice. In seed 16
             // the active node's daemon was paused with SIGSTOP.
@@ -75,7 +77,8 @@ class SeedsSimulationTest {
     }
 
     /** The same, for seeds of scenarios in which voters come and go and snapshots are taken. */
-    @ParameterizedTest
+    @Listed("fixed seed")
+    @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({
             // A node that left while it lagged behind the log resubmitted its leave after every answer.
             "33, 2+1",
@@ -94,7 +97,8 @@ class SeedsSimulationTest {
     }
 
     /** The same, for seeds in which something may have to be fenced. */
-    @ParameterizedTest
+    @Listed("fixed seed")
+    @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({
             // A resource that may run on several nodes blocked the removal of a lost voter forever.
             "40000051, 2+1",
@@ -141,7 +145,8 @@ class SeedsSimulationTest {
     }
 
     /** The same, for seeds with live migration and slow decisions. */
-    @ParameterizedTest
+    @Listed("fixed seed")
+    @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({
             // The target of a live migration rebooted before its loss was noticed. The service arrived before
             // the new daemon had joined. After the join, the log did not list that node as a possible owner.

@@ -1,0 +1,5 @@
+/** Records which planted bugs, fixed seeds and fault scenarios a test run covered, for {@code bin/found}. */
+@NullMarked
+package org.quorate.inventory;
+
+import org.jspecify.annotations.NullMarked;
