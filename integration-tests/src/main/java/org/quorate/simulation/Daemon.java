@@ -200,7 +200,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
 
     /** The replica number from the log. A peer that sends under a newer number is answered under that one. */
     private int numberOf(NodeName to) {
-        int known = log.numberOf(to);
+        int known = log.replication().numberOf(to);
         return known == 0 ? 0 : Math.max(known, heard.getOrDefault(to, 0));
     }
 

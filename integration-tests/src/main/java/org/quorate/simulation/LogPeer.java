@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
@@ -19,11 +18,6 @@ import org.quorate.state.Outcome;
 
 /** One Raft replica of the simulated log, for one life of its daemon. */
 final class LogPeer {
-
-    private static final long BEAT = 250_000_000L;
-    private static final int MOST_AT_ONCE = 64;
-    /** The timeout of one attempt to add a replica that is not running. */
-    private static final long CHANGE_LIMIT = 5_000_000_000L;
 
     /** The state machine and the transport of this replica. */
     interface Surroundings {
@@ -46,9 +40,6 @@ final class LogPeer {
         void restore(ClusterState state);
     }
 
-    /** A new replica that catches up before it counts. */
-    private record Newcomer(NodeName name, int number, SortedMap<NodeName, Integer> peers) {}
-
     private enum Role {
         FOLLOWER, CANDIDATE, LEADER
     }
@@ -59,8 +50,7 @@ final class LogPeer {
     private final Dice dice;
     private final Surroundings surroundings;
     private final Happenings happenings;
-    private final Map<NodeName, Long> matched = new HashMap<>();
-    private final Map<NodeName, Long> next = new HashMap<>();
+    private final LogReplication replication;
     private final Set<NodeName> votes = new HashSet<>();
     private final Map<Call, NodeName> waiting = new HashMap<>();
     private final Map<Call, Outcome> outcomes = new HashMap<>();
@@ -71,7 +61,6 @@ final class LogPeer {
     private long applied;
     private long elections;
     private long lag;
-    private @Nullable Newcomer newcomer;
 
     LogPeer(Machine machine, World world, Life life, Surroundings surroundings) {
         this.self = machine.name();
@@ -80,6 +69,24 @@ final class LogPeer {
         this.dice = world.dice();
         this.happenings = world.happenings();
         this.surroundings = surroundings;
+        this.replication = new LogReplication(this, machine, life, surroundings);
+    }
+
+    LogReplication replication() {
+        return replication;
+    }
+
+    boolean leads() {
+        return role == Role.LEADER;
+    }
+
+    long committed() {
+        return committed;
+    }
+
+    void commitUpTo(long index) {
+        committed = index;
+        applyLater();
     }
 
     /** Replays the entries known to be committed, before any message is received. */
@@ -140,23 +147,20 @@ final class LogPeer {
         }
     }
 
-    void transfer(NodeName to) {
-        if (role == Role.LEADER && matched.getOrDefault(to, 0L) == disk.lastIndex()) {
-            surroundings.send(to, new LogMessage.HandOver(disk.term));
-        }
-    }
-
     /** Whether the message is for this replica, and its sender is not known to have been replaced. */
     boolean admits(LogMessage.Letter letter) {
         boolean isMine = letter.toNumber() == 0 || letter.toNumber() == disk.number;
-        int known = numberOf(letter.from());
+        int known = replication.numberOf(letter.from());
         return isMine && (known == 0 || letter.fromNumber() >= known);
     }
 
     void receive(NodeName from, LogMessage message) {
         switch (message) {
             case LogMessage.Append append -> append(from, append);
-            case LogMessage.Appended appended -> appended(from, appended);
+            case LogMessage.Appended appended -> {
+                learn(appended.term());
+                replication.appended(from, appended);
+            }
             case LogMessage.VoteAsked asked -> vote(from, asked);
             case LogMessage.Voted voted -> voted(from, voted);
             case LogMessage.Install install -> install(from, install);
@@ -191,19 +195,8 @@ final class LogPeer {
         votes.add(self);
         awaitLeader(dice.millis(1000, 2000));
         var asked = new LogMessage.VoteAsked(disk.term, disk.termAt(disk.lastIndex()), disk.lastIndex());
-        others(voter -> surroundings.send(voter, asked));
+        replication.others(voter -> surroundings.send(voter, asked));
         leadIfElected();
-    }
-
-    private void others(java.util.function.Consumer<NodeName> each) {
-        for (var peer : disk.peers().keySet()) {
-            if (!peer.equals(self)) {
-                each.accept(peer);
-            }
-        }
-        if (newcomer != null) {
-            each.accept(newcomer.name());
-        }
     }
 
     /** Steps down on seeing a newer term. */
@@ -218,9 +211,9 @@ final class LogPeer {
         }
     }
 
-    private void follow(@Nullable NodeName whom) {
+    void follow(@Nullable NodeName whom) {
         role = Role.FOLLOWER;
-        newcomer = null;
+        replication.stopAddingReplica();
         waiting.clear();
         setLeader(whom);
     }
@@ -230,45 +223,14 @@ final class LogPeer {
         surroundings.leadershipMoved();
     }
 
-    private boolean isPeer(NodeName name) {
+    boolean isPeer(NodeName name) {
         return disk.peers().containsKey(name);
-    }
-
-    /** The known number of that node's replica, or 0. */
-    int numberOf(NodeName peer) {
-        return newcomer != null && newcomer.name().equals(peer)
-                ? newcomer.number()
-                : disk.peers().getOrDefault(peer, 0);
     }
 
     /** The committed replicas, if this node leads. Empty while they change. */
     SortedMap<NodeName, Integer> peers() {
-        return role == Role.LEADER && applied >= opening && newcomer == null
+        return role == Role.LEADER && applied >= opening && !replication.isAddingReplica()
                 && disk.peersSince() <= committed ? disk.peers() : Collections.emptySortedMap();
-    }
-
-    /** A new replica catches up first. A removal is written at once. */
-    void changePeers(SortedMap<NodeName, Integer> from, SortedMap<NodeName, Integer> to) {
-        if (!peers().equals(from) || from.isEmpty()) {
-            return;
-        }
-        var added = new TreeMap<>(to);
-        added.entrySet().removeAll(from.entrySet());
-        if (added.isEmpty()) {
-            write(new Entry.Peers(to));
-            return;
-        }
-        var first = added.firstEntry();
-        var comes = new Newcomer(first.getKey(), first.getValue(), to);
-        newcomer = comes;
-        matched.remove(comes.name());
-        next.put(comes.name(), disk.lastIndex() + 1);
-        replicate(comes.name());
-        life.in(CHANGE_LIMIT, () -> {
-            if (comes.equals(newcomer)) {
-                newcomer = null;
-            }
-        });
     }
 
     /**
@@ -298,7 +260,7 @@ final class LogPeer {
         }
     }
 
-    private boolean isMajority(int count) {
+    boolean isMajority(int count) {
         return count > disk.peers().size() / 2;
     }
 
@@ -308,58 +270,11 @@ final class LogPeer {
         }
         role = Role.LEADER;
         leader = self;
-        matched.clear();
-        next.clear();
         waiting.clear();
-        others(voter -> next.put(voter, disk.lastIndex() + 1));
-        write(new Entry.Opening(self));
+        replication.beginTerm();
         opening = disk.lastIndex();
         surroundings.leadershipMoved();
-        beat(disk.term);
-    }
-
-    private void beat(long term) {
-        if (role == Role.LEADER && disk.term == term) {
-            others(voter -> next.put(voter,
-                    matched.getOrDefault(voter, next.getOrDefault(voter, 1L) - 1) + 1));
-            others(this::replicate);
-            life.in(BEAT, () -> beat(term));
-        }
-    }
-
-    private void write(Content content) {
-        disk.add(new Entry(disk.term, content));
-        long written = disk.lastIndex();
-        long term = disk.term;
-        if (disk.slowestWrite == 0) {
-            matched.put(self, written);
-        } else {
-            happenings.note(Happening.WRITE_SLOW);
-            life.in(dice.between(0, disk.slowestWrite), () -> {
-                if (role == Role.LEADER && disk.term == term) {
-                    matched.merge(self, written, Math::max);
-                    commit();
-                }
-            });
-        }
-        others(this::replicate);
-        commit();
-    }
-
-    /** Sends the entries that the peer may lack and assumes that they arrive. The next beat retries. */
-    private void replicate(NodeName to) {
-        long from = next.getOrDefault(to, 1L);
-        long until = Math.min(disk.lastIndex(), from + MOST_AT_ONCE - 1);
-        var snapshot = disk.snapshot;
-        if (snapshot != null && from <= disk.purged()) {
-            surroundings.send(to, new LogMessage.Install(disk.term, snapshot));
-            next.put(to, snapshot.index() + 1);
-            return;
-        }
-        var entries = disk.between(from - 1, until);
-        surroundings.send(to, new LogMessage.Append(disk.term, from - 1, disk.termAt(from - 1), entries,
-                committed));
-        next.put(to, until + 1);
+        replication.beat(disk.term);
     }
 
     private void append(NodeName from, LogMessage.Append append) {
@@ -431,53 +346,6 @@ final class LogPeer {
         }
     }
 
-    private void appended(NodeName from, LogMessage.Appended appended) {
-        learn(appended.term());
-        if (role != Role.LEADER || appended.term() != disk.term) {
-            return;
-        }
-        if (!appended.fits()) {
-            next.put(from, Math.max(matched.getOrDefault(from, 0L), appended.match()) + 1);
-            replicate(from);
-            return;
-        }
-        matched.merge(from, appended.match(), Math::max);
-        takeIn(from);
-        commit();
-        if (next.getOrDefault(from, 1L) <= disk.lastIndex()) {
-            replicate(from);
-        }
-    }
-
-    /** Adds a new replica once it has caught up. */
-    private void takeIn(NodeName from) {
-        var comes = newcomer;
-        if (comes != null && comes.name().equals(from)
-                && matched.getOrDefault(from, 0L) >= disk.lastIndex()) {
-            newcomer = null;
-            write(new Entry.Peers(comes.peers()));
-        }
-    }
-
-    /** Entries of earlier terms are agreed only together with one of this term. */
-    private void commit() {
-        long before = committed;
-        for (long index = disk.lastIndex(); index > committed && disk.termAt(index) == disk.term; index--) {
-            long reached = index;
-            if (isMajority((int) disk.peers().keySet().stream()
-                    .filter(peer -> matched.getOrDefault(peer, 0L) >= reached).count())) {
-                committed = index;
-            }
-        }
-        if (committed > before) {
-            applyLater();
-            others(this::replicate);
-            if (!isPeer(self) && disk.peersSince() <= committed) {
-                follow(null);
-            }
-        }
-    }
-
     private void applyLater() {
         if (lag == 0) {
             applyCommitted();
@@ -526,7 +394,7 @@ final class LogPeer {
                     new Answer.NotTaken("this leader has no contact to a majority of voters")));
         } else {
             waiting.put(call, from);
-            write(content);
+            replication.write(content);
         }
     }
 }

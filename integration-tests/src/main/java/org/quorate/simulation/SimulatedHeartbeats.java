@@ -132,7 +132,7 @@ final class SimulatedHeartbeats {
                 daemon.life().in(100_000, () -> daemon.log().stand(leader, term));
             case HeartbeatEffect.Resign _ -> daemon.life().in(100_000, () -> daemon.log().resign());
             case HeartbeatEffect.HandOver(var to, _) ->
-                daemon.life().in(100_000, () -> daemon.log().transfer(to));
+                daemon.life().in(100_000, () -> daemon.log().replication().transfer(to));
         }
     }
 

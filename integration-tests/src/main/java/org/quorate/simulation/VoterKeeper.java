@@ -58,7 +58,7 @@ final class VoterKeeper {
             case VoterDuty.ChangePeers(var from, var to) -> {
                 daemon.machine().world().trace().add(daemon.machine(),
                         () -> "replicas " + from + " -> " + to);
-                daemon.log().changePeers(numbers(from), numbers(to));
+                daemon.log().replication().changePeers(numbers(from), numbers(to));
                 look();
             }
         }
