@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** Formats, compiles and checks the modules of a checkout, each source set once. */
 final class Build {
 
-    /** The compiler has said why not. */
+    /** Compilation failed. The message holds the compiler's errors. */
     static final class Failed extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -35,7 +35,7 @@ final class Build {
         this.version = Settings.version(root);
     }
 
-    /** What it has done since it was last asked, a line each. */
+    /** Returns and clears the progress messages. */
     List<String> said() {
         var said = List.copyOf(log);
         log.clear();
@@ -48,7 +48,7 @@ final class Build {
         }
     }
 
-    /** Java files of the modules that are not as others have them. */
+    /** The modules' Java files that differ from upstream. */
     List<Path> edited() throws IOException, InterruptedException {
         var edited = Edited.files(root);
         if (edited.isEmpty()) {
@@ -85,7 +85,7 @@ final class Build {
         return distribution.home();
     }
 
-    /** What the checks find in those of the files that were compiled. */
+    /** Runs the static checks on those of the files that were compiled. */
     List<String> findings(List<Path> files) throws IOException {
         var checks = new Checks(root);
         var findings = new ArrayList<String>();

@@ -14,7 +14,7 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * Error Prone, NullAway and the compiler's own warnings, as Maven has them, on a few sources that compile.
+ * Runs Error Prone, NullAway and the compiler's warnings on a few compilable sources, with Maven's settings.
  */
 final class Checks {
 
@@ -29,7 +29,7 @@ final class Checks {
         options.addAll(List.of("-proc:none", "-implicit:none"));
     }
 
-    /** What is wrong with those of the files that belong to a source set and have not passed before. */
+    /** Checks the files that belong to the source set and have not passed before. */
     List<String> problems(SourceSet set, List<Path> files) throws IOException {
         var unchecked = new ArrayList<Path>();
         for (var file : files) {

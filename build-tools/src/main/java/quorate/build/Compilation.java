@@ -24,9 +24,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles of a source set what changed and what was compiled against something that changed. What is to be
- * compiled is marked on disk before the compiler starts, so that after an error or a kill no stale class is
- * taken for a good one.
+ * Compiles a source set incrementally: the changed files and their dependents. They are marked on disk before
+ * the compiler starts, so an error or a kill leaves no stale class that looks current.
  */
 final class Compilation {
 
@@ -35,7 +34,7 @@ final class Compilation {
             "-nowarn", "-XDcompilePolicy=simple", "-implicit:none", "-Xmaxerrs", "50");
 
     private final SourceSet set;
-    /** What a record must begin with to count: options and class path, with size and age of each jar. */
+    /** The key of a valid record: the options and the class path, with the size and age of each jar. */
     private final String key;
     private final Map<String, String> upstream;
     private final Map<String, String> texts = new TreeMap<>();
@@ -53,7 +52,7 @@ final class Compilation {
         this.key = Digest.of(jars.toString());
     }
 
-    /** Brings the classes up to date; upstream are the shapes of the classes it may use. */
+    /** Brings the classes up to date. {@code upstream} has the shapes of the classes that they may use. */
     static Outcome of(SourceSet set, Map<String, String> upstream) throws IOException {
         return new Compilation(set, upstream).run();
     }
@@ -113,7 +112,7 @@ final class Compilation {
         return !Files.exists(classFile(name));
     }
 
-    /** Forgets deleted sources with their classes; a new one may take what its name meant before. */
+    /** Removes deleted sources and their classes. A new source may shadow an existing name. */
     private void mark(Made made) throws IOException {
         for (var source : Map.copyOf(made.sources).entrySet()) {
             if (!texts.containsKey(source.getKey())) {

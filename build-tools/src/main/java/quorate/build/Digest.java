@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** A text in 16 characters. */
+/** A 16-character digest of a text. */
 final class Digest {
 
     private Digest() {}

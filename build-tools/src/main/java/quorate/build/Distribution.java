@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
-/** The distribution for integration tests, of the classes just compiled, without the start-up caches. */
+/** Builds the distribution for integration tests from freshly compiled classes, without start-up caches. */
 final class Distribution {
 
     private final Path root;

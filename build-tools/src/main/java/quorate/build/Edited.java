@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The files that differ from what others have: edited, new, or committed and not pushed. */
+/** The files that differ from upstream: edited, new, or committed but not pushed. */
 final class Edited {
 
     private Edited() {}
 
-    /** Their paths, deleted ones among them; empty where Git does not know. */
+    /** Their paths, including deleted files; empty if Git cannot tell. */
     static Optional<List<Path>> files(Path root) throws IOException, InterruptedException {
         var shared = git(root, "merge-base", "HEAD", "@{upstream}").map(List::getFirst).orElse("HEAD");
         var changed = git(root, "diff", "--name-only", "--no-renames", shared);

@@ -27,7 +27,7 @@ final class Format {
         this.formatter = ToolFactory.createCodeFormatter(Map.copyOf(named), ToolFactory.M_FORMAT_EXISTING);
     }
 
-    /** Formats those of the files that are not known to be formatted; tells which it wrote. */
+    /** Formats the files that are not known to be formatted. Returns those that changed. */
     static List<Path> files(Path root, List<Path> files) throws IOException {
         var settings = Files.readString(root.resolve("config/eclipse-format.properties"));
         var known = Known.read(root.resolve("target/tested/formatted"), Digest.of(settings));
@@ -52,7 +52,7 @@ final class Format {
         return written;
     }
 
-    /** The text, formatted; as it is where it is no Java: the compiler says that better. */
+    /** The formatted text. Invalid Java stays unchanged, because the compiler reports it better. */
     private String format(String text) {
         var edit = formatter.format(CodeFormatter.K_COMPILATION_UNIT | CodeFormatter.F_INCLUDE_COMMENTS, text,
                 0,

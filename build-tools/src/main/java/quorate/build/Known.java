@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Digests of texts that have passed something, kept in a file, so that none passes it twice. */
+/** A file of digests of texts that have passed a check, so that they are not checked again. */
 final class Known {
 
     private static final int MOST = 50_000;
@@ -22,7 +22,7 @@ final class Known {
         this.key = key;
     }
 
-    /** What is known under a key; nothing when it was another one. */
+    /** Reads the digests. They are discarded if they were saved under another key. */
     static Known read(Path file, String key) throws IOException {
         var known = new Known(file, key);
         var lines = Files.exists(file) ? Files.readAllLines(file) : List.<String>of();

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What the classes of a source set were made of; kept in a file between runs. */
+/** Records the sources and dependencies of a source set's classes. Kept in a file between runs. */
 final class Made {
 
-    /** Stands for the text of a source whose classes may not be used: it is no digest of any text. */
+    /** Replaces the digest of a source that must be recompiled. No text has this digest. */
     private static final String STALE = "stale";
 
     /**
@@ -114,10 +114,10 @@ final class Made {
     }
 
     /**
-     * Marks what was compiled against another shape of a class than it has now, and what names a new class:
-     * the name may have meant another one before.
+     * Marks sources as stale if they use a class whose shape changed. Also marks those that mention the name
+     * of a new class, which may shadow another.
      *
-     * @param texts of all sources
+     * @param texts the texts of all sources
      * @param compiledTogether sources that saw the new shapes
      */
     void compare(Map<String, String> now, Map<String, String> texts, Set<String> compiledTogether) {

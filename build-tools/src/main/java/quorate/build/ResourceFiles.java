@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 
-/** Lays the files that are no Java beside the classes: what changed is copied, what is gone is deleted. */
+/** Syncs resource files to the class folder: copies changed ones and deletes removed ones. */
 final class ResourceFiles {
 
     private ResourceFiles() {}

@@ -119,7 +119,7 @@ final class Runner implements TestExecutionListener {
         }
     }
 
-    /** Its class and method, or what it is called where it is no method. */
+    /** The test's class and method, or its display name if it is not a method. */
     private static String place(TestIdentifier test) {
         return test.getSource().orElse(null) instanceof MethodSource method
                 ? method.getClassName().replaceFirst(".*\\.", "") + "#" + method.getMethodName()

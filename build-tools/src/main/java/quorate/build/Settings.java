@@ -12,17 +12,17 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
-/** What Maven's files say that tests need: folders of resources, options of the test JVM, time limits. */
+/** Reads test settings from Maven's files: resource folders, JVM options and time limits. */
 final class Settings {
 
     private Settings() {}
 
     /**
-     * A folder whose files stand on the class path below {@code target}, with the version filled in or not.
+     * A resource folder that appears below {@code target} on the class path. Filtering fills in the version.
      */
     record Resources(Path folder, String target, boolean filtered) {}
 
-    /** The resource folders of a module's main or test half. */
+    /** The main or test resource folders of a module. */
     static List<Resources> resources(Path module, SourceSet.Scope scope) throws IOException {
         var found = new ArrayList<Resources>();
         var named = read(module.resolve("pom.xml")).getElementsByTagName(

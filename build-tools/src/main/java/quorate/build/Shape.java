@@ -18,7 +18,7 @@ import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.Collection;
 
-/** What other files see of the classes of one source file: while it stays, they need no compilation. */
+/** The visible API of one source file. While it is unchanged, its users need no recompilation. */
 final class Shape {
 
     private static final int HIDDEN = ClassFile.ACC_PRIVATE | ClassFile.ACC_SYNTHETIC;
@@ -40,7 +40,7 @@ final class Shape {
                 describe(model, seen);
             }
         }
-        // A private class is seen where one that is not private extends it or speaks of it.
+        // A private class is visible if a visible class extends or mentions it.
         var found = true;
         while (found) {
             found = hidden.removeIf(model -> {
@@ -102,7 +102,7 @@ final class Shape {
                 case AnnotationDefaultAttribute value -> to.append(" default ").append(value.defaultValue());
                 case DeprecatedAttribute _ -> to.append(" deprecated");
                 default -> {
-                    // The rest is how it works, not how it looks.
+                    // The rest is implementation, not API.
                 }
             }
         }

@@ -9,7 +9,7 @@ import java.util.List;
 /** The main or the test sources of a module, where their classes go, and what they may use. */
 record SourceSet(Path module, Scope scope, List<Path> classPath) {
 
-    /** The halves of a module, named as Maven names their folders; and what it needs to run. */
+    /** The main and test parts of a module, named like Maven's folders, and its runtime class path. */
     enum Scope {
 
         main("classes"), test("test-classes"), runtime("classes");
@@ -21,14 +21,14 @@ record SourceSet(Path module, Scope scope, List<Path> classPath) {
         }
     }
 
-    /** Ends as Maven's folder does: by that ArchUnit tells the classes of tests from others. */
+    /** Ends like Maven's folder, because ArchUnit recognizes test classes by their path. */
     private static final String CLASSES = "target/tested/target";
 
     SourceSet {
         classPath = List.copyOf(classPath);
     }
 
-    /** Main and test of a module, as Maven said what is on their class paths. */
+    /** A source set with the class path that Maven reported. */
     static SourceSet of(Path module, Scope scope) throws IOException {
         var listed = module.resolve("target/class-path").resolve(scope.name());
         var classPath = new ArrayList<Path>();
@@ -40,7 +40,7 @@ record SourceSet(Path module, Scope scope, List<Path> classPath) {
                 continue;
             }
             var path = Path.of(entry);
-            // Another module stands there as target/quick/classes.
+            // Maven lists another module as target/quick/classes.
             classPath.add(path.endsWith("target/quick/classes")
                     ? classes(path.resolve("../../..").normalize(), Scope.main)
                     : path);
@@ -60,7 +60,7 @@ record SourceSet(Path module, Scope scope, List<Path> classPath) {
         return classes(module, scope);
     }
 
-    /** Where it is written which classes were made of what. */
+    /** The file that records the sources of each class. */
     Path record() {
         return module.resolve(CLASSES).resolve(scope + ".txt");
     }

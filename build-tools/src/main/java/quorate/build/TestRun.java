@@ -38,7 +38,7 @@ final class TestRun {
         this.folder = root.resolve("target/tested/run");
     }
 
-    /** Starts so many JVMs at a time; what several say at once is shown one after the other. */
+    /** Runs up to {@code atOnce} JVMs in parallel. Their outputs are not interleaved. */
     void begin(List<Part> all, int atOnce) throws IOException {
         Folders.delete(folder);
         Files.createDirectories(folder);
@@ -117,7 +117,7 @@ final class TestRun {
         return command;
     }
 
-    /** That of the module, and this program with JUnit's launcher. */
+    /** The module's class path, plus this program and JUnit's launcher. */
     private static String classPath(Path module) throws IOException {
         var set = SourceSet.of(module, SourceSet.Scope.test);
         var classPath = new ArrayList<String>();

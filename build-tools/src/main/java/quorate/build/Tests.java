@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The test classes there are, found by a simple or a full name, with or without a method. */
+/** Finds test classes by simple or full name, with or without a method. */
 final class Tests {
 
     private static final int SUGGESTIONS = 5;
     private static final int LARGEST_PART = 25;
 
-    /** Simulations, and tests that start voters with a log of their own: minutes of a whole run. */
+    /** The packages that take minutes: simulations, and tests that start voters with real logs. */
     private static final List<String> SLOW = List.of(".simulation.", ".membership.assembly.");
 
     /** Module by full name. */
@@ -62,7 +62,7 @@ final class Tests {
         return type(asked).endsWith("IT") || type(asked).endsWith("Trial");
     }
 
-    /** Tests that are known here, a JVM for each module. */
+    /** Groups the named tests into one JVM per module. */
     List<TestRun.Part> byModule(List<String> asked) {
         var parts = new LinkedHashMap<Path, List<String>>();
         for (var test : asked) {
@@ -75,7 +75,7 @@ final class Tests {
                 .toList();
     }
 
-    /** All but those and what starts real clusters, in parts that take a JVM a while each. */
+    /** All tests except slow ones and those with real clusters, in batches of one JVM each. */
     List<TestRun.Part> quick() {
         var parts = new ArrayList<TestRun.Part>();
         for (var module : new TreeSet<>(classes.values())) {
@@ -110,7 +110,7 @@ final class Tests {
         return name.replaceFirst("(Tests?|IT)$", "");
     }
 
-    /** Letters to change; a name that contains the other is near. */
+    /** The edit distance. A name that contains the other counts as close. */
     private static int distance(String one, String other) {
         var left = one.toLowerCase(Locale.ROOT);
         var right = other.toLowerCase(Locale.ROOT);

@@ -28,9 +28,8 @@ import javax.lang.model.type.WildcardType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which classes the compiler looked at for each source file: the types of all its expressions, with what
- * these extend, and the owners of all members it names. Only a change in one of these can change what the
- * file compiles to.
+ * Collects the dependencies of each source file: the types of its expressions, their supertypes, and the
+ * owners of the members that it names. Only changes to these can change its compiled form.
  */
 final class Uses implements TaskListener {
 
@@ -125,7 +124,7 @@ final class Uses implements TaskListener {
                     method.getTypeVariables().forEach(this::add);
                 }
                 default -> {
-                    // No class is named by void, null and what could not be resolved.
+                    // Void, null and unresolved types name no class.
                 }
             }
         }

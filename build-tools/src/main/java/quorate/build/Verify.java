@@ -52,7 +52,7 @@ final class Verify {
         return run(tests.byModule(asked), edited, 1);
     }
 
-    /** All but what simulates and what starts real clusters; property tests with fewer seeds. */
+    /** Runs all tests except simulations and real clusters. Property tests use fewer seeds. */
     private int quick() throws IOException, InterruptedException, Build.Failed {
         System.setProperty("test.property.seeds", "50");
         build.format(build.all());

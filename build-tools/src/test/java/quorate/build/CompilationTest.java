@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever is edited, the classes are those that compiling everything anew would make. */
+/** After any edit, incremental compilation gives the same classes as a full one. */
 class CompilationTest {
 
     @TempDir

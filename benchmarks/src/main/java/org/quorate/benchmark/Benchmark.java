@@ -87,7 +87,7 @@ public final class Benchmark {
         out.println("Load: " + load() + ".");
     }
 
-    /** Of the last minute, 5 and 15 minutes: what else the machine did. */
+    /** The load averages over 1, 5 and 15 minutes. */
     private static String load() throws IOException {
         var file = Path.of("/proc/loadavg");
         return Files.isReadable(file)

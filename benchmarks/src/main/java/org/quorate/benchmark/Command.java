@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** A program that is run as a whole. */
+/** A program that is timed as a whole process. */
 record Command(List<String> words) {
 
-    /** A program that needs longer is ended, and counts as not measured. */
+    /** A slower program is killed and counts as not measured. */
     static final int LIMIT_SECONDS = 90;
     private static final Pattern TIMES = Pattern.compile("(\\d+)m([\\d.]+)s\\s+(\\d+)m([\\d.]+)s");
 
@@ -20,14 +20,14 @@ record Command(List<String> words) {
     }
 
     /**
-     * How long it took once, in milliseconds.
+     * The duration of one run, in milliseconds.
      *
-     * @param processor user and system time, of all its threads
-     * @param wall from its start to its end
+     * @param processor user and system time of all threads
+     * @param wall from start to exit
      */
     record Took(double processor, double wall) {}
 
-    /** Empty where it fails or takes too long. The shell tells what its children took. */
+    /** Empty if it fails or times out. The processor time comes from the shell's {@code times}. */
     Optional<Took> run() throws IOException {
         var line = new ArrayList<>(List.of("timeout", Integer.toString(LIMIT_SECONDS), "sh", "-c",
                 "\"$@\" >/dev/null 2>&1 || exit 1; times", "sh"));

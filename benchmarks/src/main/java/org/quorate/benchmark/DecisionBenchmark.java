@@ -22,8 +22,8 @@ import org.quorate.policy.Policy;
 import org.quorate.scale.ScaleCib;
 
 /**
- * One decision, as a running daemon makes it: on a CIB that it has, by code that has run before. The compiler
- * is waited for, so that a busy machine does not measure code that is not compiled yet.
+ * Measures one decision as a running daemon makes it: with a parsed CIB and warm code. JIT compilation is
+ * synchronous, so that a busy machine does not measure uncompiled code.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

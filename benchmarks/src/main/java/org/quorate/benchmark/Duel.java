@@ -8,15 +8,15 @@ import java.util.function.ToDoubleFunction;
 import org.quorate.benchmark.Command.Took;
 
 /**
- * Two programs run by turns, so that whatever else the machine does strikes both.
+ * Runs two programs alternately, so that other load affects both alike.
  *
- * @param first how long the first took, each time; empty where it is not there or fails
- * @param second the same of the other
+ * @param first the times of the first; empty if it is missing or fails
+ * @param second the same for the second
  */
 record Duel(List<Took> first, List<Took> second) {
 
     private static final int RUNS = 7;
-    /** After so long they are not begun again. */
+    /** No new run starts after this time. */
     private static final int ENOUGH_SECONDS = 25;
 
     static Duel of(Optional<Command> first, Optional<Command> second) throws IOException {
@@ -35,7 +35,7 @@ record Duel(List<Took> first, List<Took> second) {
         }
     }
 
-    /** The least and the middle, in milliseconds; empty where there is none. */
+    /** The minimum and the median, in milliseconds; empty without measurements. */
     static Optional<double[]> leastAndMedian(List<Took> times, ToDoubleFunction<Took> which) {
         var sorted = times.stream().mapToDouble(which).sorted().toArray();
         return sorted.length == 0

@@ -6,32 +6,31 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * How long a decision would take were its time in proportion: so much at all, so much for each thing in the
- * cluster, so much for each recorded operation. Those are the cheap ones, and their share of all grows with
- * the number of nodes.
+ * A linear model of decision time: a fixed cost, a cost per object, and a cost per recorded operation.
+ * Recorded operations are cheaper, and their share grows with the number of nodes.
  *
  * @param fixed in us, 0 or more
- * @param each in us, for a resource, constraint or action
- * @param record in us, for a recorded operation
+ * @param each in us, per resource, constraint or action
+ * @param record in us, per recorded operation
  */
 record Line(double fixed, double each, double record) {
 
     private static final int STEPS = 300;
 
-    /** One measurement: what there was to look at, and how long all of it took. */
+    /** One measurement: the workload and its total time. */
     record Point(Workload work, double micros) {}
 
-    /** The line from which the farthest point, in proportion, is nearest. */
+    /** The line with the smallest maximum relative error. */
     static Line nearest(List<Point> points) {
         return best(points, IntStream.rangeClosed(0, STEPS).mapToDouble(step -> (double) step / STEPS));
     }
 
-    /** The same, a recorded operation at the price of anything else. */
+    /** The same, if a recorded operation costs as much as any other object. */
     static Line ofOnePrice(List<Point> points) {
         return best(points, DoubleStream.of(1));
     }
 
-    /** @param ratios what a recorded operation may take, in proportion to what anything else takes */
+    /** @param ratios the candidate costs of a recorded operation, relative to other objects */
     private static Line best(List<Point> points, DoubleStream ratios) {
         double most = points.stream().mapToDouble(Point::micros).min().orElse(0);
         return ratios.boxed().flatMap(ratio -> IntStream.range(0, STEPS)
@@ -39,7 +38,7 @@ record Line(double fixed, double each, double record) {
                 .min(Comparator.comparingDouble(line -> line.farthest(points))).orElseThrow();
     }
 
-    /** With these two: the one that is as far above the lowest point as below the highest. */
+    /** For this fixed cost and ratio, the line whose largest errors above and below are equal. */
     private static Line through(List<Point> points, double fixed, double ratio) {
         double low = 0;
         double high = points.stream().mapToDouble(point -> point.micros() / point.work().things()).max()
@@ -63,7 +62,7 @@ record Line(double fixed, double each, double record) {
         return 100 * (point.micros() / (fixed + each * work.things() + record * work.recorded()) - 1);
     }
 
-    /** In percent, above or below. */
+    /** The largest error in either direction, in percent. */
     double farthest(List<Point> points) {
         return points.stream().mapToDouble(point -> Math.abs(percentOff(point))).max().orElse(0);
     }

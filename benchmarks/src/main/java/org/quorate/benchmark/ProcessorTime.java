@@ -13,18 +13,18 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * The processor time of an operation, and what the garbage collector took for it. It says nearly the same on
- * a machine that has other things to do; of all iterations the smallest counts. The compiler's time is not in
- * it: a busy machine may not let it finish, and it is no part of a decision by code that has run before.
+ * Measures the processor time of an operation, including garbage collection. Other load hardly affects it;
+ * the fastest iteration counts. JIT time is excluded: it may not finish on a busy machine, and a warm
+ * decision does not need it.
  */
 public final class ProcessorTime implements InternalProfiler {
 
-    /** Under which the result is found. */
+    /** The name of the result. */
     static final String NAME = "processor-time";
 
     private long before;
 
-    /** In nanoseconds, of the threads of Java: those of the virtual machine itself are not told. */
+    /** In nanoseconds, over the Java threads. The JVM does not report its internal threads. */
     static long now() {
         var threads = ManagementFactory.getThreadMXBean();
         var nanos = 0L;

@@ -16,16 +16,15 @@ import org.quorate.scale.Size;
 import org.quorate.scale.Variant;
 
 /**
- * Whether the time of a decision is in proportion to what there is to look at: one virtual machine decides
- * by turns on clusters of all sizes, so that one compilation of the code, and whatever else the machine
- * does, are the same for all. Other work on the machine slows a whole round down, so what counts of a round
- * is how its sizes stand to each other.
+ * Measures whether decision time is linear in the workload. One JVM takes turns over all cluster sizes, so
+ * all share the same compiled code and background load. Other load slows a whole round, so only the ratios
+ * within a round count.
  */
 final class Proportion {
 
-    /** For each state; in the first third of it the code is compiled, and nothing counts. */
+    /** The time for each state. The first third is warm-up and does not count. */
     private static final int SECONDS = 100;
-    /** A turn decides on one cluster until it has taken so much: the largest once. */
+    /** A turn repeats one cluster's decision for this long. The largest cluster needs only one. */
     private static final long TURN_NANOS = 200_000_000L;
     private static final String HEAD = """
             One virtual machine, rounds of one turn for each size; processor time with that of the collector,
@@ -36,14 +35,14 @@ final class Proportion {
             """;
 
     private final PrintStream out;
-    /** Kept, so that no decision is left out as one that nobody needs. */
+    /** Kept so that the JIT cannot eliminate the decision. */
     private @Nullable Plan last;
 
     Proportion(PrintStream out) {
         this.out = out;
     }
 
-    /** Prints a table: for each state what each size took, and how far the farthest is off. */
+    /** Prints a table with the time of each size and the largest error, for each state. */
     void print(long seed) throws IOException {
         out.println(HEAD);
         out.println("| state | " + String.join(" | ", Size.ALL.stream().map(Size::toString).toList())
@@ -82,7 +81,7 @@ final class Proportion {
         return subjects;
     }
 
-    /** Of each round that counts what each took, in us. */
+    /** The time of each subject in us, for each round after the warm-up. */
     private List<double[]> measure(List<Subject> subjects) {
         var rounds = new ArrayList<double[]>();
         long began = System.nanoTime();

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** What several things took that were measured by turns, round after round. */
+/** Statistics over rounds of alternating measurements. */
 final class Rounds {
 
     private Rounds() {}
 
-    /** For each the median of what it took in proportion to its round, times the quickest round. */
+    /** For each subject, the median of its time relative to its round, scaled to the fastest round. */
     static double[] typical(List<double[]> rounds) {
         double quickest = rounds.stream().mapToDouble(Rounds::mean).min().orElse(0);
         int things = rounds.isEmpty() ? 0 : rounds.getFirst().length;
@@ -17,7 +17,7 @@ final class Rounds {
                 * median(rounds.stream().mapToDouble(round -> round[thing] / mean(round)))).toArray();
     }
 
-    /** The geometric one, in which what takes long weighs no more than the rest. */
+    /** The geometric mean, so that slow subjects do not dominate. */
     private static double mean(double[] round) {
         return Math.exp(DoubleStream.of(round).map(Math::log).average().orElse(0));
     }

@@ -7,10 +7,10 @@ import org.quorate.policy.Policy;
 import org.quorate.scale.ScaleCib;
 
 /**
- * What one decision has to look at.
+ * The size of one decision's input.
  *
- * @param resources primitives, instances of clones one by one
- * @param actions of the working set, carried out or not
+ * @param resources primitives, counting each clone instance
+ * @param actions the actions of the working set, executed or not
  * @param recorded operations in the status section
  */
 record Workload(int resources, int constraints, int actions, int recorded) {
@@ -28,14 +28,14 @@ record Workload(int resources, int constraints, int actions, int recorded) {
                 + (wanted.test(element) ? 1 : 0);
     }
 
-    /** What there is besides what is recorded of it. */
+    /** The number of objects without recorded operations. */
     int things() {
         return resources + constraints + actions;
     }
 
     /**
-     * All of them. Recorded operations are among them because a cluster at rest has next to no actions, and a
-     * record of each resource on each node.
+     * The total. It includes recorded operations, because an idle cluster has almost no actions but a record
+     * of each resource on each node.
      */
     int items() {
         return things() + recorded;

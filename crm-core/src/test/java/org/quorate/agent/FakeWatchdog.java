@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A watchdog that resets nothing, and says what it was told. */
+/** A watchdog that only records its calls. */
 public final class FakeWatchdog implements Watchdog {
 
     /** What {@link #arm} answers, at once. */
     public Arming answer = new Arming.Armed();
-    /** The last that was set; 0 when none was. */
+    /** The last deadline set, or 0. */
     public long resetBy;
     public boolean isArmed;
 

@@ -104,7 +104,7 @@ class PrimitiveCheckTest {
                 .containsExactly("primitive f params pcmk_host_check");
     }
 
-    /** As most fence agents say it. */
+    /** The metadata of a typical fence agent. */
     private static final AgentMetadata SWITCH = new AgentMetadata(new AgentName("stonith", "", "fence_x"),
             "1",
             "", "",

@@ -22,7 +22,7 @@ import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.model.AgentName;
 
-/** An agent and DRBD's programs that say what a test writes. */
+/** Uses a fake agent and fake DRBD tools, whose output each test sets. */
 class ExplainedOperationsTest {
 
     private static final String CONNECTED = """

@@ -40,19 +40,19 @@ final class FakeFenceAgent {
         canDo("<action name=\"reboot\"/>");
     }
 
-    /** What its metadata says that it can do. */
+    /** Sets the actions in its metadata. */
     void canDo(String actions) throws IOException {
         Files.writeString(folder.resolve("metadata.xml"), "<resource-agent name=\"fence_test\"><parameters>"
                 + "<parameter name=\"plug\"/></parameters><actions>" + actions
                 + "</actions></resource-agent>");
     }
 
-    /** What it answers to {@code list}; it fails where nothing is said. */
+    /** Sets its answer to {@code list}. Without one, that action fails. */
     void knows(String hosts) throws IOException {
         Files.writeString(folder.resolve("hosts"), hosts);
     }
 
-    /** What went to its stdin, a line for each call but those for its metadata. */
+    /** Its stdin, one line per call, without the metadata calls. */
     List<String> asked() throws IOException {
         var file = folder.resolve("asked");
         return Files.exists(file) ? Files.readAllLines(file) : List.of();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.Watchdog.Arming;
 
-/** With a file in the place of the device: each look of a guardian that feeds it adds a byte. */
+/** A file stands in for the device. Each time the guardian feeds it, it grows by a byte. */
 class GuardedWatchdogTest {
 
     private static final Path SCRIPT = Workshop.REPOSITORY
@@ -89,7 +89,7 @@ class GuardedWatchdogTest {
 
         int eaten = eaten().length();
         assertThat(eaten()).doesNotEndWith("V");
-        // Were a demotion to succeed only now, the machine would still be spared.
+        // A demotion that succeeds this late still prevents the reset.
         watchdog.disarm();
         await().until(() -> eaten().length() == eaten + 2 && eaten().endsWith(".V"));
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentCall;
 
-/** The guardian with a process in the daemon's place; the order of its performer is read from its log. */
+/** Tests the guardian with a stand-in process as daemon. The order of its actions is read from its log. */
 class GuardianTest {
 
     private static final Path SCRIPT = Workshop.REPOSITORY
@@ -143,7 +143,7 @@ class GuardianTest {
         assertThat(Workshop.isAlive(service)).isFalse();
     }
 
-    /** As kernels before 5.14 are: a group has no file {@code cgroup.kill}. */
+    /** Kernels before 5.14 have no {@code cgroup.kill}. */
     @Test
     void endsAControlGroupOneByOneWhereTheKernelCannot(@TempDir Path groups) throws Exception {
         var hidden = new ProcessBuilder("sleep", "1000").start();

@@ -66,7 +66,7 @@ class LeftBehindTest {
 
             assertThat(Workshop.isAlive(shop.pidIn("service-web"))).isFalse();
             assertThat(Workshop.isAlive(shop.pidIn("service-db"))).isTrue();
-            // Between fork and exec a process has no environment to be known by.
+            // Between fork and exec a process does not have its environment marks yet.
             var survivor = shop.pidIn("service-db");
             await().untilAsserted(() -> assertThat(shop.executor.processes().find("db")).contains(survivor));
         }
@@ -126,7 +126,7 @@ class LeftBehindTest {
     @Test
     void anOldPidFileKillsNobody(@TempDir Path folder) throws IOException {
         var another = new ProcessBuilder("sleep", "1000").start();
-        // What began in one clock tick with the agent counts as begun by it.
+        // A process that started in the same clock tick as the agent counts as started by it.
         long began = ProcessTable.stat(another.pid()).orElseThrow().startTicks();
         await().pollInterval(Duration.ofMillis(2)).until(() -> Posix.bootTime().toMillis() / 10 > began + 1);
         try (var shop = Workshop.in(folder)) {
@@ -141,7 +141,7 @@ class LeftBehindTest {
         }
     }
 
-    /** As kernels before 5.14 are: a group has no file {@code cgroup.kill}. */
+    /** Kernels before 5.14 have no {@code cgroup.kill}. */
     @Test
     void killsAControlGroupOneByOneWhereTheKernelCannot(@TempDir Path folder) throws IOException {
         var service = new ProcessBuilder("sleep", "1000").start();

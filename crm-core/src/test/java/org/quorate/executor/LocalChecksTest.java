@@ -133,7 +133,7 @@ class LocalChecksTest {
         }
     }
 
-    /** More than may run of other agents at once. */
+    /** Starts more checks than the limit for other agents. */
     @Test
     void checksThatHangHoldUpNobody() throws IOException {
         for (int i = 0; i < 20; i++) {

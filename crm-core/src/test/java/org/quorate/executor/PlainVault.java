@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.quorate.agent.Vault;
 import org.quorate.model.Secrets;
 
-/** Writes values in hexadecimal; what is none was sealed elsewhere. */
+/** Seals values as hexadecimal. Anything else counts as sealed in another cluster. */
 public final class PlainVault implements Vault {
 
     @Override

@@ -79,7 +79,7 @@ class PluginsTest {
         assertThat(folder.resolve("run/told")).hasContent("[-H]\n[a b]\n[--port=80]\n[--ssl]\n");
     }
 
-    /** Nothing runs by itself: what a probe finds is whether the cluster began to check. */
+    /** A plugin runs no service, so a probe reports whether the cluster has started the check. */
     @Test
     void aCheckRunsFromItsStartToItsStop() throws IOException {
         plugin("exit 0");

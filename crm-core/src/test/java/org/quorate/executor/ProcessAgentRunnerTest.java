@@ -43,7 +43,7 @@ class ProcessAgentRunnerTest {
         shop.close();
     }
 
-    /** A Java process has the highest limit that it may have. */
+    /** The JVM raises its own limit to the maximum. */
     @Test
     void givesAgentsTheLimitOfOpenFilesThatTheDaemonWasStartedWith(@TempDir Path folder) throws IOException {
         try (var limited = Workshop.withOpenFiles(folder, "123")) {
@@ -69,7 +69,7 @@ class ProcessAgentRunnerTest {
             END
             else echo "$1" >>"$HA_RSCTMP/words"; fi""";
 
-    /** In the words of OCF 1.1, and of what came before it. */
+    /** Covers both OCF 1.1 and older metadata. */
     @ParameterizedTest
     @CsvSource({"reload-agent, reloadable='1', free", "reload-agent, '', ''", "reload, '', free",
             "monitor, reloadable='1', ''"})
@@ -215,7 +215,7 @@ class ProcessAgentRunnerTest {
         var exited = (Exited) shop.run(agent, START);
 
         assertThat(exited.output()).hasSize(64 * 1024).endsWith("the end\n");
-        // The agent may still be asked what it says of itself.
+        // The agent's meta-data call may still be running.
         await().until(() -> {
             try (var left = Files.list(shop.settings.output())) {
                 return left.findAny().isEmpty();

@@ -39,7 +39,7 @@ class ProcessFenceRunnerTest {
         return new FenceDevice(id, "fence_test", new TreeMap<>(parameters));
     }
 
-    /** A static list, so that nothing is asked before. */
+    /** Uses a static host list, so that the device is not queried first. */
     private FenceOutcome fence(FenceAction action, Map<String, String> parameters, Duration timeout) {
         var all = new TreeMap<>(parameters);
         all.putIfAbsent("pcmk_host_list", "n2");

@@ -73,7 +73,7 @@ class ScriptsTest {
         assertThat(run("heartbeat:web", MONITOR, Map.of()).code()).isEqualTo(meaning);
     }
 
-    /** As Heartbeat looked for them. */
+    /** Heartbeat used the same search order. */
     @Test
     void aScriptOfHeartbeatMayBeAnInitScript() throws IOException {
         script("init.d/web", "echo OK");

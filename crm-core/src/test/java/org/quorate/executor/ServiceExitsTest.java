@@ -35,8 +35,8 @@ class ServiceExitsTest {
     }
 
     /**
-     * Its agent runs whatever a test gives it, and knows the service by its pid file. Where nobody takes note
-     * of a dead process it stays as a zombie.
+     * An agent that runs the given start command and finds the service by its pid file. The monitor excludes
+     * zombies, because nobody may reap them here.
      */
     private AgentName agent(String start) throws IOException {
         return shop.agent("service", """

@@ -20,7 +20,7 @@ import org.quorate.agent.FenceAction;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceOrder;
 
-/** Agents are told what sealed values say, and nobody else is. */
+/** Only agents see decrypted values. */
 class UnsealingTest {
 
     private static final String SEALED = new PlainVault().seal("geheim");

@@ -23,7 +23,7 @@ import org.quorate.agent.FenceOutcome;
 import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.executor.ExecutorSettings.Tracking;
 
-/** An executor in a folder of its own, with agents that tests write; ends all that it started. */
+/** An executor in its own folder, with agents written by tests. Closing it kills all that it started. */
 final class Workshop implements AutoCloseable {
 
     static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
@@ -76,8 +76,8 @@ final class Workshop implements AutoCloseable {
     }
 
     /**
-     * What a restart of the daemon does after a kill: nothing that runs is told, and what the earlier life
-     * would still write no longer counts, as it goes on in a folder that the next one has left.
+     * Simulates a daemon restart after a kill. Running processes are not notified. The new life uses a copy
+     * of the run folder, so later writes of the old one have no effect.
      */
     void startNextLife() throws IOException {
         var folders = settings.folders();
@@ -91,7 +91,9 @@ final class Workshop implements AutoCloseable {
         executor = open();
     }
 
-    /** Writes an agent {@code ocf:quorate:NAME} whose actions all do this; it says nothing of itself. */
+    /**
+     * Writes an agent {@code ocf:quorate:NAME} that runs this script for every action and has no metadata.
+     */
     AgentName agent(String name, String script) throws IOException {
         return describedAgent(name, "[ \"$1\" = meta-data ] && exit 3\n" + script);
     }
@@ -110,8 +112,8 @@ final class Workshop implements AutoCloseable {
     }
 
     /**
-     * Starts a service as su does through PAM: in an environment and a session of its own, left by all that
-     * started it. Its pid file is {@code service.pid}; then the agent does what else it is told.
+     * Starts a service as su does through PAM: orphaned, in its own environment and session. Its pid file is
+     * {@code service.pid}. The agent then runs {@code then}.
      */
     AgentCall detached(String resource, String then) throws IOException {
         var agent = agent("detached", """

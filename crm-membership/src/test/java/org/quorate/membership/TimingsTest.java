@@ -40,7 +40,7 @@ class TimingsTest {
         assertThat(times.guarding().plusMillis(20)).isLessThanOrEqualTo(times.isolationBudget());
         assertThat(times.takeoverWait()).isGreaterThan(times.lease().plus(times.isolationBudget()));
         assertThat(times.raftElection()).isLessThan(times.raftElectionAtMost());
-        // A leader speaks after half of its shortest time; half a second for that word to arrive late.
+        // A leader sends heartbeats at half of its minimum timeout. Allow 500 ms for delivery.
         for (var other : List.of(Timings.SHORTEST, Timings.DEFAULT.failureDetection(), Timings.LONGEST)) {
             assertThat(times.raftElection().dividedBy(2).plusMillis(500))
                     .isLessThanOrEqualTo(Timings.from(other).raftElection());

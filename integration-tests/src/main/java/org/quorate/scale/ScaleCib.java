@@ -12,7 +12,7 @@ public final class ScaleCib {
     /** When its decisions are made. */
     public static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");
 
-    /** After a cold start what shall be promoted is promoted by the second transition; the third is idle. */
+    /** After a cold start, the second transition promotes and the third is empty. */
     private static final int TRANSITIONS_UNTIL_SETTLED = 5;
 
     private ScaleCib() {}
@@ -31,7 +31,7 @@ public final class ScaleCib {
         return WhatIf.apply(settled, List.of(new WhatIf.NodeLost(node)), NOW);
     }
 
-    /** What becomes of a cluster that is left alone. */
+    /** The CIB after all transitions have run. */
     public static Cib settled(Cib cold) {
         var cib = cold;
         for (var i = 0; i < TRANSITIONS_UNTIL_SETTLED; i++) {

@@ -7,9 +7,9 @@ import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 
 /**
- * A configuration of ordinary things in ordinary shares. Of each ten primitives five are a group, three
- * follow it by colocation and order, one is a promotable clone of three instances, and one prefers a node and
- * is kept off another. Every node has a fence device.
+ * A configuration with a typical mix of resources. Of every ten primitives, five form a group and three
+ * follow it by colocation and order. One is a promotable clone with three instances. One prefers a node and
+ * is banned from another. Every node has a fence device.
  */
 final class ScaleConfiguration {
 
@@ -149,7 +149,7 @@ final class ScaleConfiguration {
         return Element.of("status").withChildren(states);
     }
 
-    /** What the agents of promotable clones say on a node; each database has a node that it likes best. */
+    /** The promotion scores on a node. Each database prefers one node. */
     private Element promotionScores(int node) {
         var pairs = new ArrayList<String>();
         for (var i = 0; i < promotables.size(); i++) {

@@ -2,10 +2,10 @@ package org.quorate.scale;
 
 /** In which state a generated cluster is. */
 public enum Variant {
-    /** All nodes are members, and nothing has been looked for yet. */
+    /** All nodes are members, and nothing has been probed yet. */
     COLD_START,
     /** Everything runs where it is to run. */
     SETTLED,
-    /** As settled, and then one node is not heard any more. */
+    /** A settled cluster that has just lost one node. */
     NODE_LOST
 }

@@ -24,8 +24,8 @@ import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * Leads agents of Debian's packages through their lives on a node of a cluster, which they call back by our
- * commands: a few of them, or where QUORATE_AGENTS names a file all, with a table for that.
+ * Tests Debian's agents through their life cycle on a cluster node, where they call our helper commands. It
+ * tests a few by default. If QUORATE_AGENTS names a file, it tests all and writes a table there.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DebianAgentsIT {

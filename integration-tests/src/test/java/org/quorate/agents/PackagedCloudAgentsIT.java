@@ -13,8 +13,8 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * Agents of Debian's package for clouds, run by a cluster. They ask a metadata address by
- * curl: on their node that is a fake, like the commands of the clouds.
+ * Runs Debian's cloud agents in a cluster. They query a metadata address with curl, so curl and the cloud
+ * commands are fakes on their node.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PackagedCloudAgentsIT {

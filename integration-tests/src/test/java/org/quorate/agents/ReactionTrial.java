@@ -16,8 +16,8 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * How soon the agent of a killed nginx is asked, and how long it takes itself (docs/measurements.md). An
- * alert agent writes down when each operation ended and what it took.
+ * Measures how soon the agent of a killed nginx is called, and how long it takes (docs/measurements.md). An
+ * alert agent records the end and duration of each operation.
  */
 class ReactionTrial {
 

@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What {@code crm ra test} said of an agent: each step with what was wrong, or nothing. */
+/** The parsed output of {@code crm ra test}: each step with its problem, if any. */
 record Tried(Map<String, String> steps, String refusal) {
 
     private static final Pattern STEP = Pattern.compile("  (ok   |odd  |WRONG)  (\\S.*)");
     private static final Pattern ENDED = Pattern.compile("ended with (\\d+)");
-    /** Of what an agent says, in characters; of more only the number stands in the table. */
+    /** The longest agent message shown, in characters. For longer ones the table has only the exit code. */
     private static final int LONGEST = 200;
     private static final List<String> DEATH = List.of("monitor when killed", "stop when killed",
             "start when killed", "monitor when recovered");
-    /** The cluster calls neither; what they say of a right parameter is between agent and author. */
+    /** These steps are not part of a resource's life cycle, so their findings do not count here. */
     private static final List<String> DESCRIPTION = List.of("meta-data", "validate-all");
 
     static Tried of(String output) {
@@ -36,7 +36,7 @@ record Tried(Map<String, String> steps, String refusal) {
         return new Tried(steps, refusal);
     }
 
-    /** Start, monitor and stop, each also where nothing is left to do. */
+    /** The result of start, monitor and stop, including their repetitions. */
     String life() {
         if (steps.isEmpty()) {
             return refusal;
@@ -58,7 +58,7 @@ record Tried(Map<String, String> steps, String refusal) {
                 .orElse("recovered");
     }
 
-    /** Of a run with a wrong parameter: where it was noticed. */
+    /** Where a wrong parameter was detected. */
     String notice() {
         if (steps.isEmpty()) {
             return "refused";

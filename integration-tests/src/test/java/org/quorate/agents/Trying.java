@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An agent to be tried.
+ * An agent to test.
  *
  * @param parameters as {@code crm ra test} takes them
- * @param wrong      those that are wrong, in place of the right ones of these names; may be empty
- * @param program    what it needs on the machine beside itself; may be empty
- * @param pidFile    of its service, where the cluster is to run it as a clone; else empty
+ * @param wrong invalid values that replace the parameters of the same name; may be empty
+ * @param program another program that it needs; may be empty
+ * @param pidFile its service's pid file, if the cluster should run it as a clone; otherwise empty
  */
 record Trying(String agent, List<String> parameters, List<String> wrong, String program, String pidFile) {
 

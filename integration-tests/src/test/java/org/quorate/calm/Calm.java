@@ -24,13 +24,11 @@ final class Calm implements AutoCloseable {
     static final int BUSY = 8;
     private static final String PATIENCE = "5s";
     private static final Duration LOOK = Duration.ofSeconds(5);
-    /** What a daemon tells is of the last minute, and ten seconds. */
+    /** A daemon's metrics cover the last 70 seconds. */
     private static final Duration START_FORGOTTEN = Duration.ofSeconds(70);
-    /**
-     * From the end of a stall until it shows on every node, beside what follows from the failure detection.
-     */
+    /** The time for a stall to show on every node, in addition to the failure detections below. */
     private static final Duration AFTERMATH = Duration.ofSeconds(1);
-    /** In failure detections: it is noticed, then taken over, each within one, and the drift of clocks. */
+    /** In failure detections: one to notice, one to take over, and one for clock drift. */
     private static final int DETECTIONS = 3;
     private static final int LAST_LINES = 5;
 
@@ -44,7 +42,7 @@ final class Calm implements AutoCloseable {
     private String service = "";
     private long lookedAt;
 
-    /** How a calm went. */
+    /** The result of a run. */
     record Outcome(List<String> breaches, List<String> report) {}
 
     private Calm(ClusterUnderTest test, Duration failureDetection) {
@@ -53,8 +51,8 @@ final class Calm implements AutoCloseable {
     }
 
     /**
-     * @param detection the failure detection; empty for the default, or, where this machine refuses real-time
-     *                  priority, for one that can do without (docs/measurements.md)
+     * @param detection the failure detection. Empty selects the default, or a longer one if this machine
+     *     refuses real-time priority (docs/measurements.md)
      */
     static Calm start(String detection) throws IOException {
         var test = ClusterUnderTest.setUp(List.of("n1", "n2", "n3"), List.of());
@@ -128,7 +126,7 @@ final class Calm implements AutoCloseable {
         return new Outcome(List.copyOf(breaches), List.copyOf(report));
     }
 
-    /** The lease is extended once in a period: what is left then is what a stall may take. */
+    /** The shortest stall that can cost the lease: what is left of it when it is extended. */
     private Duration worthALease() {
         return failureDetection.multipliedBy(2).dividedBy(5);
     }
@@ -142,7 +140,7 @@ final class Calm implements AutoCloseable {
                 found.add(node.name() + ": its daemon has ended; " + lastWords(node));
                 test.cluster().startDaemon(node);
             }
-            // A daemon that does not answer now is asked again; what it counts is not lost.
+            // A daemon that does not answer is asked again later. Its counters are cumulative.
             test.cluster().get(node, "/v1/metrics").map(Sample::of)
                     .ifPresent(sample -> found.addAll(take(node.name(), sample, isWarm)));
         }
@@ -155,7 +153,7 @@ final class Calm implements AutoCloseable {
         loads.add(Files.readString(Path.of("/proc/loadavg")).split(" ", -1)[0]);
     }
 
-    /** Of the daemon, and of the guardian: whether that ended it. */
+    /** The last log lines of the daemon and of the guardian, which may have killed it. */
     private String lastWords(LabNode node) throws IOException {
         var log = node.seenFromHere(Path.of("/run/quorate/guardian.log"));
         var lines = Files.exists(log) ? Files.readAllLines(log) : List.<String>of();
@@ -166,14 +164,14 @@ final class Calm implements AutoCloseable {
 
     private List<String> take(String node, Sample sample, boolean isWarm) {
         var before = last.put(node, sample);
-        // Before it is warm there is only the start to be seen; a short calm has nothing else.
+        // Until it is warm, the metrics show the start-up. A short run has only those.
         worst.merge(node, sample, (known, next) -> isWarm ? known.worst(next) : next);
         return before == null
                 ? List.of()
                 : sample.changesSince(before).stream().map(change -> node + " " + change).toList();
     }
 
-    /** Where everything runs and since when, and what has failed; empty: nobody says. */
+    /** Where and since when resources run, and their failures. Empty if no daemon answers. */
     private String service() {
         var status = test.cluster().status();
         if (status.isEmpty()) {

@@ -12,24 +12,17 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.model.Durations;
 
 /**
- * {@code ./verify --calm} as a test, for a minute unless {@code -Dcalm.length} says otherwise. It asserts
- * what
- * may not happen, and no times: no daemon ends, no lease ends, no leader changes, nothing of the service
- * moves,
- * restarts or fails.
+ * Runs {@code ./verify --calm} for a minute, or for {@code -Dcalm.length}. It asserts no timings. No daemon
+ * or lease may end, the leader may not change, and the service may not move, restart or fail.
  *
- * <p>
- * One excuse is taken: that the machine stood still. A build may share its processors with a hypervisor's
- * other
- * guests, and no cluster can be on time on a processor that does not run. It takes a {@link StallWatch},
- * which
- * does nothing but sleep, has the very priority of the heartbeats, and is not theirs, to have been late by as
- * much as costs a lease, 0.4 of the failure detection, so recently that what happened can come of it: since
- * the look before, or within three failure detections and a second before that. With real-time priority 8
- * busy
- * processes, however many there are, cannot make such a stall; so their doing is never excused. Without it a
- * watcher waits for its turn as a heartbeat does: there the failure detection is seconds, and only a machine
- * that lets an idle process wait for two of them is excused. Everything excused is in the report.
+ * <p>The only accepted excuse is a stall of the whole machine, as when a hypervisor serves other guests. A
+ * {@link StallWatch} detects that. It is independent of the daemons, only sleeps, and has the heartbeats'
+ * priority. It must have been late by 0.4 failure detections, which costs a lease. The stall must also be
+ * recent: since the previous poll, or up to three failure detections and a second before that.
+ *
+ * <p>With real-time priority, busy processes cannot cause such a stall, so their effects are never excused.
+ * Without it, the watcher waits for the processor just as a heartbeat does. Failure detection is then several
+ * seconds, and only a delay of two seconds is excused. The report lists everything that was excused.
  */
 class CalmIT {
 
@@ -71,7 +64,7 @@ class CalmIT {
         return field(stat, 19);
     }
 
-    /** By its number in proc(5); the name, which may have spaces, is the second. */
+    /** A field by its number in proc(5). The name is field 2 and may contain spaces. */
     private static int field(String stat, int number) {
         return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split("\\s+", -1)[number - 3]);
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What a daemon's virtual machine says of the times at which it stopped all threads (-Xlog:safepoint). */
+/** Reads the safepoint pauses of a daemon's JVM (-Xlog:safepoint). */
 final class Pauses {
 
     static final String FILE = "pauses.log";
@@ -30,7 +30,7 @@ final class Pauses {
         this.from = from;
     }
 
-    /** Those that come from now on. */
+    /** Covers only pauses from now on. */
     static Pauses from(Path file) throws IOException {
         return new Pauses(file, Files.size(file));
     }

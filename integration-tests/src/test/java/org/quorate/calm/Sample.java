@@ -6,7 +6,7 @@ import java.util.List;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Durations;
 
-/** What one daemon says of how it keeps time ({@code GET /v1/metrics}), in milliseconds. */
+/** One daemon's timing metrics ({@code GET /v1/metrics}), in milliseconds. */
 record Sample(String priority, long heartbeatLate, long loopLate, long leaseLeft, long guardLeft, long gap,
         long leasesEnded, long leaderChanges) {
 
@@ -23,7 +23,7 @@ record Sample(String priority, long heartbeatLate, long loopLate, long leaseLeft
         return Durations.parse(text).map(Duration::toMillis).orElseThrow();
     }
 
-    /** What has happened on this node since, that should not, in words; a new daemon counts from nothing. */
+    /** Describes the unwanted events since the earlier sample. A restarted daemon counts from zero. */
     List<String> changesSince(Sample before) {
         var changes = new ArrayList<String>();
         if (leasesEnded > before.leasesEnded()) {
@@ -35,7 +35,7 @@ record Sample(String priority, long heartbeatLate, long loopLate, long leaseLeft
         return changes;
     }
 
-    /** The worse of both in everything. A guardian that was not extended says 0. */
+    /** The worse value of each metric. A guardian deadline that was never extended is reported as 0. */
     Sample worst(Sample other) {
         return new Sample(other.priority(), Math.max(heartbeatLate, other.heartbeatLate()),
                 Math.max(loopLate, other.loopLate()), Math.min(leaseLeft, other.leaseLeft()),

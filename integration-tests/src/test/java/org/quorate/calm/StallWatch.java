@@ -13,23 +13,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Processes of their own that sleep a millisecond at a time: how late they wake up is the machine's doing,
- * and no
- * daemon's. With real-time priority, that of the heartbeats, there is one on each processor, for each may
- * stand
- * still alone; without, a single one that goes where there is room, as a heartbeat does. Safe for several
- * threads.
+ * Detects stalls of the machine, with separate processes that sleep a millisecond at a time. No daemon can
+ * make them late. With real-time priority there is one per processor, because each processor may stall alone.
+ * Otherwise there is one that is not pinned, like a heartbeat thread. Thread-safe.
  */
 final class StallWatch implements AutoCloseable {
 
-    /** What the daemons' heartbeats have; a watcher that does not get the same would excuse too much. */
+    /** The priority of the heartbeats. A watcher with less would excuse too much. */
     enum Priority {
         REAL_TIME, ORDINARY
     }
 
-    /**
-     * Says when it is ready; then each time it was late by more than before, and each lateness worth a lease.
-     */
+    /** Prints when it is ready, then each new worst delay and each delay that could cost a lease. */
     private static final String PROGRAM = """
             use Time::HiRes qw(clock_gettime CLOCK_MONOTONIC usleep);
             $| = 1;
@@ -63,7 +58,7 @@ final class StallWatch implements AutoCloseable {
 
     private StallWatch() {}
 
-    /** @param noted stalls at least so long are kept, all of them */
+    /** @param noted every stall of at least this length is recorded */
     static StallWatch start(Duration noted, Priority priority) throws IOException {
         var watch = new StallWatch();
         try {
@@ -80,7 +75,7 @@ final class StallWatch implements AutoCloseable {
         }
     }
 
-    /** Those that this process may use, as the kernel writes them: 0-3,8. */
+    /** The processors that this process may use, from the kernel's list such as 0-3,8. */
     private static List<String> processors() throws IOException {
         var list = Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .filter(line -> line.startsWith("Cpus_allowed_list:")).findFirst().orElseThrow()

@@ -1,6 +1,4 @@
-/**
- * A cluster on a machine that has more to do than it can: nothing may move, restart, or change its leader.
- */
+/** Tests a cluster on an overloaded machine. Nothing may move or restart, and the leader must not change. */
 @NullMarked
 package org.quorate.calm;
 

@@ -11,9 +11,9 @@ import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * What a tiny watcher inside a node has seen of an address: {@code appears} with the beginning of the
- * last look that did not find it, {@code gone} with the end of the first that did not, in microseconds of
- * CLOCK_MONOTONIC. So the address was there at most between the two.
+ * The log of a small program that polls for an address inside a node. {@code appears} has the start of the
+ * last poll before the address was found. {@code gone} has the end of the first poll after it vanished. So
+ * the address existed at most between the two. Times are microseconds of CLOCK_MONOTONIC.
  */
 record AddressWatch(List<String> lines) {
 

@@ -27,7 +27,7 @@ class AgentCommandsIT {
         test.close();
     }
 
-    /** What an operator types on a node, with the commands' folder in the path. */
+    /** Runs a shell line on a node, with the helper commands in the PATH. */
     private String sh(LabNode node, String line) throws IOException {
         var output = node.exec("env",
                 "PATH=" + ClusterUnderTest.HOME.resolve("lib/helpers") + ":/usr/sbin:/usr/bin:/sbin:/bin",
@@ -71,7 +71,7 @@ class AgentCommandsIT {
         }
     }
 
-    /** As ocf:heartbeat:ClusterMon calls it, and ends it. */
+    /** Starts and kills crm_mon as ocf:heartbeat:ClusterMon does. */
     @Test
     void aPageOfTheStateIsWrittenAnewUntilItsProcessIsKilled() throws IOException {
         var node = test.lab().nodes().getFirst();

@@ -94,7 +94,7 @@ class AgentFailureIT {
         primitive("params", "rule", "#uname", "eq", hangs.name(), "op_sleep_start=1000", "op", "start",
                 "timeout=1s",
                 "meta", "migration-threshold=1");
-        // Where it is tried first is the scheduler's business.
+        // The scheduler may try any node first.
         test.awaitView("d runs", ClusterUnderTest.RECOVERY,
                 view -> view.places().containsKey("d") && view.isSettled());
         if (failures().isEmpty()) {

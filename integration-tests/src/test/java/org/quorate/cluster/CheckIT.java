@@ -42,7 +42,7 @@ class CheckIT {
         test.mend();
     }
 
-    /** In the place of what was there before. */
+    /** Replaces the configuration with the example. */
     private void load(String example) throws IOException {
         var text = Files.readString(
                 ClusterUnderTest.HOME.resolve("config-examples/" + example + "/" + example + ".crm"));
@@ -54,7 +54,7 @@ class CheckIT {
         test.awaitSettled();
     }
 
-    /** Its process is there and listens, and answers nobody. */
+    /** Pauses the web server. It still listens, but does not answer. */
     private void hang(LabNode node) throws IOException {
         signal(node, "STOP");
     }
@@ -110,7 +110,7 @@ class CheckIT {
         awaitAt("vip2", n2);
     }
 
-    /** Whoever calls the agent by hand gets the same answer, and the cluster the same attribute. */
+    /** Calling the agent by hand gives the same result and sets the same attribute. */
     @Test
     void theAgentLooksAsAProgramToo() throws IOException {
         load("checked-web");
@@ -134,7 +134,7 @@ class CheckIT {
         assertThat(node.exec("sh", "-c", call.formatted(80, "stop")).exit()).isZero();
     }
 
-    /** Weights move the address, and the scripts hear of it in keepalived's words. */
+    /** Weights move the address, and notify scripts get keepalived's arguments. */
     @Test
     void aPairOfKeepalivedIsTakenOver() throws IOException {
         load("checked-web");

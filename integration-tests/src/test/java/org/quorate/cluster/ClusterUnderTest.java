@@ -35,8 +35,8 @@ public final class ClusterUnderTest implements AutoCloseable {
     public static final Duration RECOVERY = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
     /**
-     * Tests tell what happens, measurements how fast. On a machine that builds and tests at once a daemon
-     * may get no processor for longer than the default of 500 ms.
+     * These tests check behaviour, not speed. On a busy build machine, a daemon may get no processor for
+     * longer than the default of 500 ms.
      */
     public static final Duration DETECTION = Duration.ofSeconds(2);
 
@@ -47,7 +47,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         void prepare(LabNode node) throws IOException;
     }
 
-    /** How many times longer what is awaited may take on machines with a kernel of their own. */
+    /** The factor for timeouts on virtual machines. */
     private static final int SLOWER_MACHINES = 6;
 
     private final LabCluster cluster;
@@ -57,16 +57,14 @@ public final class ClusterUnderTest implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    /**
-     * Set up, not started. Fails, not skips, where there are no namespaces: then nothing here is tested.
-     */
+    /** Sets a cluster up without starting it. Fails rather than skips if namespaces are unavailable. */
     public static ClusterUnderTest setUp(List<String> nodes, List<String> arbiters) throws IOException {
         var all = new ArrayList<>(nodes);
         all.addAll(arbiters);
         return setUp(new LabPlan(all, List.of(), null), arbiters);
     }
 
-    /** The same on the nodes of a plan, some of them machines with a kernel of their own. */
+    /** The same for the nodes of a plan, which may include virtual machines. */
     public static ClusterUnderTest setUp(LabPlan plan, List<String> arbiters) throws IOException {
         return setUp(HOME, plan, arbiters);
     }
@@ -116,7 +114,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         preparation = what;
     }
 
-    /** Where the processors are busy the cluster settles once it knows that. */
+    /** Raises failure detection, which lets the cluster settle on a busy machine. */
     private void beginPatiently() {
         await("the cluster takes a property", START, () -> {
             startWhatIsDown(new TreeMap<>());
@@ -136,8 +134,8 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /**
-     * A node that cannot go on with its data returns as a new voter, by what the shell says is to be
-     * typed, once an earlier change of the voters has settled.
+     * Replaces a voter whose data is unusable, with the commands that the shell prints. First waits for any
+     * earlier change of voters to settle.
      */
     public void replace(LabNode node) throws IOException {
         awaitView(node.name() + " is lost, and one of the others leads", RECOVERY,
@@ -176,7 +174,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         return lab().node(name);
     }
 
-    /** Every node alive, every daemon running, everything settled. */
+    /** Revives all nodes and daemons, and waits until the cluster has settled. */
     public void mend() {
         var down = new TreeMap<String, Long>();
         await("all nodes are members and all is settled", START, () -> {
@@ -188,27 +186,29 @@ public final class ClusterUnderTest implements AutoCloseable {
         });
     }
 
-    /** Under which it is known; 0 where nobody knows it. */
+    /** The node's known incarnation, or 0. */
     private long incarnation(String node) {
         return cluster.status().stream().flatMap(status -> status.list("nodes", each -> each).stream())
                 .filter(each -> each.text("node").equals(node))
                 .mapToLong(each -> each.whole("incarnation", 0)).findFirst().orElse(0);
     }
 
-    /** A daemon that was started just now may count as a member still. Machines cannot be asked from here. */
+    /**
+     * A restarted daemon's old incarnation may still be a member. Virtual machines cannot be asked from here.
+     */
     private boolean doAllAnswer() {
         return lab().nodes().stream()
                 .allMatch(node -> node instanceof MachineNode || cluster.status(node).isPresent());
     }
 
-    /** As a supervisor would: also a daemon that its guardian has killed on an overloaded machine. */
+    /** Acts as a supervisor. Also restarts a daemon that its guardian killed on an overloaded machine. */
     private void startWhatIsDown(Map<String, Long> down) throws IOException {
         for (var node : lab().nodes()) {
             if (!node.isAlive()) {
                 node.revive();
             }
             if (!cluster.isUp(node)) {
-                // Until it is known to be gone it counts as a member in its former life.
+                // Its old incarnation stays a member until the loss is detected.
                 down.put(node.name(), incarnation(node.name()));
                 startDaemon(node);
             }
@@ -267,7 +267,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         await(what, limit, () -> condition.test(view()));
     }
 
-    /** A failure names what was awaited, the status, and the last words of every daemon. */
+    /** Waits for a condition. A failure shows the condition, the status and each daemon's last log lines. */
     public void await(String what, Duration limit, java.util.concurrent.Callable<Boolean> condition) {
         var longest = limit.multipliedBy(hasMachines() ? SLOWER_MACHINES : 1);
         try {
@@ -289,7 +289,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         return words.toString();
     }
 
-    /** All that a node's daemons have said. */
+    /** The complete daemon log of a node. */
     public String log(LabNode node) throws IOException {
         return Files.readString(node.seenFromHere(cluster.log(node)));
     }
@@ -299,7 +299,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         await(node.name() + " says " + pattern, RECOVERY, () -> wanted.matcher(log(node)).find());
     }
 
-    /** Process id of the example's web server, as its node numbers it. */
+    /** The pid of the example's web server, in its node's namespace. */
     public String webServerPid(LabNode node) throws IOException {
         var output = node.exec("sh", "-c",
                 "read -r pid <\"$(find /run -name quorate-anything-web.pid)\" && echo \"$pid\"");

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code crm demo} as a user starts it, and what it leaves behind: nothing. */
+/** Runs {@code crm demo} as a user would, and checks that it leaves nothing behind. */
 class DemoIT {
 
     private static final Duration WHOLE_STORY = Duration.ofSeconds(100);
     private static final String CRM = ClusterUnderTest.HOME.resolve("bin/crm").toString();
 
-    /** In the environment of everything that a demo of this test starts. */
+    /** An environment variable that marks every process of this test's demo. */
     private static final String MARK = "QUORATE_DEMO_MARK";
     private static final int CTRL_C = 3;
     private static final String SHOW_CURSOR = "\u001b[?25h";
@@ -123,7 +123,7 @@ class DemoIT {
         assertNothingIsLeft();
     }
 
-    /** A machine of our own making: a loopback net apart from this one's, and not one more namespace. */
+    /** Runs the demo on a private loopback network where no further namespace can be created. */
     private static List<String> withoutNamespaces() {
         return List.of("unshare", "--user", "--map-root-user", "--net", "sh", "-c", """
                 ip link set lo up
@@ -145,7 +145,7 @@ class DemoIT {
         return start(command, ProcessBuilder.Redirect.from(new File("/dev/null")));
     }
 
-    /** What was started in the background, as this may be, inherits that Ctrl-C is ignored. */
+    /** Resets SIGINT, because a test that runs in the background inherits it as ignored. */
     private Process start(List<String> command, ProcessBuilder.Redirect input) throws IOException {
         var all = new ArrayList<>(List.of("env", "--default-signal=INT"));
         all.addAll(command);
@@ -162,8 +162,8 @@ class DemoIT {
     }
 
     /**
-     * No process of the demo, and so no namespace and no mount: the kernel keeps those for processes only. No
-     * link of this machine's network that was not there before, and no folder.
+     * Checks that no process, network link or folder of the demo is left. Namespaces and mounts end with
+     * their processes.
      */
     private void assertNothingIsLeft() {
         await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
@@ -172,7 +172,7 @@ class DemoIT {
         });
     }
 
-    /** Links of this machine, the place of a daemon of its own, and what the demo keeps for a while. */
+    /** Lists this machine's links, daemon run folders and the demo's temporary files. */
     private List<String> here() throws IOException {
         var found = new ArrayList<String>();
         for (var place : List.of(Path.of("/sys/class/net"), Path.of("/run"),

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.lab.LabNode;
 
-/** What the daemon notices without a monitor that is due, and whom it tells. */
+/** Events that the daemon detects between monitors, and how it reports them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EventsIT {
 

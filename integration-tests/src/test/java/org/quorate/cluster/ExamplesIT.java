@@ -20,8 +20,8 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * The examples that take something over or live in a cloud, each loaded and run on three nodes. The clouds
- * are fakes of their commands, and a web server stands for MySQL: what is tried is who gets the clients.
+ * Runs the migration and cloud examples on three nodes. Cloud commands are fakes, and a web server stands in
+ * for MySQL. The tests check which node gets the clients.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExamplesIT {
@@ -60,7 +60,7 @@ class ExamplesIT {
                 .replace("/opt/quorate/", ClusterUnderTest.HOME + "/");
     }
 
-    /** In the place of what was there before; what each thing is on this machine is put in. */
+    /** Replaces the configuration with the example, after substituting local values. */
     private void load(String example, Map<String, String> here) throws IOException {
         var text = text(example, example + ".crm");
         for (var one : here.entrySet()) {
@@ -122,7 +122,7 @@ class ExamplesIT {
         assertThat(test.active("site")).isEqualTo(home);
         home.kill9();
         awaitElsewhere("site", home);
-        // What was mounted went with it.
+        // The node lost its mounts when it died.
         home.revive();
         assertThat(home.exec("mount", "--bind", home.disk().resolve("init.d").toString(), "/etc/init.d")
                 .succeeded()).isTrue();

@@ -20,10 +20,7 @@ import org.quorate.crmsh.lab.Poller;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FailoverIT {
 
-    /**
-     * Far above what it takes, far below a human's patience: these are tests of what happens, not of how
-     * fast.
-     */
+    /** A generous limit: these tests check behaviour, not speed. */
     private static final Duration BEARABLE = Duration.ofSeconds(15);
 
     private ClusterUnderTest test;
@@ -61,8 +58,8 @@ class FailoverIT {
     }
 
     /**
-     * Left alone, the lead goes to a node without services. Here every node has one of its own, so that
-     * it stays, and the example is moved to it.
+     * Leadership normally moves to a node without services. Here every node has one, so the leader stays, and
+     * the example is moved to it.
      */
     @Test
     void anotherNodeServesAfterTheDeathOfTheOneThatLeads() throws IOException {
@@ -125,7 +122,7 @@ class FailoverIT {
         assertThat(test.active("web")).isEqualTo(after).isNotEqualTo(before);
     }
 
-    /** What the leader cannot reach gets no entries from it, though nobody is lost. */
+    /** A node that the leader cannot reach gets no entries, although it is not lost. */
     @Test
     void theLeadLeavesANodeThatCannotReachAnother() throws IOException {
         var server = test.active("web");
@@ -189,7 +186,10 @@ class FailoverIT {
         assertThat(test.resource("web").list("failed", each -> each)).isEmpty();
     }
 
-    /** By the clock that all namespaces share: gone before the last look that did not find it elsewhere. */
+    /**
+     * Uses the clock that all namespaces share. The address must be gone before it can have appeared
+     * elsewhere.
+     */
     @Test
     void theAddressIsGoneFromAnIsolatedNodeBeforeItAppearsElsewhere() throws IOException {
         var isolated = test.active("vip");
@@ -222,8 +222,7 @@ class FailoverIT {
     }
 
     /**
-     * Every example of the distribution has a test (DatabaseIT, CheckIT); a new one belongs here and in
-     * one.
+     * Every example needs a test (such as DatabaseIT or CheckIT). Add a new one to a test and to this list.
      */
     @Test
     void everyExampleIsRunByATest() throws IOException {

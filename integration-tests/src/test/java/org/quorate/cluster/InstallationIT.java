@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The distribution as quorated(8) has it installed and upgraded. */
+/** Installs and upgrades the distribution as quorated(8) describes. */
 class InstallationIT {
 
     @TempDir
@@ -33,7 +33,7 @@ class InstallationIT {
         }
     }
 
-    /** What tells a file from another one of its name, as long as somebody has it open. */
+    /** The file's identity, which is unique as long as the file is open. */
     private static Object key(Path file) throws IOException {
         return Objects.requireNonNull(Files.readAttributes(file, BasicFileAttributes.class).fileKey());
     }

@@ -12,9 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Many resources at once: {@code -Dresources=1800} is more than one transition takes, {@code -Dgrouped=true}
- * has them start one after the other. They are looked at seldom, for to tell of them all takes time that they
- * need.
+ * Starts many resources at once. {@code -Dresources=1800} exceeds one transition, and {@code -Dgrouped=true}
+ * starts them in sequence. The status is polled rarely, because producing it slows the starts.
  */
 class ManyResourcesIT {
 

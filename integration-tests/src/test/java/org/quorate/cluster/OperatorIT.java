@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Output;
 
-/** What operators do to resources that run: each wish is carried out once, and lasts. */
+/** Operator commands on running resources. Each is carried out once, and its effect lasts. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperatorIT {
 
@@ -62,7 +62,7 @@ class OperatorIT {
                 view -> view.isSettled() && view.places().containsKey(name));
     }
 
-    /** How often that was done to a resource, by the logs of all nodes. */
+    /** How often the operation ran on the resource, according to all nodes' logs. */
     private long count(String operation, String resource) throws IOException {
         long count = 0;
         for (var node : test.lab().nodes()) {
@@ -79,7 +79,7 @@ class OperatorIT {
         long monitors = count("monitor_500", "changed");
 
         test.crm(first, "resource", "param", "changed", "set", "op_sleep_start", "0.1");
-        // While it stops, slowly, it is defined anew once more.
+        // Change the definition again during its slow stop.
         test.crm(first, "resource", "param", "changed", "set", "op_sleep_start", "0.2");
         awaitRunning("changed");
 
@@ -140,7 +140,7 @@ class OperatorIT {
                 view -> view.isSettled() && "n1".equals(view.places().get("moved")));
 
         test.crm(first, "resource", "move", "moved", "n2");
-        // Something else to decide on.
+        // Trigger another decision.
         dummy("other");
 
         assertThat(test.active("moved").name()).isEqualTo("n2");

@@ -11,9 +11,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * The power switch of the nodes of a test. Their fence agent, {@code fence_lab}, leaves what it is asked on
- * the node's disk and waits for an answer; nothing but this class turns a node off. {@code fence_cut} stands
- * for a device that takes a node's disk away and leaves it on.
+ * The power switch of a test's nodes. The fence agent {@code fence_lab} writes its request to the node's disk
+ * and waits for an answer. Only this class turns a node off. {@code fence_cut} simulates a device that cuts
+ * off a node's storage and leaves it on.
  */
 final class PowerSwitch implements AutoCloseable {
 
@@ -88,7 +88,7 @@ final class PowerSwitch implements AutoCloseable {
         return List.copyOf(asked);
     }
 
-    /** The passwords with which that was asked; none where none was given. */
+    /** The passwords of those requests that had one. */
     List<String> passwords() {
         return List.copyOf(passwords);
     }

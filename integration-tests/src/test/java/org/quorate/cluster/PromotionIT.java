@@ -50,7 +50,7 @@ class PromotionIT {
         }
     }
 
-    /** What a load balancer is answered, from another node. */
+    /** The answer to a load balancer's request, sent from another node. */
     private String asked(LabNode node, String resource) throws IOException {
         return test.another(node).exec("perl", "-MIO::Socket::INET", "-e", """
                 my $node = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 10) or die $!; \
@@ -68,7 +68,7 @@ class PromotionIT {
                 .filter(each -> each.text("role").equals(role)).map(each -> each.text("node")).toList();
     }
 
-    /** One instance serves, the others stand by, and what needs the promoted one is with it. */
+    /** Waits until one instance is promoted, the others are unpromoted, and the dependent runs with it. */
     private LabNode awaitOnePromoted(int instances) {
         test.await("one of " + instances + " is promoted", ClusterUnderTest.RECOVERY,
                 () -> test.view().isSettled() && nodes("Promoted").size() == 1

@@ -125,7 +125,7 @@ class RefusalIT {
         assertThat(secondDaemon("second.conf")).containsPattern("10.77.0.2:748[01].*port is taken");
     }
 
-    /** What the second daemon of n2 says; the first does not mind. */
+    /** Starts a second daemon on n2 and returns its output. The first is unaffected. */
     private String secondDaemon(String settings) throws IOException {
         var node = test.node("n2");
         var log = test.cluster().log(node).resolveSibling("second.log");

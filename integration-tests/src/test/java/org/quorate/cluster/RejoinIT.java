@@ -55,7 +55,7 @@ class RejoinIT {
         assertThat(test.crm(wiped, "configure", "show").text()).contains("primitive kept");
     }
 
-    /** The settings of all still hold the peers of the set-up; the log knows better. */
+    /** Every node's settings still list the peers of the set-up. The log takes precedence. */
     @Test
     @Order(2)
     void theWholeClusterComesBackWithTheVotersThatTheLogKnows() throws IOException {

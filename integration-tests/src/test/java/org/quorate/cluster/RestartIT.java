@@ -81,10 +81,7 @@ class RestartIT {
                 "group service vip web");
     }
 
-    /**
-     * With time enough to start a daemon before its lease has ended, the service runs on as if nothing had
-     * been.
-     */
+    /** If the daemon restarts before its lease ends, the service is not interrupted. */
     @Test
     @Order(3)
     void aKilledDaemonComesBackToItsRunningService() throws IOException {
@@ -112,7 +109,7 @@ class RestartIT {
                 .isEqualTo("6000ms");
     }
 
-    /** At once it would end the leases: docs/architecture.md, "A change of D". */
+    /** Lowering it in one step would end the leases. See docs/timing.md. */
     private void lowerByHalves(String... detections) throws IOException {
         for (var detection : detections) {
             test.crm(test.active("web"), "configure", "property", "failure-detection=" + detection);
@@ -120,7 +117,7 @@ class RestartIT {
         }
     }
 
-    /** What a node says of Raft's times, which are those of its start. */
+    /** A node's status notes about Raft's timeouts, which are fixed at its start. */
     private List<String> raftNotes(LabNode node) {
         return test.cluster().get(node, "/v1/status").orElseThrow().list("notes", JsonAt::text).stream()
                 .filter(note -> note.startsWith("Raft on this node")).toList();
@@ -153,7 +150,7 @@ class RestartIT {
         assertThat(poller.since(begun)).isNotEmpty().allMatch(Poller.Answer::ok);
     }
 
-    /** As that node has it: another may be behind by what was committed just now. */
+    /** The version on that node. Others may not have applied the latest commit yet. */
     private long configurationVersion(LabNode node) {
         return test.cluster().status(node).orElseThrow().whole("configurationVersion");
     }

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.lab.LabNode;
 
-/** A service whose stop takes longer than a node without quorum has. */
+/** A service whose stop takes longer than the isolation budget. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StubbornStopIT {
 
-    /** Says when it ran last, by the clock that all namespaces share, and heeds no SIGTERM. */
+    /** Ignores SIGTERM and prints timestamps of the clock that all namespaces share. */
     private static final String SERVICE = """
             use Time::HiRes qw(clock_gettime sleep CLOCK_MONOTONIC);
             $SIG{TERM} = 'IGNORE';
@@ -43,7 +43,7 @@ class StubbornStopIT {
         test.close();
     }
 
-    /** When, in microseconds; the last line may not be whole yet. */
+    /** The timestamps in microseconds. The last line is skipped, because it may be incomplete. */
     private List<Long> ran(LabNode node) throws IOException {
         var file = node.seenFromHere(SAID);
         var lines = Files.exists(file) ? Files.readAllLines(file) : List.<String>of();

@@ -15,8 +15,8 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * {@code ./verify --upgrade}: a cluster of an earlier version is upgraded as quorated(8) says, one node after
- * the other, and used while its nodes differ. No part of every build, for it needs that version's build.
+ * {@code ./verify --upgrade}: upgrades a cluster node by node as quorated(8) describes, and uses it with
+ * mixed versions. It is not part of the normal build, because it needs a build of the earlier version.
  */
 class UpgradeTrial {
 
@@ -57,7 +57,9 @@ class UpgradeTrial {
         }
     }
 
-    /** By the shell, which starts the new version itself: the lab knows nothing of that daemon. */
+    /**
+     * Restarts through the shell, which starts the new version itself. The lab does not track that daemon.
+     */
     private static void restart(ClusterUnderTest test, LabNode node) throws IOException {
         long before = incarnation(test, node);
         test.crm(node, "cluster", "restart");

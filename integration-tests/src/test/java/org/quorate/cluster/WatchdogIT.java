@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * Three nodes without fence devices, whose watchdogs are files: what feeds one adds a byte. The resource is
- * one that no kill ends.
+ * Three nodes without fence devices. Their watchdogs are files that grow by a byte when fed. Killing does not
+ * stop the resource.
  */
 class WatchdogIT {
 
@@ -32,7 +32,7 @@ class WatchdogIT {
             var folder = node.seenFromHere(test.cluster().folder(node));
             Files.writeString(folder.resolve("quorated.conf"), "watchdog = " + device(node) + " 1s\n",
                     StandardOpenOption.APPEND);
-            // As a daemon leaves it that was restarted after the option was set.
+            // Simulate a daemon that was restarted after the option was set.
             Files.writeString(folder.resolve("data/failure-detection"), DETECTION.toSeconds() + "s");
         }
         test.mend();

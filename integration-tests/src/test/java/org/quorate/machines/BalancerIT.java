@@ -78,7 +78,7 @@ class BalancerIT {
         awaitServers(Set.of("s1", "s2"));
     }
 
-    /** Until these, and no others, answer the client for a while. */
+    /** Waits until exactly these servers have answered the client for a while. */
     private void awaitServers(Set<String> names) {
         test.await("the client is served by " + names, BEARABLE, () -> {
             var answers = poller.since(System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(500));

@@ -20,14 +20,14 @@ import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * The example {@code mysql-drbd} on two machines and an arbiter, and a client that writes row after row. What
- * happens to one cluster after the other: each test finds it whole, and leaves no row behind.
+ * Runs the example {@code mysql-drbd} on two machines and an arbiter, with a client that keeps inserting
+ * rows. The tests share one cluster. Each starts with a healthy cluster and must lose no row.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class DatabaseIT {
 
-    /** As many rows are written before something happens, and after it. */
+    /** The number of rows written before and after each fault. */
     private static final int SOME = 20;
 
     /** Written to the kernel's log when a split brain that a test has made is mended. */
@@ -67,7 +67,7 @@ class DatabaseIT {
         assertThat(test.cluster().up()).hasSize(3);
     }
 
-    /** Whatever happened: the disks become alike again, without a word of split brain, and no row is lost. */
+    /** After every test the disks must resync without a split brain, and no row may be lost. */
     @AfterEach
     void nothingIsLost() throws IOException {
         test.mend();
@@ -117,9 +117,7 @@ class DatabaseIT {
         assertThat(test.cluster().up()).as("nothing was reset").hasSize(3);
     }
 
-    /**
-     * Its disk takes no row any more as soon as the other one is out of reach; then its watchdog resets it.
-     */
+    /** Its disk accepts no writes once the peer is unreachable. Then its watchdog resets it. */
     @Test
     void aMachineThatIsCutOffIsResetBeforeTheOtherOneServes() throws IOException {
         var cut = test.active("database");
@@ -160,8 +158,8 @@ class DatabaseIT {
     }
 
     /**
-     * While a machine was in standby somebody has written to its disk, and lost the definition. What the
-     * shell says is typed as it stands.
+     * Writes to the disk of a standby machine and removes its DRBD definition. Then runs the shell's advice
+     * verbatim.
      */
     @Test
     void whatIsWrongWithADiskIsToldWithTheCommandsThatMendIt() throws IOException {
@@ -203,7 +201,7 @@ class DatabaseIT {
         assertThat(output.exit()).as("%s: %s: %s", node.name(), command, output.text()).isZero();
     }
 
-    /** Waits for it in the status, and gives all that the shell says then. */
+    /** Waits for the text in the status, and returns the output of {@code crm resource why}. */
     private String awaitWhy(String field, String says) throws IOException {
         test.await("the status says " + says, ClusterUnderTest.RECOVERY,
                 () -> test.resource("disk").list(field, each -> each.text("why", "")).stream()

@@ -27,11 +27,11 @@ import org.quorate.crmsh.lab.MachineNode;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class SystemdIT {
 
-    /** Slower than an orderly stop by far, and sooner than systemd loses its patience. */
+    /** Much longer than an orderly stop, but shorter than systemd's timeout. */
     private static final Duration SHUTDOWN = Duration.ofSeconds(100);
     private static final Duration STEP = Duration.ofSeconds(60);
 
-    /** Says on its machine's disk what becomes of it, and whether D-Bus and the network were still there. */
+    /** A unit that logs its start and stop, and whether D-Bus and the network were still up. */
     private static final String WEB = """
             [Unit]
             Description=a service
@@ -75,7 +75,7 @@ class SystemdIT {
                 view -> view.isQuorate() && view.isSettled() && view.members() == 3);
     }
 
-    /** What an operator does once, for each boot: what a machine has outside of its disk goes with it. */
+    /** Installs the units. Needed after every boot, because only the machine's disk persists. */
     private void begin(LabNode node) throws IOException {
         var folder = test.cluster().folder(node);
         var unit = Files.readString(ClusterUnderTest.HOME.resolve("init/quorated.service"))

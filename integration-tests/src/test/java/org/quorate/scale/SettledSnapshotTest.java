@@ -28,7 +28,7 @@ import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
 
-/** What a big cluster at rest takes as a snapshot: all is known of each resource on each node. */
+/** The snapshot size of a large idle cluster, with a status for each resource on each node. */
 class SettledSnapshotTest {
 
     private static final int LIMIT_BYTES = 4_000_000;
@@ -50,7 +50,7 @@ class SettledSnapshotTest {
         assertThat(StateCodec.decode(bytes).state()).isEqualTo(state);
     }
 
-    /** As it would be had the daemons of a cluster done what the generator says of it. */
+    /** The state that real daemons would reach for the generated cluster. */
     private ClusterState settled(Size size) {
         var cib = ScaleCib.of(1, size, Variant.COLD_START);
         var configuration = ConfigurationReader.configuration(cib.configuration());

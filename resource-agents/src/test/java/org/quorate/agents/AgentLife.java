@@ -18,7 +18,7 @@ import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.LocalExecutor;
 
-/** A program that leads one agent through its life, and writes each action with its exit code to a file. */
+/** A program that runs one agent through its life cycle, and writes each action and exit code to a file. */
 final class AgentLife {
 
     private static final List<AgentAction> LIFE = List.of(AgentAction.MONITOR, AgentAction.START,
@@ -50,7 +50,7 @@ final class AgentLife {
         Files.write(folder.resolve("outcomes"), outcomes);
     }
 
-    /** Of an executor that has our agents and those below {@code ocfRoot}. */
+    /** The settings of an executor with our agents and those below {@code ocfRoot}. */
     static ExecutorSettings settings(Path folder, Path ocfRoot) {
         var folders = new Folders(ocfRoot, folder.resolve("agents"),
                 Namespace.MODULE.resolve("helpers"), Folders.DEFAULT_FENCE_AGENTS, folder.resolve("state"),

@@ -87,7 +87,7 @@ class AliyunTest {
         assertThat(ended.text()).contains("but the cloud sends its packets to i-2");
     }
 
-    /** A cloud that does not answer must not keep a node from letting go. */
+    /** An unresponsive cloud must not prevent a stop. */
     @Test
     void removesTheAddressWithoutTheCloud() throws IOException {
         cloud.set("bound", "i-1");

@@ -43,7 +43,7 @@ class AnythingTest {
         return Files.readAllLines(node.state().resolve("quorate-anything-r1.pid")).get(0);
     }
 
-    /** What waits for its parent to hear of its end does not run. */
+    /** A zombie does not count as running. */
     private static boolean runs(String pid) throws IOException {
         var status = Path.of("/proc", pid, "status");
         return Files.exists(status) && !Files.readString(status).contains("State:\tZ");
@@ -128,7 +128,7 @@ class AnythingTest {
     @Test
     void saysWhyAProgramDidNotStart() {
         var log = "logfile=" + node.state().resolve("log");
-        // It looks after 10 ms; on a busy machine the program may not have come to its end by then.
+        // The agent checks after 10 ms. On a busy machine the program may not have exited by then.
         await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(20)).untilAsserted(
                 () -> assertThat(node.agent("anything", "start", SLEEP, "cmdline_options=soon", log).text())
                         .contains("ocf-exit-reason:'/bin/sleep' ended at once: "));

@@ -59,7 +59,7 @@ class AzureEndpointTest {
         assertThat(agent("n1", "monitor", kind(kind)).status()).isZero();
         assertThat(agent("n2", "monitor", kind(kind)).status()).isEqualTo(7);
 
-        // The first has died and gives nothing back.
+        // The first node has died without releasing anything.
         assertThat(agent("n2", "start", kind(kind))).isEqualTo(new Namespace.Ended(0, ""));
 
         assertThat(agent("n1", "monitor", kind(kind)).status()).isEqualTo(7);

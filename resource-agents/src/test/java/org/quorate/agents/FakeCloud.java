@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A cloud's command that keeps what it has in a folder. It stands for the cloud: nothing else is called. */
+/** A fake cloud command that keeps its state in a folder. No real cloud is called. */
 record FakeCloud(Path folder, String program) {
 
     private static final Path FAKES = Namespace.MODULE.resolve("src/test/fakes");
@@ -21,7 +21,7 @@ record FakeCloud(Path folder, String program) {
         return "command=" + FAKES.resolve(program);
     }
 
-    /** Makes it difficult, or gives it something; what, the program says. */
+    /** Sets state or injects a fault. The fake's script lists the files. */
     void set(String file, String text) throws IOException {
         Files.createDirectories(folder.resolve(file).getParent());
         Files.writeString(folder.resolve(file), text + "\n");

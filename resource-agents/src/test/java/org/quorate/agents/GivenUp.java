@@ -25,7 +25,7 @@ import org.quorate.model.AgentName;
 final class GivenUp {
 
     private static final AgentName IPADDR2 = AgentName.ocf("heartbeat", "IPaddr2");
-    /** Knows its addresses from elsewhere than its parameters. */
+    /** An agent whose addresses do not come from its parameters. */
     private static final AgentName FOREIGN = AgentName.ocf("acme", "service");
     private static final String ADDRESSES = "ip -o addr show dev v0";
 

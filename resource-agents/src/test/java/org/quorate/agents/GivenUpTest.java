@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node must not have any longer once its resources are given up, whoever's agents brought it up. */
+/** Isolation removes what resources have set up, whichever provider's agent did it. */
 class GivenUpTest {
 
     private static final Pattern ADDRESS = Pattern.compile("inet6? (?!fe80)(\\S+)");

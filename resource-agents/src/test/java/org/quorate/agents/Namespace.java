@@ -23,7 +23,7 @@ final class Namespace implements AutoCloseable {
             && ip link set v0 up && ip link set v1 up \
             && ip addr add 10.9.0.1/24 dev v0 && ip addr add fd00:9::1/64 dev v0 nodad""";
 
-    /** What a command said and how it ended. */
+    /** A command's exit status and output. */
     record Ended(int status, String text) {}
 
     private final Process shell;
@@ -64,7 +64,7 @@ final class Namespace implements AutoCloseable {
         return namespace;
     }
 
-    /** Runs a program of ours that must succeed, where there is v0 with 10.9.0.1/24 and nothing else. */
+    /** Runs one of our programs in a namespace that has only v0 with 10.9.0.1/24. It must succeed. */
     static void runProgram(Path folder, Class<?> main, String... arguments)
             throws IOException, InterruptedException {
         var command = new ArrayList<>(unshare());

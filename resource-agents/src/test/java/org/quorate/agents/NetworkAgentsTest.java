@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rules of routing, and neighbours that speak BFD. */
+/** The agents for routing rules and BFD neighbours. */
 class NetworkAgentsTest {
 
     @AutoClose

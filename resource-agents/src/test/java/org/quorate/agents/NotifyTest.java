@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Scripts of keepalived are called as it calls them. */
+/** Notify scripts are called as keepalived calls them. */
 class NotifyTest {
 
     private Namespace node;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.xml.sax.SAXException;
 
-/** What all our agents have in common, and the two that only pretend. */
+/** Tests what all our agents have in common, and the two dummy agents. */
 class OurAgentsTest {
 
     private static final Pattern EXPLAINED = Pattern
@@ -88,7 +88,7 @@ class OurAgentsTest {
                 .as(parameter.group(1)).contains(words(parameter.group(2))));
     }
 
-    /** However the lines are broken. */
+    /** Normalizes text, so that line breaks do not matter. */
     private static String words(String text) {
         return text.replace("`", "").replaceAll("\\s+", " ").strip();
     }

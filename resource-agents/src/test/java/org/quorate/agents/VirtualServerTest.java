@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the kernel is told while real servers come and go; IPVS itself is tried on machines. */
+/** Tests the IPVS commands issued as real servers come and go. IPVS itself is tested on virtual machines. */
 class VirtualServerTest {
 
     private static final String SERVICE = "-t 10.9.0.9:80";

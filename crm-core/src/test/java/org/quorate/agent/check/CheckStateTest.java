@@ -10,7 +10,7 @@ import org.quorate.agent.check.CheckSettings.Beginning;
 import org.quorate.agent.check.CheckState.Verdict;
 import org.quorate.membership.HostPort;
 
-/** What a check makes of what it sees. */
+/** How a check evaluates its results. */
 class CheckStateTest {
 
     private static final Finding GOOD = new Finding.Passed();

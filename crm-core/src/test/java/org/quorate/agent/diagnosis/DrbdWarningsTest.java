@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** With what DRBD 8.4.11 and its programs (9.22) printed; for DRBD 9 in the form of its manual. */
+/** Uses real output of DRBD 8.4.11 and its tools (9.22). The DRBD 9 samples follow its manual. */
 class DrbdWarningsTest {
 
     static final String DEFINITION = """

@@ -12,7 +12,7 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.AgentName;
 
-/** With what the agents of drbd-utils 9.22 and resource-agents, and DRBD 8.4.11, printed in each case. */
+/** Uses real output of DRBD 8.4.11 and of the agents in drbd-utils 9.22 and resource-agents. */
 class FailuresTest {
 
     private static String drbd(String output, String definition) {

@@ -21,7 +21,7 @@ class TrialTest {
         STATUS_LIES, STARTS_ONCE, STOPS_ONCE, MISSES_DEATH, STOP_LEAVES_ALL, ODD_STATUS, NEVER_STARTS
     }
 
-    /** An agent that keeps its state in memory, right but for its flaws. */
+    /** An in-memory agent that is correct except for the given flaws. */
     private static final class Service implements TriedAgent {
 
         private final Contract contract;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.agent.check.Finding;
 
-/** Looks at real servers on loopback, and at files and processes of the test. */
+/** Checks real servers on loopback, and the test's own files and processes. */
 class CheckRunnerTest {
 
     private static final Finding PASSED = new Finding.Passed();
@@ -48,7 +48,7 @@ class CheckRunnerTest {
     private final CheckRunner checkRunner = new CheckRunner();
     private final List<Closeable> open = new ArrayList<>();
 
-    /** What one serves a client. */
+    /** Handles one client. */
     private interface Service {
 
         void serve(Socket client) throws IOException;
@@ -78,7 +78,7 @@ class CheckRunnerTest {
         return finding instanceof Finding.Failed(var why) ? why : finding.toString();
     }
 
-    /** A server for clients that come one after the other; its address. */
+    /** Starts a sequential server and returns its address. */
     private String serve(Service service) throws IOException {
         var server = new ServerSocket(0, 50, HERE);
         open.add(server);
@@ -214,7 +214,7 @@ class CheckRunnerTest {
         assertThat(why(look("smtp", busy))).isEqualTo(busy + " answers '421 too busy'");
     }
 
-    /** Answers each datagram with what is made of it; an empty one is no answer. */
+    /** Answers each datagram with the function's result, unless that is empty. */
     private String datagrams(UnaryOperator<byte[]> service) throws IOException {
         var server = new DatagramSocket(0, HERE);
         open.add(server);

@@ -15,15 +15,15 @@ import org.freedesktop.dbus.interfaces.Properties;
 import org.freedesktop.dbus.types.UInt32;
 import org.freedesktop.dbus.types.Variant;
 
-/** What {@link SystemdUnits} needs of systemd, on a bus of its own. */
+/** A fake systemd on its own bus, with just what {@link SystemdUnits} needs. */
 final class PlayedSystemd implements Manager, Properties, AutoCloseable {
 
-    /** As a result: the job does not end. */
+    /** The result value for a job that never ends. */
     static final String NEVER = "";
 
     private static final String PATH = "/org/freedesktop/systemd1";
 
-    /** ActiveState of each unit that is there; without a name that of the machine. */
+    /** The ActiveState of each existing unit. The empty name holds the system state. */
     final Map<String, String> states = new ConcurrentHashMap<>();
     /** How jobs of a unit end where that is not {@code done}. */
     final Map<String, String> results = new ConcurrentHashMap<>();
@@ -57,7 +57,7 @@ final class PlayedSystemd implements Manager, Properties, AutoCloseable {
 
     @Override
     public void subscribe() {
-        // All are told.
+        // Signals go to all clients anyway.
     }
 
     @Override
@@ -81,8 +81,8 @@ final class PlayedSystemd implements Manager, Properties, AutoCloseable {
     }
 
     /**
-     * What is ordered before the daemon is stopped after it: the job waits for the end of a daemon that is
-     * being stopped, unless the order is to be ignored.
+     * A unit ordered before the daemon stops after it. While the daemon is stopping, the job therefore waits,
+     * unless dependencies are ignored.
      */
     @Override
     public DBusPath stopUnit(String name, String mode) {
@@ -124,7 +124,7 @@ final class PlayedSystemd implements Manager, Properties, AutoCloseable {
 
     /** The state of the whole machine. */
     @Override
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the library has it so
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the library's signature
     public <A> A Get(String type, String property) {
         return (A) states.getOrDefault("", "running");
     }
@@ -157,7 +157,7 @@ final class PlayedSystemd implements Manager, Properties, AutoCloseable {
         }
 
         @Override
-        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the library has it so
+        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the library's signature
         public <A> A Get(String type, String property) {
             var state = states.get(name);
             return (A) switch (property) {

@@ -23,7 +23,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.AgentName;
 
-/** Units as resources, on a bus of the test's own with a systemd that it plays. */
+/** Tests units as resources, against a fake systemd on a private bus. */
 class SystemdUnitsTest {
 
     @TempDir
@@ -60,7 +60,7 @@ class SystemdUnitsTest {
         assertThat(run("web", MONITOR).code()).isEqualTo(ExitCode.NOT_RUNNING);
     }
 
-    /** Else it would be up again after a failure that the cluster recovers elsewhere. */
+    /** Otherwise systemd would restart a failed unit that the cluster recovers elsewhere. */
     @Test
     void systemdDoesNotRestartWhatIsTheClusters() {
         run("web", START);
@@ -73,7 +73,7 @@ class SystemdUnitsTest {
         await().until(() -> systemd.reloads.get() == 2);
     }
 
-    /** Who stops the daemon waits for it, and it for its units. */
+    /** Systemd waits for the daemon to stop, and the daemon waits for its units. */
     @Test
     void aUnitIsStoppedWhileSystemdStopsTheDaemon() {
         run("web", START);
@@ -82,7 +82,7 @@ class SystemdUnitsTest {
         assertThat(run("web", STOP, Duration.ofSeconds(2)).code()).isEqualTo(ExitCode.OK);
     }
 
-    /** What it would read goes with the machine, and all others would wait. */
+    /** A reload is useless during shutdown, and would delay all other requests. */
     @Test
     void systemdReadsNoFilesWhileTheMachineGoesDown() {
         run("web", START);

@@ -20,7 +20,7 @@ class BigStateTest {
 
     private static final int PURGED_AFTER = 1000;
     private static final int AT_ONCE = 100;
-    /** So long that the segment which a snapshot covers is closed, and purged. */
+    /** Long enough that the segment covered by a snapshot is closed and purged. */
     private static final String LONG = " ".repeat(2000);
 
     @TempDir

@@ -65,10 +65,7 @@ class ClusterTest {
         return (Submission.Agreed) submission;
     }
 
-    /**
-     * On a machine that is busy enough a leader comes late, and may be late itself and resign: then there is
-     * none for a while.
-     */
+    /** Retries the submission. On a busy machine an election may be slow, or a delayed leader may resign. */
     private static void agreedInTheEnd(Supplier<Node> by, String line) {
         await().atMost(TestCluster.LIMIT.multipliedBy(2)).until(
                 () -> by.get().submit(line, Duration.ofSeconds(3)), Submission.Agreed.class::isInstance);
@@ -88,7 +85,7 @@ class ClusterTest {
                 .allSatisfy(node -> assertThat(node.state().lines()).isEqualTo(expected)));
     }
 
-    /** A voter counts from that entry on, whether it has seen it by itself or within a snapshot. */
+    /** A voter counts from its token's entry on, even if that arrives inside a snapshot. */
     @Test
     void whoeverSubmitsIsToldWhereTheEntryIs() {
         long last = cluster.leader().membership().log().appliedIndex();
@@ -224,7 +221,7 @@ class ClusterTest {
         await().atMost(TestCluster.LIMIT).until(() -> again.membership().view().counts());
     }
 
-    /** Its snapshot then ends with an entry of the log's own, here the token of the life before. */
+    /** Its snapshot then ends with an internal entry: the token of its previous life. */
     @Test
     void aNodeThatWasClosedCleanlyCountsAgainWithoutAnyFurtherCommand() throws LogStartFailed {
         joinAll();

@@ -55,7 +55,7 @@ class CopiedNodeTest {
                 events::add);
     }
 
-    /** Starts the copy as a supervisor would, again and again, until it is told why it must not. */
+    /** Starts the copy once, as a supervisor would. Returns whether it is rejected as a copy. */
     private boolean isTurnedAway(NodeName name) {
         var events = new CopyOnWriteArrayList<MembershipEvent>();
         try (var _ = startCopyOf(name, events)) {

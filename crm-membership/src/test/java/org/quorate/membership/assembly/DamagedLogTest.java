@@ -29,12 +29,12 @@ class DamagedLogTest {
 
     private static final NodeName N1 = new NodeName("n1");
     private static final int HEADER = 8;
-    /** A snapshot is taken before, and the segments that it covers go: see RaftOptions. */
+    /** Enough entries for a snapshot and a purge: see RaftOptions. */
     private static final int MANY = 1200;
     /** More than one segment holds, and too few for a snapshot, whose files come and go during a copy. */
     private static final int FEW = 600;
     private static final int AT_ONCE = 200;
-    /** So long that a few hundred fill a segment. */
+    /** Long enough that a few hundred fill a segment. */
     private static final String LONG = "x".repeat(2000);
 
     @TempDir
@@ -48,7 +48,7 @@ class DamagedLogTest {
         return cluster.start("n1");
     }
 
-    /** As if the power had failed: what a daemon does when it is stopped, such as a snapshot, is undone. */
+    /** Simulates a power loss by undoing the effects of a clean stop, such as its snapshot. */
     private void failedAfter(int commands) throws IOException, LogStartFailed {
         var node = started();
         agree(node, commands);
@@ -124,7 +124,7 @@ class DamagedLogTest {
         }
     }
 
-    /** Where what was written ends; zeros follow, to the size that was reserved. */
+    /** The end of the data. Zeros follow up to the preallocated size. */
     private static int written(Path file) throws IOException {
         var bytes = Files.readAllBytes(file);
         int end = bytes.length;
@@ -244,7 +244,7 @@ class DamagedLogTest {
         refuses("is missing", find("log_.*").getFirst().resolveSibling(""));
     }
 
-    /** Ratis puts one that was received in the place of the others by two renames. */
+    /** Ratis installs a received snapshot with two renames. */
     @Test
     void snapshotsThatWerePutAsideForOthersArePutBack() throws IOException, LogStartFailed {
         failedAfter(MANY);
@@ -256,7 +256,7 @@ class DamagedLogTest {
         assertThat(find("sm\\.tmp.*")).isEmpty();
     }
 
-    /** On a full disk Ratis leaves an empty one, and says no more than a line. */
+    /** On a full disk Ratis leaves the file empty and only logs a line. */
     @Test
     void whoKeepsTheLogStandsInItsFileBeforeItLeavesTheLog() throws IOException, LogStartFailed {
         var node = started();
@@ -271,7 +271,7 @@ class DamagedLogTest {
         assertThat(peers).hasBinaryContent(whole);
     }
 
-    /** Made on a full disk, it never said anything. */
+    /** A mark that was created on a full disk is empty. */
     @Test
     void anEmptyMarkIsNone() throws IOException, LogStartFailed {
         failedAfter(5);

@@ -18,8 +18,8 @@ import org.quorate.membership.Submission;
 import org.quorate.membership.assembly.TestCluster.Node;
 
 /**
- * A voter whose whole folder is an earlier one cannot see that by itself. The others remember what it had,
- * also after they were all started anew.
+ * A voter cannot detect that its whole folder is an older copy. The other voters remember its applied index,
+ * even across their own restarts.
  */
 class ForgetfulVoterTest {
 
@@ -62,7 +62,7 @@ class ForgetfulVoterTest {
     private void everyoneHas(String line) {
         await().atMost(TestCluster.LIMIT).until(() -> cluster.running.values().stream()
                 .allMatch(node -> node.state().lines().contains(line)));
-        // What it has is heard with its next heartbeat, and written down a second later.
+        // Its applied index arrives with its next heartbeat, and is saved a second later.
         await().atMost(TestCluster.LIMIT).until(() -> cluster.running.values().stream()
                 .filter(node -> !node.name().equals(N3))
                 .allMatch(node -> node.membership().remembers(N3, 1) >= node.state().index()));

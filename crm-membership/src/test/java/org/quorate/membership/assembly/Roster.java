@@ -25,9 +25,9 @@ import org.quorate.membership.Timings;
 import org.quorate.membership.VoterList;
 
 /**
- * A small replicated state for tests: lines "join n 5", "lost n 5" make standings, a line "voters 2 a=0 b=2"
- * makes a list, with since when each has voted; all other lines are kept; "ballast 64" makes each snapshot so
- * many MiB larger.
+ * A small replicated state for tests. The commands "join n 5" and "lost n 5" set standings. "voters 2 a=0
+ * b=2" sets a voter list, with the version that added each voter. "ballast 64" adds 64 MiB to each snapshot.
+ * All other lines are stored.
  */
 final class Roster implements AgreedState {
 
@@ -101,7 +101,7 @@ final class Roster implements AgreedState {
         return index;
     }
 
-    /** What the newest line "ballast 64" says: so many MiB are in each snapshot, besides the lines. */
+    /** The extra MiB in each snapshot, from the newest "ballast" line. */
     private int ballast() {
         return lines.reversed().stream().filter(line -> line.startsWith("ballast ")).findFirst()
                 .map(line -> Integer.parseInt(line.substring("ballast ".length()))).orElse(0);

@@ -31,7 +31,7 @@ import org.quorate.membership.setup.ForeignAuthority;
 import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 
-/** What a node finds on its disk and its ports when it starts, and what it says of it. */
+/** The checks of disk and ports at start-up, and their messages. */
 class StartTest {
 
     private static final NodeName N1 = new NodeName("n1");
@@ -197,7 +197,7 @@ class StartTest {
         assertThat(cluster.start("n1").submit("x")).isInstanceOf(Submission.Agreed.class);
     }
 
-    /** Also its own name may have no address just now: it listens on all then. */
+    /** If the node's own name does not resolve, it listens on all addresses. */
     @Test
     void namesWithoutAnAddressKeepNobodyFromStarting() throws IOException, LogStartFailed {
         cluster = new TestCluster(folder, "n1", "n2", "n3").insecure();

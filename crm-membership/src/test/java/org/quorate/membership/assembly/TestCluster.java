@@ -49,7 +49,7 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** A running node, its state and what it was told. */
+    /** A running node, its state and its events. */
     record Node(NodeName name, MembershipAssembly membership, Roster state, List<MembershipEvent> events) {
 
         boolean leads() {
@@ -136,7 +136,7 @@ final class TestCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** As a crash: nobody is told. */
+    /** Stops the node without notifying the others. */
     void crash(Node node) {
         running.remove(node.name());
         node.membership().stop();

@@ -175,7 +175,7 @@ class VoterChangeTest {
                         && again.membership().log().peers().isEmpty());
     }
 
-    /** The log's own protocol looks at the group alone. */
+    /** Ratis itself checks only the group. */
     @Test
     void whoStillRunsUnderTheOldNumberIsNotTakenForTheNewVoter() throws IOException, LogStartFailed {
         places.put(N4, new PeerSettings(List.of(TestCluster.freeUdp()), TestCluster.freeTcp(), Role.NODE));
@@ -225,7 +225,7 @@ class VoterChangeTest {
         return Objects.requireNonNull(places.get(node)).raft();
     }
 
-    /** A voter with an empty folder, whose settings name all; the others learn where it is heard. */
+    /** Starts a voter with an empty folder, whose settings list all peers. */
     private Node startNew(NodeName name, int number) throws IOException, LogStartFailed {
         var of = VoterMarker.read(cluster.dataFolder(new NodeName("n1"))).cluster();
         VoterMarker.joining(of, name, number).write(Files.createDirectories(cluster.dataFolder(name)));

@@ -168,7 +168,7 @@ class HeartbeatsTest {
                 Message.Hearing.TWO_WAY), ReplicaTrailer.NONE), Instant.now());
     }
 
-    /** Reads what has come in; the first frame tells the other's life. */
+    /** Reads the pending frames. The first one reveals the other side's life. */
     private void readAll() {
         var buffer = ByteBuffer.allocate(Wire.LONGEST);
         try {
@@ -223,7 +223,7 @@ class HeartbeatsTest {
         await().atMost(LIMIT).until(() -> answers() > before);
     }
 
-    /** The word may come long after the start, from a node that was down then. */
+    /** The report may come long after the start, from a node that was down at the time. */
     @Test
     void whoeverLacksWhatAnotherRemembersOfItsLogSaysSoOnBothSides() {
         introduce();
@@ -242,9 +242,7 @@ class HeartbeatsTest {
         });
     }
 
-    /**
-     * A thread that wakes up every D / 5 as it should, later than the D of the set-up, has not stood still.
-     */
+    /** Sleeping for the current D / 5 is not a pause, even if that exceeds the D of the set-up. */
     @Test
     void whatArrivesIsKeptThoughTheThreadSleptForLongerThanTheFailureDetectionOfTheSetUp() {
         var slow = Timings.from(Duration.ofSeconds(5));

@@ -28,7 +28,7 @@ class MailboxTest {
         assertThat(mailbox.drain()).isEmpty();
     }
 
-    /** A node whose daemon had just started believed the older ones, and joined no more. */
+    /** Otherwise a daemon that has just started keeps the older standings and never joins. */
     @Test
     void standingsToldLateDoNotReplaceNewerOnes() {
         mailbox.offer(standings(4));

@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.quorate.membership.Urgency;
 
-/** Holds whether or not this user may have real-time priority; which it was is in what was given. */
+/** Passes with or without permission for real-time priority. The returned urgency says which applies. */
 class RealTimeTest {
 
-    /** A thread's place with the kernel's scheduler. */
+    /** A thread's scheduling parameters. */
     private record Place(int policy, int priority, int niceness) {
 
         private static final Place ORDINARY = new Place(0, 0, 0);

@@ -98,7 +98,7 @@ class WireTest {
         assertThat(wire.read(buffer)).isInstanceOf(Wire.Authentic.class);
     }
 
-    /** Release a21e810 ends there. */
+    /** Release a21e810 sends no trailer. */
     @Test
     void aMessageWithNothingUnderItIsRead() {
         var message = new Message.SilenceAsk(3, OWNER);

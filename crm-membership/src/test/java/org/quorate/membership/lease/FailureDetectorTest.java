@@ -58,7 +58,7 @@ class FailureDetectorTest {
                 .satisfies(silent -> assertThat(silent.silentForByVoter()).containsOnlyKeys(Y, Z));
     }
 
-    /** An incarnation that nobody has heard yet is as silent as the voters are old. */
+    /** Voters report their uptime as the silence of an incarnation that they have never heard. */
     @Test
     void doubtsAMemberOnlyWhenDHasPassedSinceItJoined() {
         var y = leadingY();

@@ -46,7 +46,7 @@ class LeaseTest {
         assertThat(x.passes(50).holdsLease()).isFalse();
     }
 
-    /** By the period of 12 s that was in force it would be dead, by the new D, before it asked again. */
+    /** With the old period of 12 s, the node would be lost under the new D before it renewed. */
     @Test
     void asksAtOnceWhenOtherTimesComeIntoForce() {
         var slow = Timings.from(Timings.LONGEST);

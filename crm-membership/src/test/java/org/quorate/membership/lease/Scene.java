@@ -17,7 +17,7 @@ import org.quorate.membership.Standing;
 import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
 
-/** One node on stage: its core, a clock in milliseconds, what it has sent and told since the last look. */
+/** One node under test: its core, a clock in milliseconds, and its recent messages and events. */
 final class Scene {
 
     static final NodeName X = new NodeName("x");

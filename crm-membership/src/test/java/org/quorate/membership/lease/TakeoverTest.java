@@ -14,7 +14,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
 import org.quorate.membership.TakeoverQuestion;
 
-/** Y wants what X owned; the wait is (300 + 200) x 1.03 = 515 ms. */
+/** Y takes over from X. The wait is (300 + 200) x 1.03 = 515 ms. */
 class TakeoverTest {
 
     private static final long ID = 7;

@@ -20,7 +20,11 @@ import org.quorate.membership.Timings;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.membership.VoterList;
 
-/** Leases and takeovers while the list of voters changes (story 11 of the lease rules). */
+/**
+ * Leases and takeovers while the voter list changes. The danger: three voters grow to four, then five. The
+ * owner X is cut off with one voter and the first list. Without these rules it would renew its lease forever,
+ * while a majority of five takes over.
+ */
 class VoterListTest {
 
     private static final NodeName V4 = new NodeName("v4");
@@ -66,7 +70,7 @@ class VoterListTest {
         return Scene.answer(ONE, scene.nowMs, Standing.MEMBER, list.version());
     }
 
-    /** X and Y are cut off with the old list: a majority of it, but only as long as no other has the next. */
+    /** X and Y form a majority of the old list, but only until Y applies the next one. */
     @Test
     void whoIsCutOffWithTheOldListLosesItsLeaseOnceAMajorityOfItHasTheNext() {
         var x = Scene.settled(X).passes(100);
@@ -95,7 +99,7 @@ class VoterListTest {
         assertThat(x.holdsLease()).isFalse();
     }
 
-    /** With X and Y behind, no majority of the old list has the next one: then no third list may come. */
+    /** While X and Y lag, no majority of the old list has the next one. A third list must wait. */
     @Test
     void theChangeHasNotSettledWhileAMajorityOfTheOldListMayStillCountByIt() {
         var z = Scene.settled(Z).on(applied(7, FOUR)).passes(100);
@@ -122,7 +126,7 @@ class VoterListTest {
         assertThat(y.state.votersSettled(y.nanos())).isEqualTo(FIVE.version());
     }
 
-    /** The whole story: by the time of the third list X holds nothing by the first. */
+    /** By the time a third list is allowed, X holds no lease under the first. */
     @Test
     void nobodyHoldsALeaseByTheFirstListWhenTheThirdMayCome() {
         var x = Scene.settled(X).passes(100);
@@ -152,7 +156,7 @@ class VoterListTest {
         assertThat(x.told(MembershipEvent.LeaseEnded.class)).isEmpty();
     }
 
-    /** With Z down, X and Y are no majority of four: the one that came is asked while the lease lasts. */
+    /** With Z down, X and Y are not a majority of four. X asks the new voter while its lease lasts. */
     @Test
     void aLeaseHeldByTheOldListLastsUntilTheVoterThatCameHasBeenAsked() {
         var x = Scene.settled(X).passes(100);
@@ -208,7 +212,7 @@ class VoterListTest {
         assertThat(x.holdsLease()).isFalse();
     }
 
-    /** Z was wiped and returned; what the process says that was Z before is nobody's word. */
+    /** Z was wiped and has returned. Answers from its old process do not count. */
     @Test
     void whatAVoterSaysThatWasReplacedUnderItsNameDoesNotCount() {
         var two = without(OLD, Z);

@@ -10,7 +10,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.junit.jupiter.api.Test;
 
-/** A log that is not at rest gets one more entry by itself, which would overtake a request for votes. */
+/** Ratis appends one more entry to a log that is not at rest. That entry could overtake a vote request. */
 final class LogRestTest {
 
     private final List<LogEntryProto> log = new ArrayList<>();

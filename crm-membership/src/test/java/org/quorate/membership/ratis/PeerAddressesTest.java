@@ -34,7 +34,7 @@ class PeerAddressesTest {
         assertThat(peerAddresses.at(PLACE)).containsExactly(N2);
     }
 
-    /** The log has peers, and does not have the one yet that is being taken in at the former one's place. */
+    /** A new voter reuses a former voter's address, and is not among the log's peers yet. */
     @Test
     void whoeverComesWhereAVoterWasIsNotTakenForIt() {
         peerAddresses.knownBy(() -> List.of(peer(N2, new HostPort("10.0.0.2", 7480))));

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.quorate.membership.NodeName;
 
-/** Somebody else's CA that calls itself the cluster's own. */
+/** A foreign CA with the same name as the cluster's. */
 public final class ForeignAuthority {
 
     private ForeignAuthority() {}
