@@ -59,7 +59,8 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
 
     public ExecutorSettings {
         if (parallel < 1) {
-            throw new IllegalArgumentException("the limit of concurrent agents must be at least 1: " + parallel);
+            throw new IllegalArgumentException(
+                    "the limit of concurrent agents must be at least 1: " + parallel);
         }
         if (nodeToken.isEmpty() || nodeToken.indexOf('\0') >= 0 || nodeToken.indexOf('\n') >= 0) {
             throw new IllegalArgumentException("not a node token: '" + nodeToken + "'");

@@ -248,8 +248,9 @@ public final class Guardian implements AutoCloseable {
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         try {
             if (!process.waitFor(GIVING_UP) || process.exitValue() != 0) {
-                throw new IOException("cannot kill the resources that an earlier run of the daemon left past its "
-                        + "deadline");
+                throw new IOException(
+                        "cannot kill the resources that an earlier run of the daemon left past its "
+                                + "deadline");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -79,7 +79,8 @@ final class ResourceTraces {
                 services.forget(call.resource());
             }
         } catch (IOException e) {
-            LOG.error("cannot record addresses and services resource={} why=\"{}\"", call.resource(), e.getMessage());
+            LOG.error("cannot record addresses and services resource={} why=\"{}\"", call.resource(),
+                    e.getMessage());
         }
         return outcome;
     }

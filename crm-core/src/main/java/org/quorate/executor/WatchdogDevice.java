@@ -28,7 +28,8 @@ public record WatchdogDevice(Path path, int seconds) {
 
     public WatchdogDevice {
         if (seconds < 1) {
-            throw new IllegalArgumentException("a watchdog's timeout must be at least 1 s, not " + seconds + " s");
+            throw new IllegalArgumentException(
+                    "a watchdog's timeout must be at least 1 s, not " + seconds + " s");
         }
     }
 

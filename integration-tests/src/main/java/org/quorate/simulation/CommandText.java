@@ -14,7 +14,8 @@ public final class CommandText {
         return switch (command) {
             case Command.AdoptTransition(var transition, var _) -> "adopt " + transition.id() + " based on "
                     + transition.basedOn() + " ["
-                    + transition.actions().stream().map(CommandText::of).collect(Collectors.joining("; ")) + "]";
+                    + transition.actions().stream().map(CommandText::of).collect(Collectors.joining("; "))
+                    + "]";
             case Command.NodeJoined joined -> "joined " + joined.node() + "#" + joined.incarnation();
             case Command.NodeLost lost ->
                 "lost " + lost.node() + "#" + lost.incarnation() + ": " + lost.why();

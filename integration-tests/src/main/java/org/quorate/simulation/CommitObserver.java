@@ -36,7 +36,8 @@ final class CommitObserver {
                 note(Happening.NODE_LOST, applied);
                 world.troubleMaker().moment(Moment.DECLARED_LOST, world.machine(lost.node()));
             }
-            case Command.NodeJoined joined -> world.troubleMaker().moment(Moment.JOINED, world.machine(joined.node()));
+            case Command.NodeJoined joined ->
+                world.troubleMaker().moment(Moment.JOINED, world.machine(joined.node()));
             case Command.VoterAdmitted _ -> {
                 note(Happening.VOTER_ADMITTED, applied);
                 world.troubleMaker().momentOfTheActive(Moment.VOTERS_CHANGED);

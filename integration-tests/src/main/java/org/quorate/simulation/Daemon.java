@@ -51,7 +51,8 @@ final class Daemon implements LogPeer.Surroundings, Site {
         var world = machine.world();
         log = new LogPeer(machine, world, life, this);
         submitter = new Submitter(life, world.agenda(), log::leader, this::send);
-        heartbeats = new SimulatedHeartbeats(this, new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::told);
+        heartbeats = new SimulatedHeartbeats(this,
+                new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::told);
         performer = new SimulatedEffects(this);
         var traits = new NodeStatus.Traits(machine.kind(), world.power().isGuarded(machine.name())
                 ? NodeStatus.Isolation.GUARDIAN
@@ -306,7 +307,8 @@ final class Daemon implements LogPeer.Surroundings, Site {
             case MembershipEvent.TakeoverCleared(var question) -> performer.takeoverCleared(question);
             case MembershipEvent.ContactLost _,MembershipEvent.Notice _ ->
                 machine.world().trace().add(machine, event::toString);
-            case MembershipEvent.LogFailed _ -> throw new IllegalStateException("log failures must be injected through logFailed");
+            case MembershipEvent.LogFailed _ ->
+                throw new IllegalStateException("log failures must be injected through logFailed");
         }
     }
 

@@ -22,7 +22,8 @@ import org.quorate.model.ResourceId;
  * @param unguarded nodes without a guardian
  * @param unkillable resources that only their stop or a power loss ends for certain
  */
-record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguarded, SortedSet<ResourceId> unkillable) {
+record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguarded,
+        SortedSet<ResourceId> unkillable) {
 
     /** Everything can be killed, every node has a guardian, and there is no switch. */
     static final FencingSetup NONE = new FencingSetup(List.of(), Collections.emptySortedSet(),

@@ -170,8 +170,9 @@ final class VoterAdministrator {
                         && (role == Role.PROMOTED || world.claim(entry.getKey()) != Claim.PROMOTE)))
                 && world.quietSince() < world.agenda().now() - SETTLED && nothingIsToCome(newest);
         if (!owned.isEmpty() && runsElsewhere) {
-            throw new Violation("WhatRunsElsewhereIsFree", node + " cannot be replaced, because it is still a possible owner of "
-                    + owned);
+            throw new Violation("WhatRunsElsewhereIsFree",
+                    node + " cannot be replaced, because it is still a possible owner of "
+                            + owned);
         }
     }
 

@@ -299,7 +299,8 @@ final class World {
                         ? timings
                         : longestTimings;
             }
-            trace.add(machine, () -> index + " " + CommandText.of(ordered.command()) + " -> " + applied.outcome());
+            trace.add(machine,
+                    () -> index + " " + CommandText.of(ordered.command()) + " -> " + applied.outcome());
             invariants.forEach(invariant -> invariant.agreed(this, agreed));
             observer.committed(ordered.command(), applied);
         } else {

@@ -156,7 +156,7 @@ public final class Trial {
         if (!left.isEmpty()) {
             findings.accept(TrialFinding.wrong("nothing left", "stop left running: " + String.join(", ", left)
                     + "; they were killed. Stop must wait until they have exited, or two nodes "
-                            + "may run the service"));
+                    + "may run the service"));
             subject.kill();
         }
     }

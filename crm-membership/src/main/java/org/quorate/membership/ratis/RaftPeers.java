@@ -105,7 +105,8 @@ final class RaftPeers {
 
     CompletionStage<PeerChange> change(SortedSet<LogPeer> from, SortedSet<LogPeer> to, Duration limit) {
         if (!isOneStep(from, to)) {
-            return notChanged("a change must add or remove exactly one peer, and keep at least one: " + from + " to " + to);
+            return notChanged("a change must add or remove exactly one peer, and keep at least one: " + from
+                    + " to " + to);
         }
         var arguments = SetConfigurationRequest.Arguments.newBuilder()
                 .setServersInCurrentConf(raftPeers(from)).setServersInNewConf(raftPeers(to))

@@ -53,7 +53,8 @@ final class Exchanges {
         }
         if (host.post.late().containsKey(voter.name)) {
             var after = hosts.react(host, time, new LocalEvent.ReceiveLate(voter.name)).after();
-            found.add(new Exchange(() -> "the answer of " + voter.name + " reaches " + host.name + " late", after,
+            found.add(new Exchange(() -> "the answer of " + voter.name + " reaches " + host.name + " late",
+                    after,
                     voter, Arrival.AT_ONCE));
         }
         return List.copyOf(found);
@@ -66,7 +67,8 @@ final class Exchanges {
             if (isFor(asker, sent) && sent.message() instanceof Message.Answer answer
                     && answer.standing() == Standing.MEMBER) {
                 var told = hosts.react(asker, time, new LocalEvent.Receive(voter.name, answer)).after();
-                found.add(new Exchange(() -> asker.name + " asks " + voter.name + ": " + answer.standing(), told,
+                found.add(new Exchange(() -> asker.name + " asks " + voter.name + ": " + answer.standing(),
+                        told,
                         asked.after(), Arrival.AT_ONCE));
                 var waits = hosts.react(asker, time, new LocalEvent.Delay(voter.name, answer)).after();
                 found.add(new Exchange(
@@ -76,7 +78,8 @@ final class Exchanges {
         }
     }
 
-    private void confirmation(Host asker, Host voter, int time, Message.TakeoverAsk ask, List<Exchange> found) {
+    private void confirmation(Host asker, Host voter, int time, Message.TakeoverAsk ask,
+            List<Exchange> found) {
         var asked = hosts.react(voter, time, new LocalEvent.Receive(asker.name, ask));
         for (var sent : asked.replies()) {
             if (isFor(asker, sent) && sent.message() instanceof Message.TakeoverTell tell) {

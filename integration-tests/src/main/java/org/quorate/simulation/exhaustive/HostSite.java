@@ -63,6 +63,7 @@ abstract class HostSite implements Site {
 
     @Override
     public void propose(Command command) {
-        throw new IllegalStateException("the exhaustive search takes proposals only from Seams.extraProposals");
+        throw new IllegalStateException(
+                "the exhaustive search takes proposals only from Seams.extraProposals");
     }
 }

@@ -49,8 +49,10 @@ final class InitialState {
     SearchState whole() {
         var down = new ArrayList<Host>();
         instance.machines()
-                .forEach((name, kind) -> down.add(hosts.intern(new Host(new Host.Identity(name, Health.DOWN, 0),
-                        MachineState.BARE, empty, DaemonState.none(name, kind, empty.standings()), Post.EMPTY))));
+                .forEach((name,
+                        kind) -> down.add(hosts.intern(new Host(new Host.Identity(name, Health.DOWN, 0),
+                                MachineState.BARE, empty, DaemonState.none(name, kind, empty.standings()),
+                                Post.EMPTY))));
         var whole = settled(new SearchState(0, empty, down.stream()
                 .map(p -> hosts.react(p, 0, new LocalEvent.Restart(empty)).after()).toList(),
                 Spent.NOTHING));

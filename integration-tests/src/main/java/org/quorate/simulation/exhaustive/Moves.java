@@ -116,7 +116,8 @@ final class Moves {
                 case AT_ONCE -> found.add(new Next(exchange.what(), after));
                 case LATE -> {
                     if (whole.spent().late() < limits.late()) {
-                        found.add(new Next(exchange.what(), after.with(whole.spent().oneMore(Spent.Kind.LATE))));
+                        found.add(new Next(exchange.what(),
+                                after.with(whole.spent().oneMore(Spent.Kind.LATE))));
                     }
                 }
             }
