@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The arrows of design.md section 3 and the rules of the style guide, section 2, for crm-core. */
+/** The dependency rules of docs/architecture.md, for crm-core. */
 final class HouseRules {
 
     static final String ROOT = "org.quorate.";

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every source file of every module keeps the limits of the style guide; and each limit is seen to bite. */
 class TidyTest {
 
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     @Test
     void everySourceFileIsTidy() throws IOException {
@@ -43,6 +43,14 @@ class TidyTest {
         }
 
         assertThat(unmarked).isEmpty();
+    }
+
+    @Test
+    void noClassNameOccursTwiceInAModule() throws IOException {
+        assertThat(sources().stream()
+                .filter(file -> file.toString().contains("/src/main/") && !file.endsWith("package-info.java"))
+                .map(file -> ROOT.relativize(file).getName(0) + " " + file.getFileName()))
+                .doesNotHaveDuplicates();
     }
 
     static Stream<Arguments> untidy() {
@@ -100,7 +108,7 @@ class TidyTest {
         return TidyRules.check(new TreeMap<>(Map.of(path, text)));
     }
 
-    private static List<Path> sources() throws IOException {
+    static List<Path> sources() throws IOException {
         var found = new ArrayList<Path>();
         try (var modules = Files.newDirectoryStream(ROOT, Files::isDirectory)) {
             for (var module : modules) {

@@ -1,5 +1,10 @@
 package org.quorate.crmsh.commands;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,12 +16,16 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.completion.Knowledge;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.language.AgentResolver;
 import org.quorate.model.AgentName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit.Section;
+import org.quorate.model.OptionCatalog;
+import org.quorate.model.OptionKind;
+import org.quorate.model.Printable;
 
 /**
  * What completion asks, answered by the daemon; a daemon that does not answer at once has nothing to offer.
@@ -24,12 +33,12 @@ import org.quorate.model.ConfigurationEdit.Section;
 public final class LiveKnowledge implements Knowledge {
 
     private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final int MOST_FILES = 10_000;
     private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final Session session;
     private final Shell shell;
     private Optional<JsonAt> status = Optional.empty();
-    private Optional<JsonAt> options = Optional.empty();
     private long asked;
 
     public LiveKnowledge(Session session, Shell shell) {
@@ -40,13 +49,45 @@ public final class LiveKnowledge implements Knowledge {
     @Override
     public SortedMap<String, String> commands(String level) {
         var names = new TreeMap<String, String>();
-        var sections = new Manual().sections(level);
-        for (var command : (level.isEmpty() ? shell.root() : shell.level(level)).commands()) {
-            names.put(command.name(),
-                    sections.stream().filter(section -> section.name().equals(command.name()))
-                            .findFirst().map(Manual.Section::summary).orElse(""));
+        if (level.isEmpty()) {
+            levels().forEach(name -> names.put(name, ""));
         }
+        (level.isEmpty() ? shell.root() : shell.level(level)).commands().stream()
+                .filter(command -> command.advice().isEmpty())
+                .forEach(command -> names.put(command.name(), ""));
+        new Manual().sections(level).forEach(section -> names.replace(section.name(), "", section.summary()));
         return names;
+    }
+
+    @Override
+    public String fullName(String level, String word) {
+        return shell.resolve(level, word).orElse(word);
+    }
+
+    @Override
+    public String usage(String level, String command) {
+        return new Manual().usage(level, command).orElse("");
+    }
+
+    @Override
+    public List<String> shadows() {
+        try {
+            return ShadowCibs.of(System.getenv()).names();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public List<String> files(String beginning) {
+        var folder = beginning.substring(0, beginning.lastIndexOf('/') + 1);
+        try (var files = Files.list(Path.of(folder))) {
+            return files.limit(MOST_FILES).filter(file -> (folder + file.getFileName()).startsWith(beginning))
+                    .map(file -> folder + file.getFileName() + (Files.isDirectory(file) ? "/" : ""))
+                    .filter(name -> Printable.line(name).equals(name)).sorted().toList();
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
+            return List.of();
+        }
     }
 
     @Override
@@ -85,13 +126,17 @@ public final class LiveKnowledge implements Knowledge {
     @Override
     public List<String> nodes() {
         return orElse(List.of(), () -> status()
-                .map(body -> body.list("nodes", node -> node.text("node"))).orElse(List.of()));
+                .map(body -> body.list("nodes", node -> node.text("node")))
+                .orElseGet(() -> configuration().nodes().stream().map(node -> node.name().value()).toList()));
     }
 
     @Override
     public SortedMap<String, List<String>> resources() {
         var all = new TreeMap<String, List<String>>();
         return orElse(all, () -> {
+            if (status().isEmpty()) {
+                configuration().resources().forEach(resource -> all.put(resource.id().value(), List.of()));
+            }
             var resources = status().map(body -> body.list("resources", item -> item)).orElse(List.of());
             for (var resource : resources) {
                 var nodes = resource.list("running", place -> place.text("node"));
@@ -142,30 +187,26 @@ public final class LiveKnowledge implements Knowledge {
     @Override
     public List<Option> options(Section section) {
         return switch (section) {
-            case PROPERTIES -> options("property");
-            case RSC_DEFAULTS -> options("meta");
-            case OP_DEFAULTS -> options("op");
+            case PROPERTIES -> options(OptionCatalog.PROPERTIES);
+            case RSC_DEFAULTS -> metaAttributes();
+            case OP_DEFAULTS -> options(OptionCatalog.OPERATION);
         };
     }
 
     @Override
     public List<Option> metaAttributes() {
-        return options("meta");
+        return options(OptionCatalog.META);
     }
 
-    private List<Option> options(String field) {
-        if (options.isEmpty()) {
-            options = ask("/v1/options");
+    private static List<Option> options(OptionCatalog catalog) {
+        return catalog.options().stream()
+                .map(option -> new Option(option.name(), option.meaning(), values(option.kind()))).toList();
+    }
+
+    private static List<String> values(OptionKind kind) {
+        if (kind instanceof OptionKind.Choice(var words)) {
+            return words;
         }
-        return orElse(List.of(), () -> options.map(body -> body.list(field, LiveKnowledge::option))
-                .orElse(List.of()));
-    }
-
-    private static Option option(JsonAt in) {
-        var values = in.list("values", JsonAt::text);
-        return new Option(in.text("name"), in.text("meaning", ""),
-                values.isEmpty() && in.text("type", "").equals("boolean")
-                        ? List.of("true", "false")
-                        : values);
+        return kind instanceof OptionKind.Truth ? List.of("true", "false") : List.of();
     }
 }

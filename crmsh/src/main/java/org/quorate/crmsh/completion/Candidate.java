@@ -13,7 +13,7 @@ public record Candidate(String text, String help) {
 
     /** Whether a blank follows it; after {@code name=} and {@code ocf:quorate:} the word goes on. */
     public boolean isWhole() {
-        return !text.endsWith("=") && !(text.endsWith(":") && isAgentPart());
+        return !text.endsWith("=") && !text.endsWith("/") && !(text.endsWith(":") && isAgentPart());
     }
 
     private boolean isAgentPart() {

@@ -2,8 +2,11 @@ package org.quorate.crmsh.completion;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.TreeMap;
 import org.quorate.model.ConfigurationEdit.Section;
+import org.quorate.model.Resource;
 
 /** What TAB offers at a place of a line. */
 public final class Completion {
@@ -18,7 +21,8 @@ public final class Completion {
 
     /** The words that begin with what is typed, in the order in which they should be shown. */
     public List<Candidate> complete(Position position) {
-        return at(position).stream().filter(candidate -> candidate.text().startsWith(position.word()))
+        return at(resolved(position)).stream()
+                .filter(candidate -> candidate.text().startsWith(position.word()))
                 .filter(candidate -> !candidate.text().startsWith("_")).distinct().toList();
     }
 
@@ -27,56 +31,75 @@ public final class Completion {
      * =}.
      */
     public String note(Position position) {
-        boolean isPrimitive = !position.before().isEmpty() && position.before().contains("primitive");
-        return isPrimitive && position.word().endsWith("=")
-                ? new PrimitiveCompletion(knowledge).help(inConfigure(position))
+        var named = resolved(position);
+        return named.before().contains("primitive") && named.word().endsWith("=")
+                ? new PrimitiveCompletion(knowledge).help(named)
                 : "";
     }
 
-    private static Position inConfigure(Position position) {
-        return position.level().isEmpty() && position.before().getFirst().equals("configure")
-                ? position.descend()
-                : position;
+    /** In the level that the line names, and with the command's full name. */
+    private Position resolved(Position position) {
+        if (position.before().isEmpty()) {
+            return position;
+        }
+        var words = new ArrayList<>(position.before());
+        words.set(0, knowledge.fullName(position.level(), position.command()));
+        var named = new Position(position.level(), words, position.word());
+        boolean isLevel = knowledge.levels().contains(named.command())
+                && (named.level().isEmpty()
+                        || !knowledge.commands(named.level()).containsKey(named.command()));
+        return isLevel ? resolved(named.descend()) : named;
     }
 
     private List<Candidate> at(Position position) {
         if (position.before().isEmpty()) {
             return firstWord(position.level());
         }
-        if (position.level().isEmpty() && knowledge.levels().contains(position.command())) {
-            return at(position.descend());
-        }
         if (position.command().equals("help")) {
-            var topics = new ArrayList<>(firstWord(position.level()));
-            knowledge.levels().forEach(level -> topics.add(Candidate.of(level)));
-            return topics;
+            var topic = resolved(new Position(position.level(), position.arguments(), position.word()));
+            return topic.before().isEmpty() ? firstWord(topic.level()) : List.of();
         }
         if (position.command().equals("cd")) {
             return plain(knowledge.levels());
         }
-        return switch (position.level()) {
-            case "" -> position.command().equals("status") ? plain(List.of("--json", "--watch")) : List.of();
-            case "cluster" -> cluster(position, knowledge.nodes());
+        return described(position.word().startsWith("--") ? byUsage(position) : switch (position.level()) {
             case "node" -> node(position);
             case "ra" -> new AgentCompletion(knowledge).complete(position);
             case "resource" -> resource(position);
             case "configure" -> new ConfigureCompletion(knowledge).complete(position);
-            default -> List.of();
-        };
+            default -> byUsage(position);
+        });
+    }
+
+    private List<Candidate> byUsage(Position position) {
+        return new UsageCompletion(knowledge).complete(position);
+    }
+
+    /** Gives resources and nodes a line of help: where a resource runs, and how much a node runs. */
+    private List<Candidate> described(List<Candidate> candidates) {
+        var resources = knowledge.resources();
+        var help = new HashMap<String, String>();
+        for (var node : knowledge.nodes()) {
+            help.put(node, "node, resources: "
+                    + resources.values().stream().filter(on -> on.contains(node)).count());
+        }
+        resources.forEach(
+                (id, on) -> help.put(id, on.isEmpty() ? "not running" : "on " + String.join(" ", on)));
+        return candidates.stream().map(candidate -> candidate.help().isEmpty()
+                ? new Candidate(candidate.text(), help.getOrDefault(candidate.text(), ""))
+                : candidate).toList();
     }
 
     private List<Candidate> firstWord(String level) {
-        var words = new ArrayList<Candidate>();
+        var words = new TreeMap<>(knowledge.commands(level));
         if (level.isEmpty()) {
-            knowledge.levels().forEach(name -> words.add(Candidate.of(name)));
+            knowledge.levels().forEach(name -> words.putIfAbsent(name, ""));
         } else {
-            words.add(Candidate.of("up"));
+            words.put("up", "Goes back one level.");
         }
-        knowledge.commands(level).forEach((name, help) -> words.add(new Candidate(name, help)));
-        words.add(Candidate.of("help"));
-        words.add(Candidate.of("quit"));
-        words.sort(java.util.Comparator.comparing(Candidate::text));
-        return words;
+        words.put("help", "Explains a level or a command.");
+        words.put("quit", "Leaves the shell.");
+        return words.entrySet().stream().map(word -> new Candidate(word.getKey(), word.getValue())).toList();
     }
 
     static List<Candidate> plain(Collection<String> words) {
@@ -86,16 +109,6 @@ public final class Completion {
     /** Without what is on the line already. */
     static List<Candidate> unused(Collection<String> words, Position position) {
         return words.stream().filter(word -> !position.before().contains(word)).map(Candidate::of).toList();
-    }
-
-    private static List<Candidate> cluster(Position position, Collection<String> nodes) {
-        return switch (position.command()) {
-            case "wait", "stop" -> unused(List.of("--timeout"), position);
-            case "start" -> unused(List.of("--settings"), position);
-            case "remove", "replace" -> position.arguments().isEmpty() ? plain(nodes) : List.of();
-            case "add" -> position.arguments().size() == 1 ? plain(List.of("arbiter")) : List.of();
-            default -> List.of();
-        };
     }
 
     private List<Candidate> node(Position position) {
@@ -117,7 +130,7 @@ public final class Completion {
                 case 2 -> plain(attributes(position.arguments().getFirst()));
                 default -> List.of();
             };
-            default -> List.of();
+            default -> byUsage(position);
         };
     }
 
@@ -135,18 +148,13 @@ public final class Completion {
             case "stop", "restart" -> unused(resources.keySet().stream()
                     .filter(id -> !resources.getOrDefault(id, List.of()).isEmpty()).toList(), position);
             case "status", "list", "locate", "manage", "unmanage" -> unused(resources.keySet(), position);
-            case "promote", "demote", "constraints" -> at == 0 ? plain(resources.keySet()) : List.of();
+            case "promote", "demote" -> at == 0 ? plain(promotable()) : List.of();
             case "trace", "untrace" -> switch (at) {
                 case 0 -> plain(resources.keySet());
                 case 1 -> plain(List.of("start", "stop", "monitor", "promote", "demote", "probe"));
                 default -> List.of();
             };
-            case "failcount" -> switch (at) {
-                case 0 -> plain(resources.keySet());
-                case 1 -> plain(List.of("show", "delete"));
-                default -> at == 2 ? plain(knowledge.nodes()) : List.of();
-            };
-            case "move", "migrate", "ban" -> switch (at) {
+            case "move" -> switch (at) {
                 case 0 -> plain(resources.keySet());
                 case 1 -> plain(knowledge.nodes().stream().filter(node -> !resources
                         .getOrDefault(position.arguments().getFirst(), List.of()).contains(node)).toList());
@@ -166,8 +174,14 @@ public final class Completion {
                 case 2 -> parameters(position.arguments().getFirst());
                 default -> List.of();
             };
-            default -> List.of();
+            default -> byUsage(position);
         };
+    }
+
+    private List<String> promotable() {
+        return knowledge.configuration().resources().stream()
+                .filter(resource -> resource instanceof Resource.Clone clone && clone.isPromotable())
+                .map(resource -> resource.id().value()).toList();
     }
 
     private List<Candidate> values(Position position) {

@@ -57,18 +57,18 @@ final class ConfigureCompletion {
                 var words = new ArrayList<>(unused(objects(), position));
                 words.addAll(unused(KINDS, position));
                 words.addAll(unused(SECTIONS, position));
-                words.addAll(unused(List.of("changed"), position));
+                words.addAll(unused(List.of("changed", "xml"), position));
                 yield words;
             }
-            case "load" -> load(position);
-            case "commit" -> at == 0 ? plain(List.of("force")) : List.of();
+            case "get_property" -> knowledge.options(Completion.section("property")).stream()
+                    .map(option -> new Candidate(option.name(), option.meaning())).toList();
             case "unset" ->
                 at == 0 ? plain(SECTIONS) : unused(setNames(position.arguments().getFirst()), position);
-            default -> List.of();
+            default -> new UsageCompletion(knowledge).complete(position);
         };
     }
 
-    private List<String> objects() {
+    List<String> objects() {
         var ids = new TreeSet<String>(resources());
         knowledge.configuration().constraints().forEach(constraint -> ids.add(constraint.id().value()));
         return List.copyOf(ids);
@@ -176,14 +176,6 @@ final class ConfigureCompletion {
             case 4 -> plain(members);
             default -> List.of();
         };
-    }
-
-    private static List<Candidate> load(Position position) {
-        var arguments = position.arguments();
-        if (arguments.isEmpty()) {
-            return plain(List.of("update", "replace", "xml"));
-        }
-        return arguments.equals(List.of("xml")) ? plain(List.of("update", "replace")) : List.of();
     }
 
     private List<Candidate> location(Position position) {

@@ -11,10 +11,21 @@ import org.quorate.model.ConfigurationEdit.Section;
 /** What completion may ask; whatever cannot be known (no daemon, say) is empty. */
 public interface Knowledge {
 
-    /** The commands of a level, aliases not among them, each with one line of help. */
+    /** The commands and sublevels of a level, aliases not among them, each with one line of help. */
     SortedMap<String, String> commands(String level);
 
     List<String> levels();
+
+    /** The command or level that an abbreviation or an alias stands for; else the word itself. */
+    String fullName(String level, String word);
+
+    /** A command's usage line in the manual, beginning with its name. */
+    String usage(String level, String command);
+
+    List<String> shadows();
+
+    /** The paths that begin so; a directory ends with a slash. */
+    List<String> files(String beginning);
 
     List<String> nodes();
 

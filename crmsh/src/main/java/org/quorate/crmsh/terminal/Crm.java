@@ -46,6 +46,9 @@ public final class Crm {
                     + " not; set LC_ALL to an installed one that ends in UTF-8 (locale -a lists them)");
             return ExitStatus.USAGE;
         }
+        if (arguments.size() == 2 && arguments.getFirst().equals("--compgen")) {
+            return BashCompletion.run(arguments.getLast(), screen);
+        }
         var parsed = CommandLine.parse(arguments);
         // Not in the switch: the first switch over patterns takes longer than all else of a short command.
         if (parsed instanceof CommandLine.Result.Run(var line)) {

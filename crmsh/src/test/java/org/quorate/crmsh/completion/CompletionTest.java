@@ -38,6 +38,32 @@ class CompletionTest {
         }
 
         @Override
+        public String fullName(String level, String word) {
+            return word.equals("res") ? "resource" : word;
+        }
+
+        @Override
+        public String usage(String level, String command) {
+            return switch (command) {
+                case "status" -> "status [--json | --watch]";
+                case "load" -> "load update|replace|xml <file>";
+                case "wait" -> "wait [--timeout <time>]";
+                case "ban" -> "ban <rsc> [<node>]";
+                default -> "";
+            };
+        }
+
+        @Override
+        public List<String> shadows() {
+            return List.of();
+        }
+
+        @Override
+        public List<String> files(String beginning) {
+            return List.of("web.crm");
+        }
+
+        @Override
         public List<String> nodes() {
             return List.of("n1", "n2");
         }
@@ -88,6 +114,7 @@ class CompletionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', ignoreLeadingAndTrailingWhitespace = false, value = {"|st|status",
+            "|res ban ip |n1 n2", "|help res sh|show", "configure|load update w|web.crm",
             "|re|resource", "|resource st|start stop",
             "|resource start |web", "|resource stop |g ip", "|resource move ip |n2",
             "|node standby n1 |n2 reboot forever",
