@@ -1,14 +1,14 @@
-# The addresses of this node, from the kernel itself (rtnetlink(7)): to start a command may take longer than there is.
+# Lists and removes this node's addresses through rtnetlink(7), because starting a command may take too long.
 package Addresses;
 use strict;
 use warnings;
 use Socket qw(AF_INET AF_INET6 MSG_DONTWAIT SOCK_RAW inet_pton);
-# Of netlink(7), rtnetlink(7) and netdevice(7).
+# Constants from netlink(7), rtnetlink(7) and netdevice(7).
 use constant { NETLINK => 16, REQUEST => 1, ACKNOWLEDGE => 4, DUMP => 0x300 };
 use constant { NEW_ADDRESS => 20, REMOVE_ADDRESS => 21, GET_ADDRESSES => 22 };
 use constant { ADDRESS => 1, LOCAL => 2, PERMANENT => 0x80, NAME_OF_INTERFACE => 0x8910 };
 
-# "ADDRESS/PREFIX INTERFACE", however it was written.
+# Normalizes "ADDRESS/PREFIX INTERFACE".
 sub normal {
     my ($address, $rest) = split m{/}, $_[0], 2;
     my $bytes = inet_pton($address =~ /:/ ? AF_INET6 : AF_INET, $address);
@@ -43,7 +43,7 @@ sub address {
     my $interface = pack('x16 i x20', $index);
     ioctl($kernel, NAME_OF_INTERFACE, $interface);
     $interface = unpack('Z*', $interface);
-    # Not those with a time to live, of DHCP and autoconfiguration, nor what the kernel gives every interface.
+    # Exclude addresses with a lifetime (DHCP, autoconfiguration) and those that the kernel assigns itself.
     my $automatic = $bytes =~ /^(?:\x7f...|\xa9\xfe..|\xfe[\x80-\xbf].{14}|\0{15}\x01)$/s;
     return {
         name           => unpack('H*', $bytes) . "/$prefix $interface",
@@ -55,7 +55,7 @@ sub address {
 
 sub remove {
     my ($address) = @_;
-    # Else the kernel would remove with it the other addresses of its network.
+    # Without this, removing an address would also remove the others in its network.
     if (open(my $file, '>', "/proc/sys/net/ipv4/conf/$address->{interface}/promote_secondaries")) {
         syswrite($file, '1');
     }

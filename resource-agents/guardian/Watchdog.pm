@@ -1,4 +1,4 @@
-# The watchdog of this machine: it resets the machine when it is fed no more. It is on only while the daemon asks for it.
+# Feeds this machine's watchdog, which otherwise resets the machine. It is armed only at the daemon's request.
 #
 # The run folder has
 #   watchdog       "SECONDS DEVICE": the timeout to ask the driver for, and where it is; no file where there is none
@@ -10,11 +10,11 @@ use strict;
 use warnings;
 use Config;
 use Fcntl qw(O_APPEND O_WRONLY);
-# From the end of the timeout until nothing of this machine acts any more, in ms.
+# The time from the expiry of the timeout until the machine has stopped, in ms.
 use constant RESET => 500;
-# So often in a row it is not told that the device cannot be opened.
+# This many consecutive failures to open the device are not reported.
 use constant TRIES => 20;
-# Of linux/watchdog.h; some processors count the direction otherwise.
+# From linux/watchdog.h. Some processors encode the ioctl direction differently.
 use constant SET_TIMEOUT => 0xC0045706;
 use constant GET_TIMEOUT => $Config{archname} =~ /^(?:powerpc|ppc|mips)/ ? 0x40045707 : 0x80045707;
 
@@ -34,8 +34,8 @@ sub is_on {
     return defined $handle;
 }
 
-# To be called every few ms. By $reset_by this machine must have been reset unless a later time is told until then; 0 when
-# nothing relies on it. All is in ms since boot.
+# Call this every few ms. The machine must be reset by $reset_by, unless that deadline is extended. 0 means
+# that nothing relies on the watchdog. Times are in ms since boot.
 sub look {
     my ($reset_by, $number, $now) = @_;
     return if !defined $device;
@@ -43,7 +43,7 @@ sub look {
     if (!$handle) {
         return if $reset_by == 0 && $notice;
         return report("failed $number it needs more time than there is") if !$may_feed;
-        # Until the guardian before this one has ended the device is busy.
+        # The device is busy until the previous guardian has exited.
         turn_on() or return ++$failures > TRIES && report("failed $number $device: $!");
         $failures = 0;
     }
@@ -64,11 +64,11 @@ sub turn_on {
     }
     my $value = pack('i', $seconds);
     ioctl($handle, SET_TIMEOUT, $value);
-    # A driver that tells none has the one that it was set up with.
+    # If the driver reports no timeout, assume the configured one.
     my $told = ioctl($handle, GET_TIMEOUT, $value);
     $notice = notice($told ? unpack('i', $value) : $seconds);
     open(my $on, '>', "$run/watchdog-on");
-    # Where the kernel does not say whether it can be off again it may be that it cannot.
+    # If the kernel does not say whether it can be turned off, assume that it cannot.
     my $name = $device eq '/dev/watchdog' ? 'watchdog0' : substr($device, rindex($device, '/') + 1);
     $stays_on = $told;
     if (open(my $file, '<', "/sys/class/watchdog/$name/nowayout")) {
@@ -77,13 +77,13 @@ sub turn_on {
     return 1;
 }
 
-# Twice, for this process may stand still for one timeout between its look at the time and the feeding.
+# Twice the timeout, because this process may stall for one timeout between reading the clock and feeding.
 sub notice {
     my ($timeout) = @_;
     return 2 * 1000 * $timeout + RESET;
 }
 
-# Without the magic character the driver would go on, as it does where its way out is closed.
+# Without the magic character the driver keeps running, as it always does with nowayout.
 sub turn_off {
     syswrite($handle, 'V');
     close $handle;

@@ -27,7 +27,7 @@ while (1) {
     }
 }
 
-# With the kernel's own header before each frame: what it left to a network card stays left to one.
+# Keep the kernel's vnet header on each frame, so that offloaded work stays offloaded.
 sub end_at {
     my ($name) = @_;
     socket(my $end, AF_PACKET, SOCK_RAW, 0) or die "a packet socket: $!";
