@@ -1,6 +1,7 @@
 package org.quorate.cib;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,9 @@ import org.quorate.model.Constraint;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
 import org.quorate.model.NodeEntry;
+import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
+import org.quorate.model.Rule;
 
 /**
  * A configuration as Pacemaker writes it: the element {@code <configuration>} of a CIB. Ids that the
@@ -27,31 +30,59 @@ public final class ConfigurationCib {
     }
 
     public static Element element(Configuration configuration) {
-        return new ConfigurationCib(configuration).element();
+        return ObjectLayouts.withIds(new ConfigurationCib(configuration).element(), keptIds(configuration));
     }
 
-    /** A whole CIB, whose status says nothing. */
+    /** A CIB without a status section. With an empty one, crm_verify warns that every node is unclean. */
     public static Element cib(Configuration configuration) {
-        return Element.of("cib", "validate-with", "pacemaker-3.9")
-                .withChildren(List.of(element(configuration), Element.of("status")));
+        return Element.of("cib", "validate-with", "pacemaker-3.9", "epoch", "1", "num_updates", "0",
+                "admin_epoch", "0")
+                .withChildren(List.of(element(configuration)));
     }
 
     /** One resource with whatever it contains. */
     public static Element element(Configuration configuration, Resource resource) {
         return resource instanceof Resource.Tag tag
                 ? tag(tag)
-                : new ResourceCib(configuration, new Ids()).element(resource);
+                : ObjectLayouts.withIds(new ResourceCib(configuration, new Ids()).element(resource),
+                        keptIds(configuration));
     }
 
     public static Element element(Constraint constraint) {
-        return new ConstraintCib(new Ids()).element(constraint);
+        return ObjectLayouts.withIds(new ConstraintCib(new Ids()).element(constraint),
+                constraint.extras().layout().ids());
     }
 
     public static Element element(NodeEntry node) {
-        return new ConfigurationCib(Configuration.EMPTY).node(node);
+        return ObjectLayouts.withIds(new ConfigurationCib(Configuration.EMPTY).node(node),
+                node.extras().layout().ids());
+    }
+
+    public static Element element(Rule rule) {
+        return new RuleCib(new Ids()).elements("", List.of(rule)).getFirst();
+    }
+
+    /** The sets of one kind, such as {@code meta_attributes}, of the object with that id. */
+    public static List<Element> elements(String kind, String owner, List<NvSet> sets) {
+        return new SetCib(new Ids()).elements(kind, owner, sets);
+    }
+
+    private static Map<String, String> keptIds(Configuration configuration) {
+        var kept = new HashMap<String, String>();
+        configuration.nodes().forEach(one -> kept.putAll(one.extras().layout().ids()));
+        configuration.resources().forEach(one -> kept.putAll(one.extras().layout().ids()));
+        configuration.constraints().forEach(one -> kept.putAll(one.extras().layout().ids()));
+        configuration.fencing().forEach(one -> kept.putAll(one.extras().layout().ids()));
+        for (var section : List.of(configuration.properties(), configuration.rscDefaults(),
+                configuration.opDefaults())) {
+            section.forEach(one -> kept.putAll(one.extras().layout().ids()));
+        }
+        return kept;
     }
 
     private Element element() {
+        configuration.resources().forEach(resource -> ids.given(resource.id().value()));
+        configuration.constraints().forEach(constraint -> ids.given(constraint.id().value()));
         put("crm_config", sets.named("cluster_property_set", "cib-bootstrap-options",
                 configuration.properties()));
         put("nodes", configuration.nodes().stream().map(this::node).toList());
@@ -67,13 +98,21 @@ public final class ConfigurationCib {
         var children = new ArrayList<Element>();
         sections.forEach((name, content) -> {
             if (!content.isEmpty() || ConfigurationReader.ALWAYS.contains(name)) {
-                children.add(Element.of(name).withChildren(content));
+                children.add(section(name, content));
             }
         });
         configuration.extras().elements().stream().filter(element -> !isSection(element))
                 .forEach(element -> children.add(ForeignCib.element(element)));
         return new Element("configuration", new LinkedHashMap<>(configuration.extras().attributes()),
                 children, "");
+    }
+
+    /** The fencing topology is one object, whose comments the model keeps on the first level. */
+    private static Element section(String name, List<Element> content) {
+        return name.equals("fencing-topology")
+                ? Element.of(name).withComments(content.getFirst().comments())
+                        .withChildren(content.stream().map(level -> level.withComments(List.of())).toList())
+                : Element.of(name).withChildren(content);
     }
 
     private void put(String section, List<Element> content) {
@@ -108,9 +147,13 @@ public final class ConfigurationCib {
     private Element node(NodeEntry node) {
         var name = node.name().value();
         var children = new ArrayList<Element>();
-        children.addAll(sets.elements("instance_attributes", name, List.of(node.attributes())));
+        children.addAll(sets.elements("instance_attributes", name, node.attributeSets()));
         children.addAll(sets.elements("utilization", name, node.utilization()));
-        return ForeignCib.with(Element.of("node", "id", name, "uname", name).withChildren(children),
+        var head = Element.of("node", "id", name, "uname", name);
+        var typed = node.extras().layout().spellings().containsKey("type")
+                ? head.with("type", node.type())
+                : head;
+        return ForeignCib.with(typed.withChildren(children),
                 node.extras());
     }
 

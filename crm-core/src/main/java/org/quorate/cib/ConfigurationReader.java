@@ -1,6 +1,7 @@
 package org.quorate.cib;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,14 +13,16 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Extras;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.Rule;
 
 /**
  * Reads what {@link ConfigurationCib} writes, and whatever Pacemaker does. What is not understood is kept, so
- * that writing it again loses nothing; ids that nothing refers to are not kept.
+ * that writing it again loses nothing; order, comments and unreferenced ids go to the layouts.
  */
 public final class ConfigurationReader {
 
@@ -36,9 +39,7 @@ public final class ConfigurationReader {
 
     private ConfigurationReader(Element configuration) {
         this.configuration = configuration;
-        var referred = new HashSet<String>();
-        collect(configuration, referred);
-        sets = new SetReader(referred);
+        sets = new SetReader(referredIds(configuration));
     }
 
     private static void collect(Element element, Set<String> referred) {
@@ -49,7 +50,24 @@ public final class ConfigurationReader {
 
     /** Reads an element {@code <configuration>}. */
     public static Configuration configuration(Element element) {
-        return new ConfigurationReader(element).configuration();
+        return ObjectLayouts.read(element, new ConfigurationReader(element).configuration());
+    }
+
+    /** Reads an element {@code <rule>}, and keeps its id. */
+    public static Rule rule(Element element) {
+        return new RuleReader(element.id().isEmpty() ? Set.of() : Set.of(element.id())).rule(element);
+    }
+
+    /** Reads a set of name-value pairs, and keeps the given ids. */
+    public static NvSet set(Element element, Set<String> ids) {
+        return new SetReader(ids).set(element);
+    }
+
+    /** The ids that something inside the element refers to. */
+    public static Set<String> referredIds(Element element) {
+        var referred = new HashSet<String>();
+        collect(element, referred);
+        return referred;
     }
 
     private Configuration configuration() {
@@ -116,16 +134,14 @@ public final class ConfigurationReader {
         if (!element.is("node") || !NodeName.isValid(name)) {
             return Optional.empty();
         }
-        var attributes = NvSet.of(new TreeMap<>());
+        var attributes = new ArrayList<NvSet>();
         var others = new ArrayList<Foreign>();
-        var isFirst = true;
+
         for (var child : element.children()) {
             if (child.is("instance_attributes")) {
                 var set = sets.set(child);
-                var isPlain = set.rules().isEmpty() && set.reference().isEmpty() && isFirst;
-                isFirst = false;
-                if (isPlain) {
-                    attributes = set;
+                if (others.isEmpty() && canJoin(attributes, set)) {
+                    attributes.add(set);
                     continue;
                 }
             }
@@ -136,9 +152,21 @@ public final class ConfigurationReader {
         var known = new TreeMap<>(element.attributes());
         known.remove("uname");
         known.remove("id", name);
-        known.remove("type", "member");
-        return Optional.of(new NodeEntry(new NodeName(name), attributes, sets.sets(element, "utilization"),
-                new Extras(known, others)));
+        var layout = known.remove("type", "member")
+                ? Layout.NONE.withSpelling("type", "member")
+                : Layout.NONE;
+        return Optional.of(new NodeEntry(new NodeName(name), NodeEntry.joined(attributes),
+                sets.sets(element, "utilization"),
+                SetReader.ordered(element, new Extras(known, others, layout))));
+    }
+
+    /** Whether a set of node attributes can be joined to the earlier ones without loss. */
+    private static boolean canJoin(List<NvSet> earlier, NvSet set) {
+        if (earlier.isEmpty()) {
+            return set.rules().isEmpty() && set.reference().isEmpty();
+        }
+        return set.withLayout(Layout.NONE).equals(NvSet.of(set.values()))
+                && earlier.stream().allMatch(other -> Collections.disjoint(other.names(), set.names()));
     }
 
     private static Optional<Resource.Tag> tag(Element element) {

@@ -2,6 +2,7 @@ package org.quorate.cib;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.Constraint.Preference;
@@ -38,7 +39,8 @@ record ConstraintCib(Ids ids) {
                 yield ticket.lossPolicy().isEmpty() ? start : start.with("loss-policy", ticket.lossPolicy());
             }
         };
-        return ForeignCib.with(element, constraint.extras());
+        return Spellings.applied(ForeignCib.with(element, constraint.extras()), constraint.extras().layout(),
+                written -> new ConstraintReader(new SetReader(Set.of())).meaning(written));
     }
 
     private Element preference(Element element, Preference preference) {
@@ -78,16 +80,15 @@ record ConstraintCib(Ids ids) {
         return element.withChildren(children);
     }
 
-    /** What is the default anyway is left out. */
+    /** The actions are left out if both are {@code start}. */
     private static Element order(String id, Constraint.Order order) {
         var element = Element.of("rsc_order", "id", id, "kind", EnumWords.capital(order.kind()), "first",
                 order.first().resource().value(), "then", order.then().resource().value());
         var first = order.first().action();
-        if (first != OrderedAction.START) {
-            element = element.with("first-action", EnumWords.word(first));
-        }
-        if (order.then().action() != first) {
-            element = element.with("then-action", EnumWords.word(order.then().action()));
+        var then = order.then().action();
+        if (first != OrderedAction.START || then != OrderedAction.START) {
+            element = element.with("first-action", EnumWords.word(first)).with("then-action",
+                    EnumWords.word(then));
         }
         return symmetrical(element, order.kind(), order.symmetry());
     }

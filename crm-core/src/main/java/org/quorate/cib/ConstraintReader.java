@@ -27,6 +27,11 @@ record ConstraintReader(SetReader sets) {
     private static final String SET = "resource_set";
 
     Optional<Constraint> read(Element element) {
+        return meaning(element).map(constraint -> Spellings.recorded(constraint, element.attributes()));
+    }
+
+    /** Reads a constraint without its spellings. */
+    Optional<Constraint> meaning(Element element) {
         var id = id(element, "id");
         if (id.isEmpty()) {
             return Optional.empty();

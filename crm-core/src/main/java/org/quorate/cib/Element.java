@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.quorate.model.TextMap;
 
 /**
@@ -13,13 +14,20 @@ import org.quorate.model.TextMap;
  *
  * @param attributes in the order in which they stand
  * @param text the character data directly inside, empty where there is none but white space
+ * @param comments the comments directly inside; they are written before the children
  */
 public record Element(String name, SequencedMap<String, String> attributes, List<Element> children,
-        String text) {
+        String text, List<String> comments) {
 
     public Element {
         attributes = TextMap.copyOf(attributes);
         children = List.copyOf(children);
+        comments = List.copyOf(comments);
+    }
+
+    public Element(String name, SequencedMap<String, String> attributes, List<Element> children,
+            String text) {
+        this(name, attributes, children, text, List.of());
     }
 
     /** An element with attributes as name, value, name, value, ... */
@@ -73,26 +81,35 @@ public record Element(String name, SequencedMap<String, String> attributes, List
     }
 
     public Element with(String key, String value) {
-        return new Element(name, TextMap.copyOf(attributes).with(key, value), children, text);
+        return new Element(name, TextMap.copyOf(attributes).with(key, value), children, text, comments);
     }
 
     public Element without(String key) {
         var changed = new LinkedHashMap<>(attributes);
         changed.remove(key);
-        return new Element(name, changed, children, text);
+        return new Element(name, changed, children, text, comments);
     }
 
     public Element withText(String changed) {
-        return new Element(name, attributes, children, changed);
+        return new Element(name, attributes, children, changed, comments);
     }
 
     public Element withChildren(List<Element> changed) {
-        return new Element(name, attributes, changed, text);
+        return new Element(name, attributes, changed, text, comments);
     }
 
     public Element withChild(Element added) {
         var changed = new ArrayList<>(children);
         changed.add(added);
         return withChildren(changed);
+    }
+
+    public Element withComments(List<String> changed) {
+        return new Element(name, attributes, children, text, changed);
+    }
+
+    /** This element and all elements inside it, in document order. */
+    public Stream<Element> tree() {
+        return Stream.concat(Stream.of(this), children.stream().flatMap(Element::tree));
     }
 }

@@ -10,7 +10,7 @@ import org.quorate.model.Printable;
 
 /**
  * Elements as text. The writer is used for whole files as well; the reader is for the one element that stands
- * in a line of the crm language, and knows neither comments nor declarations.
+ * in a line of the crm language, and knows no declarations.
  */
 public final class ElementText {
 
@@ -58,14 +58,19 @@ public final class ElementText {
             escape(attribute.getValue(), out);
             out.append('"');
         }
-        if (element.children().isEmpty() && element.text().isEmpty()) {
+        boolean isLeaf = element.children().isEmpty() && element.comments().isEmpty();
+        if (isLeaf && element.text().isEmpty()) {
             out.append(isIndented ? "/>\n" : "/>");
             return;
         }
         out.append('>');
         escape(element.text(), out);
-        if (!element.children().isEmpty()) {
+        if (!isLeaf) {
             out.append(isIndented ? "\n" : "");
+            for (var comment : element.comments()) {
+                out.repeat("  ", depth + 1).append("<!--").append(XmlComments.encoded(comment))
+                        .append(isIndented ? "-->\n" : "-->");
+            }
             element.children().forEach(child -> write(child, isIndented ? depth + 1 : -1, out));
             out.repeat("  ", Math.max(0, depth));
         }
@@ -142,12 +147,15 @@ public final class ElementText {
         expect(">");
         var children = new ArrayList<Element>();
         var content = new StringBuilder();
+        var comments = new ArrayList<String>();
         while (!text.startsWith("</", at)) {
             if (at >= text.length()) {
                 throw wrong("the end of <" + name + "> is missing");
             }
-            if (text.charAt(at) == '<') {
-                children.add(element(depth + 1));
+            if (text.startsWith("<!--", at)) {
+                comments.add(comment());
+            } else if (text.charAt(at) == '<') {
+                children.add(XmlComments.adopt(name, comments, element(depth + 1)));
             } else {
                 content.append(character());
             }
@@ -155,7 +163,16 @@ public final class ElementText {
         expect("</" + name);
         skipBlanks();
         expect(">");
-        return new Element(name, attributes, children, content.toString().strip());
+        return new Element(name, attributes, children, content.toString().strip(), comments);
+    }
+
+    private String comment() {
+        expect("<!--");
+        int start = at;
+        at = Math.max(at, text.indexOf("-->", at));
+        var comment = text.substring(start, at);
+        expect("-->");
+        return XmlComments.decoded(comment);
     }
 
     private SequencedMap<String, String> attributes() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 
 /** What is kept without being understood, to elements and back. */
 public final class ForeignCib {
@@ -12,7 +13,8 @@ public final class ForeignCib {
 
     public static Element element(Foreign foreign) {
         return new Element(foreign.name(), new LinkedHashMap<>(foreign.attributes()),
-                foreign.children().stream().map(ForeignCib::element).toList(), foreign.text());
+                foreign.children().stream().map(ForeignCib::element).toList(), foreign.text(),
+                foreign.layout().comments());
     }
 
     public static Foreign foreign(Element element) {
@@ -22,13 +24,14 @@ public final class ForeignCib {
 
     /** The element with what an object carries beside its named parts. */
     static Element with(Element element, Extras extras) {
-        if (extras.isEmpty()) {
+        if (extras.isEmpty() && extras.layout().isEmpty()) {
             return element;
         }
         var attributes = new LinkedHashMap<>(element.attributes());
         attributes.putAll(extras.attributes());
-        var children = new ArrayList<>(element.children());
+        var children = new ArrayList<>(
+                extras.layout().arranged(Layout.PARTS, element.children(), Element::name));
         extras.elements().forEach(kept -> children.add(element(kept)));
-        return new Element(element.name(), attributes, children, element.text());
+        return new Element(element.name(), attributes, children, element.text(), extras.layout().comments());
     }
 }

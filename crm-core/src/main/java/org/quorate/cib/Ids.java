@@ -44,6 +44,6 @@ final class Ids {
                     || c == '-' || c == '_' || c == '.';
             id.append(isPlain ? c : '.');
         }
-        return id.toString();
+        return !id.isEmpty() && Character.isDigit(id.charAt(0)) ? "num-" + id : id.toString();
     }
 }

@@ -3,10 +3,12 @@ package org.quorate.cib;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import org.quorate.model.Configuration;
 import org.quorate.model.Container;
 import org.quorate.model.Extras;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
@@ -42,7 +44,7 @@ final class ResourceCib {
                 container(Element.of(clone.form() == Resource.Clone.Form.MS ? "master" : "clone", "id", id),
                         clone.params(), clone, List.of());
             case Resource.Bundle bundle -> container(Element.of("bundle", "id", id), List.of(), bundle,
-                    parts(id, bundle.container()));
+                    parts(id, bundle.container(), bundle.extras().layout()));
             case Resource.Tag tag -> throw new IllegalArgumentException("no resource: " + tag.id());
         };
     }
@@ -75,7 +77,7 @@ final class ResourceCib {
     }
 
     private Element operation(String owner, Operation operation) {
-        var written = operation.attributes();
+        var written = operation.writtenAttributes();
         var interval = written.get("interval");
         var id = ids.of(written.getOrDefault("id", ""), owner,
                 operation.name() + (interval == null ? "" : "-" + interval));
@@ -86,6 +88,7 @@ final class ResourceCib {
         var params = new ArrayList<NvSet>();
         params.add(operation.params());
         params.addAll(operation.further());
+        params.removeIf(NvSet::saysNothing);
         var children = new ArrayList<>(sets.elements("instance_attributes", id, params));
         children.addAll(sets.elements("meta_attributes", id, operation.meta()));
         return ForeignCib.with(new Element("op", attributes, children, ""), operation.extras());
@@ -106,29 +109,33 @@ final class ResourceCib {
                 .filter(inner -> !inner.members().contains(container.id())).map(this::element);
     }
 
-    private List<Element> parts(String bundle, Container container) {
+    private List<Element> parts(String bundle, Container container, Layout layout) {
         var parts = new ArrayList<Element>();
-        parts.add(with(Element.of(container.engine()), container.options()));
+        parts.add(with(Element.of(container.engine()),
+                layout.arranged(container.engine(), container.options())));
         if (!container.network().isEmpty() || !container.ports().isEmpty()) {
-            parts.add(with(Element.of("network"), container.network())
-                    .withChildren(mappings("port-mapping", bundle, container.ports())));
+            parts.add(with(Element.of("network"), layout.arranged("network", container.network()))
+                    .withChildren(mappings("port-mapping", bundle, container.ports(), layout)));
         }
         if (!container.storage().isEmpty()) {
             parts.add(Element.of("storage").withChildren(
-                    mappings("storage-mapping", bundle, container.storage())));
+                    mappings("storage-mapping", bundle, container.storage(), layout)));
         }
         return parts;
     }
 
-    private List<Element> mappings(String name, String bundle, List<SortedMap<String, String>> mappings) {
-        return mappings.stream().map(options -> {
+    private List<Element> mappings(String name, String bundle, List<SortedMap<String, String>> mappings,
+            Layout layout) {
+        var elements = new ArrayList<Element>();
+        for (var options : mappings) {
             var given = options.get("id");
-            return with(Element.of(name, "id", given == null ? ids.numbered(bundle) : ids.given(given)),
-                    options);
-        }).toList();
+            elements.add(with(Element.of(name, "id", given == null ? ids.numbered(bundle) : ids.given(given)),
+                    layout.arranged(name + elements.size(), options)));
+        }
+        return elements;
     }
 
-    private static Element with(Element element, SortedMap<String, String> options) {
+    private static Element with(Element element, Map<String, String> options) {
         var attributes = new LinkedHashMap<>(element.attributes());
         attributes.putAll(options);
         return new Element(element.name(), attributes, element.children(), "");

@@ -12,6 +12,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Container;
 import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
@@ -92,7 +93,7 @@ final class ResourceReader {
     }
 
     private Extras bodyExtras(Element element, Set<String> known) {
-        var extras = SetReader.extras(element, known, BODY);
+        var extras = SetReader.ordered(element, SetReader.extras(element, known, BODY));
         var around = element.children(OPERATIONS).stream().map(this::aroundOperations)
                 .filter(kept -> !kept.attributes().isEmpty() || !kept.children().isEmpty()).findFirst();
         return around.map(extras::with).orElse(extras);
@@ -100,8 +101,7 @@ final class ResourceReader {
 
     /** The element around operations, with those that cannot be read. */
     private Foreign aroundOperations(Element operations) {
-        var kept = sets.kept(operations.id()).isEmpty() ? operations.without("id") : operations;
-        return ForeignCib.foreign(kept.withChildren(kept.children().stream()
+        return ForeignCib.foreign(operations.withChildren(operations.children().stream()
                 .filter(child -> !isOperation(child)).toList()));
     }
 
@@ -120,11 +120,15 @@ final class ResourceReader {
         if (sets.kept(element.id()).isEmpty()) {
             attributes.remove("id");
         }
-        var params = sets.sets(element, PARAMS);
+        var params = sets.sets(element, PARAMS).stream().filter(set -> !set.saysNothing()).toList();
         return new Operation(element.attribute("name", ""), attributes,
                 params.isEmpty() ? NO_PARAMS : params.getFirst(),
                 params.isEmpty() ? List.of() : params.subList(1, params.size()), sets.sets(element, META),
-                SetReader.extras(element, element.attributes().keySet(), Set.of(PARAMS, META)));
+                SetReader
+                        .ordered(element,
+                                SetReader.extras(element, element.attributes().keySet(),
+                                        Set.of(PARAMS, META)))
+                        .withOrder(Layout.VALUES, element.attributes().keySet()));
     }
 
     /** The members that can be read; the others stay inside as they are. */
@@ -144,7 +148,7 @@ final class ResourceReader {
     private Resource.Group group(ResourceId id, Element element) {
         var members = members(element, Set.of(PARAMS, META));
         return new Resource.Group(id, members.ids(), sets.sets(element, PARAMS), sets.sets(element, META),
-                new Extras(SetReader.without(element, Set.of("id")), members.unread()));
+                extras(element, members));
     }
 
     private Optional<Resource.Clone> clone(ResourceId id, Element element) {
@@ -155,7 +159,7 @@ final class ResourceReader {
         return Optional.of(new Resource.Clone(id, members.ids().getFirst(),
                 element.is("master") ? Resource.Clone.Form.MS : Resource.Clone.Form.CLONE,
                 sets.sets(element, PARAMS), sets.sets(element, META),
-                new Extras(SetReader.without(element, Set.of("id")), members.unread())));
+                extras(element, members)));
     }
 
     private Optional<Resource.Bundle> bundle(ResourceId id, Element element) {
@@ -171,11 +175,23 @@ final class ResourceReader {
                 ? new TreeMap<>()
                 : new TreeMap<>(engine.get().attributes()), new TreeMap<>(network.attributes()),
                 mappings(network, "port-mapping"), mappings(storage, "storage-mapping"));
-        return Optional.of(new Resource.Bundle(id, container, members.ids(), sets.sets(element, META),
-                new Extras(SetReader.without(element, Set.of("id")), members.unread())));
+        var extras = extras(element, members)
+                .withOrder(container.engine(), engine.get().attributes().keySet())
+                .withOrder("network", network.attributes().keySet());
+        for (var mappings : List.of(network.children("port-mapping"), storage.children("storage-mapping"))) {
+            for (int i = 0; i < mappings.size(); i++) {
+                extras = extras.withOrder(mappings.get(i).name() + i, mappings.get(i).attributes().keySet());
+            }
+        }
+        return Optional
+                .of(new Resource.Bundle(id, container, members.ids(), sets.sets(element, META), extras));
     }
 
-    /** Ids of mappings are not kept. */
+    private static Extras extras(Element container, Members members) {
+        return SetReader.ordered(container,
+                new Extras(SetReader.without(container, Set.of("id")), members.unread()));
+    }
+
     private List<SortedMap<String, String>> mappings(Element owner, String name) {
         return owner.children(name).stream().map(mapping -> (SortedMap<String, String>) SetReader
                 .without(mapping, sets.kept(mapping.id()).isEmpty() ? Set.of("id") : Set.of())).toList();

@@ -4,10 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.quorate.model.EnumWords;
 import org.quorate.model.Expression;
 import org.quorate.model.Expression.Junction;
 import org.quorate.model.Expression.ValueType;
+import org.quorate.model.Instants;
 import org.quorate.model.Rule;
 
 /** Rules as Pacemaker writes them. */
@@ -24,7 +26,8 @@ record RuleCib(Ids ids) {
                 return ForeignCib.with(Element.of("rule"), rule.extras());
             }
             var id = ids.of(rule.id(), owner, "rule");
-            return ForeignCib.with(rule(id, rule), rule.extras());
+            return Spellings.applied(ForeignCib.with(rule(id, rule), rule.extras()), rule.extras().layout(),
+                    written -> new RuleReader(Set.of()).meaning(written));
         }).toList();
     }
 
@@ -52,7 +55,7 @@ record RuleCib(Ids ids) {
             return combined(ids.made(rule + "-rule"), combined);
         }
         if (expression instanceof Expression.Unread(var element)) {
-            return ForeignCib.element(element);
+            return withIds(ForeignCib.element(element), rule + "-expression");
         }
         return test(ids.made(rule + "-expression"), expression);
     }
@@ -71,9 +74,9 @@ record RuleCib(Ids ids) {
                 yield type == ValueType.DEFAULT ? element : element.with("type", EnumWords.word(type));
             }
             case Expression.After(var start) ->
-                Element.of("date_expression", "id", id, "operation", "gt", "start", start.toString());
+                Element.of("date_expression", "id", id, "operation", "gt", "start", Instants.text(start));
             case Expression.Before(var end) ->
-                Element.of("date_expression", "id", id, "operation", "lt", "end", end.toString());
+                Element.of("date_expression", "id", id, "operation", "lt", "end", Instants.text(end));
             case Expression.During during -> during(id, during);
             case Expression.Calendar(var fields) ->
                 Element.of("date_expression", "id", id, "operation", "date_spec")
@@ -87,8 +90,8 @@ record RuleCib(Ids ids) {
 
     private static Element during(String id, Expression.During during) {
         var element = withoutEmpty(Element.of("date_expression", "id", id, "operation", "in_range", "start",
-                during.start().map(Object::toString).orElse(""), "end",
-                during.end().map(Object::toString).orElse("")));
+                during.start().map(Instants::text).orElse(""), "end",
+                during.end().map(Instants::text).orElse("")));
         return during.duration().isEmpty()
                 ? element
                 : element.withChild(named("duration", id + "-duration", during.duration()));
@@ -106,5 +109,14 @@ record RuleCib(Ids ids) {
         var attributes = new LinkedHashMap<>(element.attributes());
         attributes.values().removeIf(String::isEmpty);
         return new Element(element.name(), attributes, element.children(), element.text());
+    }
+
+    private Element withIds(Element element, String wanted) {
+        if (element.attribute("id-ref").isPresent()) {
+            return element;
+        }
+        var id = element.id().isEmpty() ? ids.made(wanted) : ids.given(element.id());
+        return element.with("id", id).withChildren(
+                element.children().stream().map(child -> withIds(child, id + "-" + child.name())).toList());
     }
 }

@@ -12,6 +12,7 @@ import org.quorate.model.Expression.Junction;
 import org.quorate.model.Expression.ValueType;
 import org.quorate.model.Extras;
 import org.quorate.model.Instants;
+import org.quorate.model.Layout;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
 
@@ -28,7 +29,15 @@ record RuleReader(Set<String> referred) {
         return owner.children("rule").stream().map(this::rule).toList();
     }
 
-    private Rule rule(Element element) {
+    Rule rule(Element element) {
+        var rule = meaning(element);
+        var layout = Spellings.recorded(element, ConfigurationCib.element(rule), "", Layout.NONE);
+        return new Rule(rule.id(), rule.score(), rule.scoreAttribute(), rule.expression(),
+                rule.extras().withLayout(layout));
+    }
+
+    /** Reads a rule without its spellings. */
+    Rule meaning(Element element) {
         var reference = element.attribute("id-ref");
         if (reference.isPresent()) {
             return Rule.reference(reference.get());
@@ -54,7 +63,12 @@ record RuleReader(Set<String> referred) {
             return expression(element);
         }
         return test(element).filter(read -> keepsAll(element, read))
-                .orElseGet(() -> new Expression.Unread(ForeignCib.foreign(element)));
+                .orElseGet(() -> new Expression.Unread(ForeignCib.foreign(withoutUnusedIds(element))));
+    }
+
+    private Element withoutUnusedIds(Element element) {
+        return (referred.contains(element.id()) ? element : element.without("id"))
+                .withChildren(element.children().stream().map(this::withoutUnusedIds).toList());
     }
 
     private boolean keepsAll(Element element, Expression read) {

@@ -3,22 +3,22 @@ package org.quorate.cib;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
-import org.quorate.model.Score;
 
 /** Sets of names and values as Pacemaker writes them. */
 record SetCib(Ids ids) {
 
     /**
-     * The elements of an owner's sets; those that say nothing are left out.
+     * The elements of an owner's sets.
      *
      * @param kind of the elements, such as {@code meta_attributes}
      */
     List<Element> elements(String kind, String owner, List<NvSet> sets) {
-        return named(kind, owner + "-" + kind, sets);
+        return sets.stream().map(set -> element(kind, owner + "-" + kind, set)).toList();
     }
 
-    /** The same where sets without an id have that one. */
+    /** The sets of a section, with a default id. Empty sets are left out. */
     List<Element> named(String kind, String id, List<NvSet> sets) {
         return sets.stream().filter(set -> !set.saysNothing()).map(set -> element(kind, id, set)).toList();
     }
@@ -29,16 +29,19 @@ record SetCib(Ids ids) {
         }
         var id = set.id().isEmpty() ? ids.made(otherwise) : ids.given(set.id());
         var children = new ArrayList<>(new RuleCib(ids).elements(id, set.rules()));
+        var pairs = new ArrayList<Element>();
         set.values().forEach((name, value) -> {
             var own = set.pairIds().get(name);
-            children.add(Element.of("nvpair", "id", own == null ? ids.made(id + "-" + name) : ids.given(own),
+            pairs.add(Element.of("nvpair", "id", own == null ? ids.made(id + "-" + name) : ids.given(own),
                     "name", name, "value", value));
         });
         for (var kept : set.extras().elements()) {
-            children.add(pair(id, kept));
+            pairs.add(pair(id, kept));
         }
+        children.addAll(set.extras().layout().arranged(Layout.VALUES, pairs,
+                pair -> NvSet.nameOf(pair.attributes())));
         var element = Element.of(kind, "id", id);
-        var scored = set.score().equals(Score.ZERO) ? element : element.with("score", set.score().toString());
+        var scored = Spellings.score(set).map(score -> element.with("score", score)).orElse(element);
         return ForeignCib.with(scored.withChildren(children), set.extras().withElements(List.of()));
     }
 

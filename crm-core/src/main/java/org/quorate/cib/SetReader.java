@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Score;
 
 /**
- * Reads sets of names and values. Ids that nothing refers to are not kept: they are made anew on the way
- * back.
+ * Reads sets of names and values. {@link ObjectLayouts} keeps the ids that nothing refers to.
  *
  * @param referred the ids that something refers to
  */
@@ -19,9 +19,9 @@ record SetReader(Set<String> referred) {
 
     private static final Set<String> ATTRIBUTES = Set.of("id", "score");
 
-    /** The children of that name as sets, but those that say nothing. */
+    /** The children of that name as sets. */
     List<NvSet> sets(Element owner, String kind) {
-        return owner.children(kind).stream().map(this::set).filter(set -> !set.saysNothing()).toList();
+        return owner.children(kind).stream().map(this::set).toList();
     }
 
     NvSet set(Element element) {
@@ -32,11 +32,13 @@ record SetReader(Set<String> referred) {
         var values = new TreeMap<String, String>();
         var pairIds = new TreeMap<String, String>();
         var kept = new ArrayList<Foreign>();
+        var order = new ArrayList<String>();
         for (var child : element.children()) {
             var name = child.attribute("name", "");
             if (child.is("rule")) {
                 continue;
             }
+            order.add(NvSet.nameOf(child.attributes()));
             if (!isPlain(child) || values.containsKey(name)) {
                 kept.add(ForeignCib.foreign(child.is("nvpair") ? kept(child) : child));
                 continue;
@@ -48,7 +50,9 @@ record SetReader(Set<String> referred) {
         }
         return new NvSet(kept(element.id()), element.attribute("score").flatMap(Score::parse)
                 .orElse(Score.ZERO), new RuleReader(referred).rules(element), values, pairIds,
-                new Extras(without(element, ATTRIBUTES), kept));
+                new Extras(without(element, ATTRIBUTES), kept,
+                        Spellings.ofSetScore(element.attribute("score", "")))
+                        .withOrder(Layout.VALUES, order));
     }
 
     private static boolean isPlain(Element pair) {
@@ -76,5 +80,10 @@ record SetReader(Set<String> referred) {
     static Extras extras(Element element, Set<String> attributes, Set<String> children) {
         return new Extras(without(element, attributes), element.children().stream()
                 .filter(child -> !children.contains(child.name())).map(ForeignCib::foreign).toList());
+    }
+
+    /** Records the order of the children of an element. */
+    static Extras ordered(Element element, Extras extras) {
+        return extras.withOrder(Layout.PARTS, element.children().stream().map(Element::name).toList());
     }
 }

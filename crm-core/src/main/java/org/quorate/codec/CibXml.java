@@ -14,11 +14,12 @@ import javax.xml.stream.XMLStreamReader;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
+import org.quorate.cib.XmlComments;
 
 /**
  * Pacemaker's CIB as XML: {@code <cib>} with {@code <configuration>} and {@code <status>}. What is not
  * understood
- * is kept. Document types and external entities are refused; comments are dropped.
+ * is kept. Document types and external entities are refused; comments inside the root are kept.
  */
 public final class CibXml {
 
@@ -93,7 +94,7 @@ public final class CibXml {
 
         /** An element whose end has not been read yet. */
         private record Open(String name, SequencedMap<String, String> attributes, List<Element> children,
-                StringBuilder text) {}
+                StringBuilder text, List<String> comments) {}
 
         Element read() throws XMLStreamException {
             var stack = new ArrayList<Open>();
@@ -116,10 +117,13 @@ public final class CibXml {
                         if (stack.isEmpty()) {
                             return done;
                         }
-                        stack.getLast().children().add(done);
+                        var parent = stack.getLast();
+                        parent.children().add(XmlComments.adopt(parent.name(), parent.comments(), done));
                     }
+                    case XMLStreamConstants.COMMENT ->
+                        stack.getLast().comments().add(XmlComments.decoded(in.getText()));
                     default -> {
-                        // comments and processing instructions say nothing
+                        // Processing instructions are ignored.
                     }
                 }
             }
@@ -130,12 +134,13 @@ public final class CibXml {
             for (var i = 0; i < in.getAttributeCount(); i++) {
                 attributes.put(in.getAttributeLocalName(i).intern(), in.getAttributeValue(i));
             }
-            return new Open(in.getLocalName().intern(), attributes, new ArrayList<>(), new StringBuilder());
+            return new Open(in.getLocalName().intern(), attributes, new ArrayList<>(), new StringBuilder(),
+                    new ArrayList<>());
         }
 
         private static Element close(Open open) {
             return new Element(open.name(), open.attributes(), open.children(),
-                    open.text().toString().strip());
+                    open.text().toString().strip(), open.comments());
         }
     }
 

@@ -59,7 +59,16 @@ public final class ConfigurationJson {
         return list(edits, ConfigurationJson::json);
     }
 
+    /** The fields {@code configuration} and {@code layouts} of an API reply. */
+    public static Json.Obj reply(Configuration configuration) {
+        return LayoutJson.separated(object().put("configuration", json(configuration)).done());
+    }
+
     public static Json.Obj json(ConfigurationEdit edit) {
+        return LayoutJson.separated(withLayouts(edit));
+    }
+
+    private static Json.Obj withLayouts(ConfigurationEdit edit) {
         return switch (edit) {
             case ConfigurationEdit.PutResource(var resource) ->
                 object().put("edit", "put-resource").put("resource", ResourceJson.json(resource)).done();
@@ -145,7 +154,13 @@ public final class ConfigurationJson {
         return in.items().stream().map(ConfigurationJson::edit).toList();
     }
 
-    public static ConfigurationEdit edit(JsonAt in) {
+    /** Reads the fields that {@link #reply} writes. */
+    public static Configuration ofReply(JsonAt reply) {
+        return configuration(LayoutJson.joined(reply).field("configuration"));
+    }
+
+    public static ConfigurationEdit edit(JsonAt sent) {
+        var in = LayoutJson.joined(sent);
         return switch (in.text("edit")) {
             case "put-resource" ->
                 new ConfigurationEdit.PutResource(ResourceJson.resource(in.field("resource")));

@@ -6,6 +6,7 @@ import static org.quorate.codec.Json.texts;
 
 import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 
 /** What objects carry beside their named parts. */
 final class ExtrasJson {
@@ -17,14 +18,16 @@ final class ExtrasJson {
 
     static Json.Obj json(Extras extras) {
         return object().putUnlessEmpty("attributes", texts(extras.attributes()))
-                .putUnlessEmpty("elements", list(extras.elements(), ExtrasJson::json)).done();
+                .putUnlessEmpty("elements", list(extras.elements(), ExtrasJson::json))
+                .putUnlessEmpty("layout", LayoutJson.json(extras.layout())).done();
     }
 
     static Json.Obj json(Foreign element) {
         return object().put("element", element.name())
                 .putUnlessEmpty("attributes", texts(element.attributes()))
                 .putUnlessEmpty("children", list(element.children(), ExtrasJson::json))
-                .putUnlessEmpty("text", element.text()).done();
+                .putUnlessEmpty("text", element.text())
+                .putUnlessEmpty("layout", LayoutJson.json(element.layout())).done();
     }
 
     /** The field {@code extras} of an object; none where it is absent. */
@@ -33,8 +36,9 @@ final class ExtrasJson {
     }
 
     private static Extras extras(JsonAt in) {
-        in.only("attributes", "elements");
-        return new Extras(in.texts("attributes"), in.list("elements", ExtrasJson::foreign));
+        in.only("attributes", "elements", "layout");
+        return new Extras(in.texts("attributes"), in.list("elements", ExtrasJson::foreign),
+                LayoutJson.of(in));
     }
 
     static Foreign foreign(JsonAt in) {
@@ -45,8 +49,10 @@ final class ExtrasJson {
         if (depth > MAX_DEPTH) {
             throw in.wrong("elements stand more than " + MAX_DEPTH + " deep inside each other");
         }
-        in.only("element", "attributes", "children", "text");
+        in.only("element", "attributes", "children", "text", "layout");
         return new Foreign(in.text("element"), in.texts("attributes"),
-                in.list("children", child -> foreign(child, depth + 1)), in.text("text", ""));
+                in.list("children", child -> foreign(child, depth + 1)), in.text("text", ""),
+                // Only the objects of a section have a layout.
+                depth == 1 ? LayoutJson.of(in) : Layout.NONE);
     }
 }

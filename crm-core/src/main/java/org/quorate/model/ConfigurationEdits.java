@@ -3,6 +3,7 @@ package org.quorate.model;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -50,11 +51,12 @@ public final class ConfigurationEdits {
             case PutConstraint(var constraint) -> now = now.withConstraints(put(now.constraints(), constraint,
                     other -> other.id().equals(constraint.id())));
             case Delete(var ids) -> delete(ids);
-            case SetValues(var section, var values) -> now = with(section, merged(sets(section), values));
+            case SetValues(var section, var values) ->
+                now = with(section, OptionSets.merged(sets(section), values));
             case UnsetValues(var section, var names) -> unset(section, names);
             case SetMeta(var id, var name, var value) -> editMeta(id,
-                    sets -> withValue(sets, name, value));
-            case UnsetMeta(var id, var name) -> editMeta(id, sets -> withoutValue(sets, name));
+                    sets -> OptionSets.withValues(sets, NvSet.of(Map.of(name, value))));
+            case UnsetMeta(var id, var name) -> editMeta(id, sets -> OptionSets.without(sets, name));
             case SetNodeAttribute(var node, var name, var value) -> setAttribute(node, name, value);
             case UnsetNodeAttribute(var node, var name) -> now = now.withNodes(now.nodes().stream()
                     .map(entry -> entry.name().equals(node)
@@ -98,15 +100,18 @@ public final class ConfigurationEdits {
         values.putAll(wanted.attributes().values());
         var utilization = known.get().utilization();
         for (var set : wanted.utilization()) {
-            utilization = merged(utilization, set);
+            utilization = OptionSets.merged(utilization, set);
         }
         var attributes = new TreeMap<>(known.get().extras().attributes());
         attributes.putAll(wanted.extras().attributes());
         var elements = wanted.extras().elements().isEmpty()
                 ? known.get().extras().elements()
                 : wanted.extras().elements();
-        var merged = new NodeEntry(wanted.name(), known.get().attributes().withValues(values), utilization,
-                new Extras(attributes, elements));
+        var before = known.get().attributes();
+        var merged = new NodeEntry(wanted.name(),
+                before.withValues(values).withLayout(before.layoutAfter(wanted.attributes())), utilization,
+                new Extras(attributes, elements,
+                        known.get().extras().layout().updated(wanted.extras().layout())));
         now = now.withNodes(put(now.nodes(), merged, other -> other.name().equals(wanted.name())));
     }
 
@@ -126,29 +131,6 @@ public final class ConfigurationEdits {
         };
     }
 
-    private static List<NvSet> merged(List<NvSet> sets, NvSet values) {
-        if (values.id().isEmpty() && values.rules().isEmpty() && values.extras().isEmpty()) {
-            var changed = sets;
-            for (var entry : values.values().entrySet()) {
-                changed = withValue(changed, entry.getKey(), entry.getValue());
-            }
-            return changed;
-        }
-        var changed = new ArrayList<>(sets);
-        for (int i = 0; i < changed.size(); i++) {
-            var set = changed.get(i);
-            if (!values.id().isEmpty() && set.id().equals(values.id())) {
-                var both = new TreeMap<>(set.values());
-                both.putAll(values.values());
-                var rules = values.rules().isEmpty() ? set.rules() : values.rules();
-                changed.set(i, new NvSet(set.id(), set.score(), rules, both, set.pairIds(), values.extras()));
-                return changed;
-            }
-        }
-        changed.add(values);
-        return changed;
-    }
-
     private void unset(Section section, List<String> names) {
         var sets = sets(section);
         for (var name : names) {
@@ -156,7 +138,7 @@ public final class ConfigurationEdits {
                 problems.add(new Problem(path(section) + " " + name, "'" + name + "' is not set"
                         + Suggestion.hint(name, names(sets))));
             }
-            sets = withoutValue(sets, name);
+            sets = OptionSets.without(sets, name);
         }
         now = with(section, sets);
     }
@@ -183,6 +165,13 @@ public final class ConfigurationEdits {
             return;
         }
         var changed = resource.get().withMeta(edit.apply(resource.get().meta()));
+        if (resource.get() instanceof Resource.Primitive one && one.meta().isEmpty()
+                && !one.extras().hasOrder()) {
+            // The first meta attribute is printed after the operations, as in crmsh.
+            var parts = Part.ofPrimitive(one.params(), one.meta(), one.utilization(), one.operations(),
+                    one.extras());
+            changed = Layouts.ofObjects((_, layout) -> layout.withOrder(Layout.PARTS, parts)).in(changed);
+        }
         now = now.withResources(put(now.resources(), changed, other -> other.id().equals(id)));
     }
 
@@ -192,37 +181,4 @@ public final class ConfigurationEdits {
                 other -> other.name().equals(node)));
     }
 
-    /** Where it takes effect: in the winning rule-less set that has it, else in the first rule-less one. */
-    private static List<NvSet> withValue(List<NvSet> sets, String name, String value) {
-        int where = -1;
-        for (int i = 0; i < sets.size(); i++) {
-            var set = sets.get(i);
-            if (!set.rules().isEmpty() || set.reference().isPresent()) {
-                continue;
-            }
-            boolean better = where < 0 || (set.values().containsKey(name)
-                    && (!sets.get(where).values().containsKey(name)
-                            || set.score().compareTo(sets.get(where).score()) > 0));
-            where = better ? i : where;
-        }
-        var changed = new ArrayList<>(sets);
-        if (where < 0) {
-            changed.addFirst(NvSet.of(new TreeMap<>()).with(name, value));
-        } else {
-            changed.set(where, sets.get(where).with(name, value));
-        }
-        return changed;
-    }
-
-    /** A set that becomes empty goes. */
-    private static List<NvSet> withoutValue(List<NvSet> sets, String name) {
-        var kept = new ArrayList<NvSet>();
-        for (var set : sets) {
-            var changed = set.without(name);
-            if (!changed.saysNothing() || set.values().isEmpty()) {
-                kept.add(changed);
-            }
-        }
-        return kept;
-    }
 }

@@ -105,11 +105,37 @@ final class Deletion {
                 without(subject).map(left -> new Constraint.Ticket(id, ticket, left, policy, extras));
             case Constraint.ColocationOfSets(var id, var score, var sets, var extras) ->
                 unlessEmpty(without(sets)).filter(Deletion::bindsSeveral)
-                        .map(left -> new Constraint.ColocationOfSets(id, score, left, extras));
+                        .map(left -> simplified(new Constraint.ColocationOfSets(id, score, left, extras)));
             case Constraint.OrderOfSets(var id, var kind, var sets, var symmetry, var extras) ->
                 unlessEmpty(without(sets)).filter(Deletion::bindsSeveral)
-                        .map(left -> new Constraint.OrderOfSets(id, kind, left, symmetry, extras));
+                        .map(left -> simplified(
+                                new Constraint.OrderOfSets(id, kind, left, symmetry, extras)));
         };
+    }
+
+    /** A plain set of two becomes a pair, as in crmsh. In a colocation set the second follows the first. */
+    private Constraint simplified(Constraint constraint) {
+        var first = constraint.resources().getFirst();
+        var second = constraint.resources().getLast();
+        if (before.topOf(first).equals(before.topOf(second))) {
+            return constraint;
+        }
+        if (constraint instanceof Constraint.ColocationOfSets one && isPair(one.sets())) {
+            return new Constraint.Colocation(one.id(), one.score(),
+                    new Constraint.ResourceRole(second, Role.STARTED),
+                    new Constraint.ResourceRole(first, Role.STARTED), one.extras());
+        }
+        if (constraint instanceof Constraint.OrderOfSets one && isPair(one.sets())) {
+            var start = Constraint.OrderedAction.START;
+            return new Constraint.Order(one.id(), one.kind(), new Constraint.ResourceAction(first, start),
+                    new Constraint.ResourceAction(second, start), one.symmetry(), one.extras());
+        }
+        return constraint;
+    }
+
+    private static boolean isPair(List<ResourceSet> sets) {
+        return sets.size() == 1 && sets.getFirst().members().size() == 2
+                && sets.getFirst().options().isEmpty();
     }
 
     private static boolean bindsSeveral(List<ResourceSet> sets) {

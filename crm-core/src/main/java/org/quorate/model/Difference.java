@@ -3,6 +3,7 @@ package org.quorate.model;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,8 @@ public final class Difference {
     }
 
     /** No edits where the two say the same; the order of definition does not count. */
-    public static List<ConfigurationEdit> between(Configuration from, Configuration to) {
+    public static List<ConfigurationEdit> between(Configuration from, Configuration target) {
+        var to = Layouts.withIdsOf(from, target);
         var wanted = normal(to);
         if (normal(from).equals(wanted)) {
             return List.of();
@@ -85,15 +87,16 @@ public final class Difference {
         for (var name : names) {
             var before = attributes(from, name);
             var after = attributes(to, name);
-            to.node(name).filter(node -> !saysNothingElse(node, from.node(name)))
+            before.keySet().stream().filter(key -> !after.containsKey(key))
+                    .forEach(key -> edits.add(new ConfigurationEdit.UnsetNodeAttribute(name, key)));
+            to.node(name).filter(node -> !isBare(node) || from.node(name).isPresent())
+                    .filter(node -> !saysNothingElse(node, from.node(name)))
                     .ifPresent(node -> edits.add(new ConfigurationEdit.PutNode(node)));
             after.forEach((key, value) -> {
                 if (!value.equals(before.get(key))) {
                     edits.add(new ConfigurationEdit.SetNodeAttribute(name, key, value));
                 }
             });
-            before.keySet().stream().filter(key -> !after.containsKey(key))
-                    .forEach(key -> edits.add(new ConfigurationEdit.UnsetNodeAttribute(name, key)));
         }
     }
 
@@ -101,7 +104,9 @@ public final class Difference {
     private static boolean saysNothingElse(NodeEntry node, Optional<NodeEntry> before) {
         return node.utilization().equals(before.map(NodeEntry::utilization).orElse(List.of()))
                 && node.extras().equals(before.map(NodeEntry::extras).orElse(Extras.NONE))
-                && node.attributes().extras().isEmpty();
+                && node.attributes().extras().isEmpty()
+                && keepsLayout(before.map(NodeEntry::attributes).orElse(NvSet.of(Map.of())),
+                        node.attributes());
     }
 
     private static Map<String, String> attributes(Configuration configuration, NodeName name) {
@@ -118,7 +123,9 @@ public final class Difference {
         }
         for (var set : after) {
             if (!before.contains(set)) {
-                edits.add(new ConfigurationEdit.SetValues(section, changed(set, before)));
+                var update = changed(set, before);
+                edits.add(new ConfigurationEdit.SetValues(section,
+                        after.size() > 1 ? OptionSets.forDefaultSet(section, update) : update));
             }
         }
     }
@@ -128,15 +135,15 @@ public final class Difference {
         var old = before.stream().filter(other -> other.id().equals(set.id())
                 && other.rules().equals(set.rules())).findFirst();
         var values = new TreeMap<>(set.values());
-        old.ifPresent(known -> known.values().forEach(values::remove));
+        old.filter(known -> keepsLayout(known, set))
+                .ifPresent(known -> known.values().forEach(values::remove));
         return set.withValues(values);
     }
 
     /** The same configuration in an order that depends on nothing but its contents. */
     private static Configuration normal(Configuration configuration) {
         return new Configuration(
-                configuration.nodes().stream().filter(node -> !node.attributes().saysNothing()
-                        || !node.utilization().isEmpty() || !node.extras().isEmpty())
+                configuration.nodes().stream().filter(node -> !isBare(node))
                         .sorted(Comparator.comparing(NodeEntry::name)).toList(),
                 configuration.resources().stream().sorted(Comparator.comparing(Resource::id)).toList(),
                 configuration.constraints().stream().sorted(Comparator.comparing(Constraint::id)).toList(),
@@ -150,10 +157,23 @@ public final class Difference {
     }
 
     private static List<NvSet> normal(Section section, List<NvSet> sets) {
-        return sets.stream().filter(set -> !set.saysNothing())
+        return OptionSets.sorted(section, sets).stream().filter(set -> !set.saysNothing())
                 .map(set -> set.id().equals(section.usualId())
                         ? new NvSet("", set.score(), set.rules(), set.values(), set.pairIds(), set.extras())
                         : set)
                 .toList();
+    }
+
+    private static boolean isBare(NodeEntry node) {
+        return node.attributes().saysNothing() && node.utilization().isEmpty() && node.extras().isEmpty();
+    }
+
+    /** Whether setting the changed values one by one leads to the wanted layout. */
+    private static boolean keepsLayout(NvSet before, NvSet wanted) {
+        var order = new LinkedHashSet<>(before.names());
+        order.addAll(wanted.values().keySet());
+        order.retainAll(wanted.names());
+        return List.copyOf(order).equals(wanted.names())
+                && before.extras().layout().spellings().equals(wanted.extras().layout().spellings());
     }
 }

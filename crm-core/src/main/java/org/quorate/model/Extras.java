@@ -1,5 +1,6 @@
 package org.quorate.model;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.TreeMap;
  * What an object carries beside what its record names: attributes such as {@code description} or
  * {@code resource-discovery}, and elements that are kept as they are. Most objects have none.
  */
-public record Extras(SortedMap<String, String> attributes, List<Foreign> elements) {
+public record Extras(SortedMap<String, String> attributes, List<Foreign> elements, Layout layout) {
 
     public static final Extras NONE = new Extras(new TreeMap<>(), List.of());
 
@@ -19,6 +20,11 @@ public record Extras(SortedMap<String, String> attributes, List<Foreign> element
         elements = List.copyOf(elements);
     }
 
+    public Extras(SortedMap<String, String> attributes, List<Foreign> elements) {
+        this(attributes, elements, Layout.NONE);
+    }
+
+    /** Whether there is nothing with a meaning. The layout does not count. */
     public boolean isEmpty() {
         return attributes.isEmpty() && elements.isEmpty();
     }
@@ -35,16 +41,33 @@ public record Extras(SortedMap<String, String> attributes, List<Foreign> element
     public Extras with(String name, String value) {
         var changed = new TreeMap<>(attributes);
         changed.put(name, value);
-        return new Extras(changed, elements);
+        return new Extras(changed, elements, layout);
     }
 
     public Extras with(Foreign element) {
         var changed = new java.util.ArrayList<>(elements);
         changed.add(element);
-        return new Extras(attributes, changed);
+        return new Extras(attributes, changed, layout);
     }
 
     public Extras withElements(List<Foreign> changed) {
-        return new Extras(attributes, changed);
+        return new Extras(attributes, changed, layout);
+    }
+
+    public Extras withLayout(Layout changed) {
+        return changed.isEmpty() && layout.isEmpty() ? this : new Extras(attributes, elements, changed);
+    }
+
+    /** Records the order in which the names of a list were written; see {@link Layout#orders}. */
+    public Extras withOrder(String list, Collection<String> names) {
+        return withLayout(layout.withOrder(list, names));
+    }
+
+    boolean hasOrder() {
+        return !layout.orders().isEmpty();
+    }
+
+    Extras fitted(String list, Collection<String> names) {
+        return withLayout(layout.fitted(list, names));
     }
 }

@@ -11,13 +11,18 @@ import java.util.TreeMap;
  * kept as it was written, so that writing what was read loses nothing.
  *
  * @param text the character data directly inside, empty where there is none
+ * @param layout the comments of an alert or an ACL object
  */
 public record Foreign(String name, SortedMap<String, String> attributes, List<Foreign> children,
-        String text) {
+        String text, Layout layout) {
 
     public Foreign {
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         children = List.copyOf(children);
+    }
+
+    public Foreign(String name, SortedMap<String, String> attributes, List<Foreign> children, String text) {
+        this(name, attributes, children, text, Layout.NONE);
     }
 
     /** An element with attributes as name, value, name, value, ... */
@@ -34,12 +39,16 @@ public record Foreign(String name, SortedMap<String, String> attributes, List<Fo
     }
 
     public Foreign withChildren(List<Foreign> changed) {
-        return new Foreign(name, attributes, changed, text);
+        return new Foreign(name, attributes, changed, text, layout);
     }
 
     public Foreign with(String key, String value) {
         var changed = new TreeMap<>(attributes);
         changed.put(key, value);
-        return new Foreign(name, changed, children, text);
+        return new Foreign(name, changed, children, text, layout);
+    }
+
+    public Foreign withLayout(Layout changed) {
+        return new Foreign(name, attributes, children, text, changed);
     }
 }

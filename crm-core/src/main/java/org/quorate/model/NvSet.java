@@ -1,6 +1,8 @@
 package org.quorate.model;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,9 @@ public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, 
         rules = List.copyOf(rules);
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
         pairIds = Collections.unmodifiableSortedMap(new TreeMap<>(pairIds));
+        if (extras.hasOrder()) {
+            extras = extras.fitted(Layout.VALUES, names(values, extras));
+        }
     }
 
     public NvSet(String id, Score score, List<Rule> rules, SortedMap<String, String> values) {
@@ -72,15 +77,56 @@ public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, 
         return best == null ? Optional.empty() : Optional.ofNullable(best.values.get(name));
     }
 
+    /** Sets a value. A new name is printed last. */
     public NvSet with(String name, String value) {
         var changed = new TreeMap<>(values);
         changed.put(name, value);
-        return withValues(changed);
+        return new NvSet(id, score, rules, changed, pairIds,
+                withoutWord(name).withOrder(Layout.VALUES, names()));
     }
 
     public NvSet without(String name) {
         var changed = new TreeMap<>(values);
         changed.remove(name);
-        return withValues(changed);
+        return withValues(changed).withExtras(withoutWord(name));
+    }
+
+    private Extras withoutWord(String name) {
+        return extras.withElements(extras.elements().stream()
+                .filter(pair -> !pair.equals(Foreign.of("nvpair", "name", name))).toList());
+    }
+
+    public NvSet withExtras(Extras changed) {
+        return new NvSet(id, score, rules, values, pairIds, changed);
+    }
+
+    public NvSet withLayout(Layout changed) {
+        return withExtras(extras.withLayout(changed));
+    }
+
+    /** The names of all pairs in the written order. A reference without a name counts by its id. */
+    public List<String> names() {
+        return extras.layout().arranged(Layout.VALUES, names(values, extras), name -> name);
+    }
+
+    private static List<String> names(Map<String, String> values, Extras extras) {
+        var names = new ArrayList<>(values.keySet());
+        extras.elements().forEach(pair -> names.add(nameOf(pair.attributes())));
+        return names;
+    }
+
+    /** The entry of {@link #names} for an {@code nvpair} with these attributes. */
+    public static String nameOf(Map<String, String> pair) {
+        return pair.getOrDefault("name", pair.getOrDefault("id-ref", ""));
+    }
+
+    /**
+     * The layout after an update of this set. New names come last, unless the update lists every name: then
+     * its order applies.
+     */
+    public Layout layoutAfter(NvSet update) {
+        var order = new LinkedHashSet<>(update.names().containsAll(names()) ? update.names() : names());
+        order.addAll(update.names());
+        return extras.layout().updated(update.extras.layout()).withOrder(Layout.VALUES, order);
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.model;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -24,6 +25,11 @@ public record Operation(String name, SortedMap<String, String> attributes, NvSet
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         further = List.copyOf(further);
         meta = List.copyOf(meta);
+        if (extras.hasOrder()) {
+            int sets = further.size() + (params.saysNothing() ? 0 : 1);
+            extras = extras.fitted(Layout.VALUES, attributes.keySet())
+                    .fitted(Layout.PARTS, Part.sets(sets, meta.size(), 0));
+        }
     }
 
     public Operation(String name, SortedMap<String, String> attributes, NvSet params) {
@@ -50,5 +56,18 @@ public record Operation(String name, SortedMap<String, String> attributes, NvSet
 
     public Operation withAttributes(SortedMap<String, String> changed) {
         return new Operation(name, changed, params, further, meta, extras);
+    }
+
+    /** The attributes in the order in which they were written. */
+    public SequencedMap<String, String> writtenAttributes() {
+        return extras.layout().arranged(Layout.VALUES, attributes);
+    }
+
+    /** Sets an attribute. A new one is printed last. */
+    public Operation with(String attribute, String value) {
+        var changed = new TreeMap<>(attributes);
+        changed.put(attribute, value);
+        return new Operation(name, changed, params, further, meta,
+                extras.withOrder(Layout.VALUES, writtenAttributes().keySet()));
     }
 }

@@ -33,6 +33,10 @@ public sealed interface Resource {
             meta = List.copyOf(meta);
             operations = List.copyOf(operations);
             utilization = List.copyOf(utilization);
+            if (extras.hasOrder()) {
+                extras = extras.fitted(Layout.PARTS,
+                        Part.ofPrimitive(params, meta, utilization, operations, extras));
+            }
         }
 
         public Primitive(ResourceId id, AgentName agent, List<NvSet> params, List<NvSet> meta,
@@ -72,6 +76,10 @@ public sealed interface Resource {
             meta = List.copyOf(meta);
             operations = List.copyOf(operations);
             utilization = List.copyOf(utilization);
+            if (extras.hasOrder()) {
+                extras = extras.fitted(Layout.PARTS,
+                        Part.ofPrimitive(params, meta, utilization, operations, extras));
+            }
         }
 
         /** Made of a template, with what that primitive says; the agent of that primitive does not count. */
@@ -123,6 +131,9 @@ public sealed interface Resource {
             members = List.copyOf(members);
             params = List.copyOf(params);
             meta = List.copyOf(meta);
+            if (extras.hasOrder()) {
+                extras = extras.fitted(Layout.PARTS, Part.sets(params.size(), meta.size(), 0));
+            }
         }
 
         public Group(ResourceId id, List<ResourceId> members, List<NvSet> params, List<NvSet> meta) {
@@ -146,6 +157,9 @@ public sealed interface Resource {
         public Clone {
             params = List.copyOf(params);
             meta = List.copyOf(meta);
+            if (extras.hasOrder()) {
+                extras = extras.fitted(Layout.PARTS, Part.sets(params.size(), meta.size(), 0));
+            }
         }
 
         /** How it was written. */
@@ -183,6 +197,9 @@ public sealed interface Resource {
         public Bundle {
             members = List.copyOf(members);
             meta = List.copyOf(meta);
+            if (extras.hasOrder()) {
+                extras = Part.ofBundle(container, meta, extras);
+            }
         }
 
         @Override

@@ -100,7 +100,7 @@ final class WholePrimitives {
     private NvSet withPairs(NvSet set) {
         var values = new TreeMap<>(set.values());
         for (var pair : set.extras().elements()) {
-            pair.attribute("id-ref").ifPresent(id -> sets().values().forEach(other -> other.pairIds()
+            pair.attribute("id-ref").ifPresent(id -> all().forEach(other -> other.pairIds()
                     .forEach((name, pairId) -> {
                         if (pairId.equals(id)) {
                             values.putIfAbsent(pair.attribute("name").orElse(name),

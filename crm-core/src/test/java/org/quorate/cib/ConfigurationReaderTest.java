@@ -144,8 +144,8 @@ class ConfigurationReaderTest {
 
         assertThat(written("<constraints><rsc_location id=\"l\" rsc=\"p\"><rule id=\"r\" score=\"1\">" + rule
                 + "</rule></rsc_location></constraints>"))
-                .contains("attribute=\"a\" id=\"e\" operation=\"eq\" value=\"v\""
-                        + " value-source=\"param\"");
+                .contains("attribute=\"a\" operation=\"eq\" value=\"v\""
+                        + " value-source=\"param\" id=\"e\"");
     }
 
     @Test

@@ -138,8 +138,8 @@ class ConfigurationEditsTest {
         assertThat(after.resource(id("clone"))).isEmpty();
         assertThat(after.resource(id("tag")))
                 .contains(new Resource.Tag(id("tag"), List.of("a"), Extras.NONE));
-        assertThat(after.constraint(id("o"))).get().isInstanceOfSatisfying(Constraint.OrderOfSets.class,
-                order -> assertThat(order.sets()).containsExactly(sets.getFirst()));
+        assertThat(after.constraint(id("o"))).get().isInstanceOfSatisfying(Constraint.Order.class,
+                order -> assertThat(order.resources()).containsExactly(id("a"), id("b")));
         assertThat(edited(after, new Delete(List.of(id("a")))).constraint(id("o"))).isEmpty();
     }
 

@@ -9,11 +9,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.cib.Cib;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
 import org.quorate.cib.OldSchema;
+import org.quorate.cib.SchemaWarnings;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.ConfigurationJson;
@@ -24,6 +28,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.EditResult;
 import org.quorate.model.Problem;
+import org.quorate.model.ResourceId;
 import org.quorate.model.Validation;
 
 /**
@@ -147,13 +152,31 @@ final class CibFile implements Api {
             case EditResult.Impossible(var problems) -> new Reply.Refused(INVALID, problems);
             case EditResult.Edited(var changed) -> {
                 var problems = Validation.problems(changed);
-                if (!problems.isEmpty()) {
+                if (!problems.isEmpty() && !(body.flag("force", false) && canHold(changed))) {
                     yield new Reply.Refused(INVALID, problems);
                 }
                 write(cib, changed);
-                yield done(Json.object().put("version", version(cib) + 1));
+                var warnings = new ArrayList<>(problems);
+                warnings.addAll(SchemaWarnings.of(changed));
+                yield done(Json.object().put("version", version(cib) + 1)
+                        .putUnlessEmpty("warnings", ConfigurationJson.problems(warnings)));
             }
         };
+    }
+
+    /** Whether XML can express the configuration: ids are unique, and each member is in one container. */
+    private static boolean canHold(Configuration configuration) {
+        var members = configuration.resources().stream().flatMap(one -> one.members().stream()).toList();
+        return Set.copyOf(members).size() == members.size()
+                && configuration.constraints().stream()
+                        .allMatch(one -> configuration.resource(one.id()).isEmpty())
+                && members(configuration).equals(
+                        members(ConfigurationReader.configuration(ConfigurationCib.element(configuration))));
+    }
+
+    private static Set<Map.Entry<ResourceId, List<ResourceId>>> members(Configuration configuration) {
+        return configuration.resources().stream().map(one -> Map.entry(one.id(), one.members()))
+                .collect(Collectors.toSet());
     }
 
     private Reply verify(JsonAt body) {
@@ -174,7 +197,10 @@ final class CibFile implements Api {
     private void write(Cib cib, Configuration changed) {
         var children = new ArrayList<Element>();
         children.add(ConfigurationCib.element(changed));
-        cib.root().children().stream().filter(child -> !child.is("configuration")).forEach(children::add);
+        cib.root().children().stream().filter(child -> !child.is("configuration"))
+                // An empty status section makes crm_verify warn that every node is unclean.
+                .filter(child -> !child.equals(Element.of("status")))
+                .forEach(children::add);
         var root = cib.root().with(EPOCH, Long.toString(version(cib) + 1)).with("num_updates", "0")
                 .with("admin_epoch", cib.root().attribute("admin_epoch", "0")).withChildren(children);
         var target = file.toAbsolutePath();

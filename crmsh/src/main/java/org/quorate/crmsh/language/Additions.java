@@ -12,7 +12,9 @@ import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdit.PutForeign;
 import org.quorate.model.ConfigurationEdit.PutResource;
+import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
@@ -76,7 +78,8 @@ final class Additions {
                 Map.of("interval", times[0], "timeout", times.length > 1 ? times[1] : "", "role",
                         named.map(Qualified::qualifier).orElse("")));
         attributes.values().removeIf(String::isEmpty);
-        var monitor = new Operation("monitor", attributes, NvSet.of(Map.of()));
+        var monitor = new Operation("monitor", attributes, NvSet.of(Map.of()), List.of(), List.of(),
+                Extras.NONE.withOrder(Layout.VALUES, List.of("role", "interval", "timeout")));
         named.ifPresent(one -> watched(one.id(), monitor).ifPresentOrElse(
                 resource -> put(new PutResource(resource), edit -> defines(edit, one.id())),
                 () -> cursor.problem(one.token(), "monitor: there is no primitive '" + one.id() + "'")));

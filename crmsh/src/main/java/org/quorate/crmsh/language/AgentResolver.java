@@ -47,7 +47,10 @@ public final class AgentResolver {
     }
 
     private Resolution checked(AgentName name) {
-        if (!STANDARDS.contains(name.standard())) {
+        // A file may be meant for a cluster with other classes; there only a typing error is refused.
+        if (!STANDARDS.contains(name.standard())
+                && (Suggestion.nearest(name.standard(), STANDARDS).isPresent()
+                        || !agents.agents().isEmpty())) {
             return new Resolution.Unknown("'" + name.standard() + "' is not a class of agents"
                     + Suggestion.hint(name.standard(), STANDARDS));
         }

@@ -6,9 +6,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.quorate.cib.ConfigurationCib;
+import org.quorate.cib.ConfigurationReader;
+import org.quorate.cib.Element;
+import org.quorate.cib.ForeignCib;
 import org.quorate.model.Foreign;
-import org.quorate.model.ResourceId;
+import org.quorate.model.NvSet;
 
 /** The statement {@code alert}, to its element and back. */
 final class AlertSyntax {
@@ -68,19 +73,17 @@ final class AlertSyntax {
 
     private Foreign set(String owner, List<Foreign> before) {
         var kind = SETS.getOrDefault(cursor.take().text().toLowerCase(Locale.ROOT), "");
-        long same = before.stream().filter(one -> one.name().equals(kind)).count();
-        var name = owner + "-" + kind + (same == 0 ? "" : "-" + (same - 1));
-        var pairs = new ArrayList<Foreign>();
-        while (!cursor.atEnd() && !cursor.peekIsOneOf(KEYWORDS)) {
-            var word = cursor.take();
-            var parts = word.text().split("=", 2);
-            if (!ResourceId.isValid(parts[0]) || word.is("rule")) {
-                cursor.problem(word, "alert: expected NAME=VALUE, got '" + word + "'");
-            }
-            var pair = Foreign.of("nvpair", "id", name + "-" + parts[0], "name", parts[0]);
-            pairs.add(parts.length == 1 ? pair : pair.with("value", parts[1]));
+        // The earlier sets of the owner decide which id is generated.
+        var sets = new ArrayList<NvSet>();
+        before.stream().filter(one -> one.name().equals(kind))
+                .forEach(one -> sets
+                        .add(ConfigurationReader.set(ForeignCib.element(one), Set.of(KeptObjects.id(one)))));
+        var start = cursor.atEnd() ? cursor.keyword() : cursor.peek();
+        sets.add(new SetParser(cursor, KEYWORDS).read());
+        if (!sets.getLast().rules().isEmpty()) {
+            cursor.problem(start, "alert: rules are not supported here; expected NAME=VALUE");
         }
-        return Foreign.of(kind, "id", name).withChildren(pairs);
+        return ForeignCib.foreign(ConfigurationCib.elements(kind, owner, sets).getLast());
     }
 
     /** Without a brace behind it, {@code attributes} begins the parameters. */
@@ -106,12 +109,14 @@ final class AlertSyntax {
     }
 
     /** The head line, then one for each part. A recipient is in braces where sets of the alert follow. */
-    static List<String> lines(Foreign alert) {
-        var lines = new ArrayList<>(List.of("alert " + KeptObjects.id(alert) + " " + word(alert, "path")));
+    static List<String> lines(Foreign alert, Predicate<String> isReferred) {
+        var lines = new ArrayList<>(KeptObjects.head(
+                "alert " + KeptObjects.id(alert) + " " + Words.value(alert.attribute("path").orElse("")),
+                alert));
         var parts = alert.children();
         for (int i = 0; i < parts.size(); i++) {
             boolean isFollowed = i + 1 < parts.size() && SETS.containsValue(parts.get(i + 1).name());
-            var text = text(parts.get(i));
+            var text = text(parts.get(i), isReferred);
             lines.add(parts.get(i).name().equals("recipient")
                     ? "to " + (isFollowed ? "{ " + text + " }" : text)
                     : text);
@@ -123,17 +128,22 @@ final class AlertSyntax {
         return Words.value(element.attribute(attribute).orElse("")) + KeptObjects.description(element);
     }
 
-    private static String text(Foreign part) {
-        var inside = part.children().stream().map(child -> " " + text(child)).collect(Collectors.joining());
+    private static String text(Foreign part, Predicate<String> isReferred) {
+        var inside = part.children().stream().map(child -> " " + text(child, isReferred))
+                .collect(Collectors.joining());
         return switch (part.name()) {
             case "recipient" -> word(part, "value") + inside;
-            case "instance_attributes" -> "attributes" + inside;
-            case "meta_attributes" -> "meta" + inside;
+            case "instance_attributes" -> "attributes" + values(part, isReferred);
+            case "meta_attributes" -> "meta" + values(part, isReferred);
             case "select_attributes" -> "attributes {" + inside + " }";
-            case "nvpair", "attribute" ->
-                word(part, "name")
-                        + part.attribute("value").map(value -> "=" + Words.value(value)).orElse("");
+            case "attribute" -> word(part, "name");
             default -> part.name().replace("select_", "") + inside;
         };
+    }
+
+    private static String values(Foreign set, Predicate<String> isReferred) {
+        var element = ForeignCib.element(set);
+        var ids = element.tree().map(Element::id).filter(isReferred).collect(Collectors.toSet());
+        return SetPrinter.print(ConfigurationReader.set(element, ids), isReferred);
     }
 }

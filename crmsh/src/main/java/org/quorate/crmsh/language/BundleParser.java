@@ -11,7 +11,9 @@ import java.util.TreeSet;
 import org.quorate.crmsh.language.CrmLanguage.Source;
 import org.quorate.model.Container;
 import org.quorate.model.Extras;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
+import org.quorate.model.Part;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
@@ -33,6 +35,7 @@ final class BundleParser {
     private final List<NvSet> meta = new ArrayList<>();
     private SortedMap<String, String> options = new TreeMap<>();
     private SortedMap<String, String> network = new TreeMap<>();
+    private Layout layout = Layout.NONE;
 
     BundleParser(Cursor cursor, Source source) {
         this.cursor = cursor;
@@ -47,20 +50,22 @@ final class BundleParser {
         }
         var extras = CrmLanguage.description(cursor, Extras.NONE);
         var engine = "";
+        var parts = new ArrayList<String>();
         while (!cursor.atEnd()) {
             var keyword = cursor.take();
             var word = keyword.text().toLowerCase(Locale.ROOT);
+            parts.add(word.equals("meta") ? Part.META : word);
             switch (word) {
                 case "docker", "podman", "rkt" -> {
                     engine = word;
-                    options = pairs();
+                    options = pairs(word);
                 }
-                case "network" -> network = pairs();
-                case "port-mapping" -> ports.add(pairs());
+                case "network" -> network = pairs(word);
+                case "port-mapping" -> ports.add(pairs(word + ports.size()));
                 case "storage" -> {
                     // its mappings follow
                 }
-                case "storage-mapping" -> storage.add(pairs());
+                case "storage-mapping" -> storage.add(pairs(word + storage.size()));
                 case "meta" -> meta.add(new SetParser(cursor, KEYWORDS).read());
                 case "primitive" -> member();
                 default -> cursor.problem(keyword, "bundle: unexpected '" + keyword + "'"
@@ -72,7 +77,8 @@ final class BundleParser {
             return Optional.empty();
         }
         return Optional.of(new Resource.Bundle(id.get(),
-                new Container(engine, options, network, ports, storage), members, meta, extras));
+                new Container(engine, options, network, ports, storage), members, meta,
+                extras.withLayout(layout.withOrder(Layout.PARTS, parts))));
     }
 
     private void member() {
@@ -84,7 +90,9 @@ final class BundleParser {
         }
     }
 
-    private SortedMap<String, String> pairs() {
-        return new SetParser(cursor, KEYWORDS).read().values();
+    private SortedMap<String, String> pairs(String list) {
+        var set = new SetParser(cursor, KEYWORDS).readValues();
+        layout = layout.withOrder(list, set.names());
+        return set.values();
     }
 }

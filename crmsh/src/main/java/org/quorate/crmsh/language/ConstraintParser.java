@@ -1,9 +1,12 @@
 package org.quorate.crmsh.language;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.cib.Spellings;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Kind;
@@ -13,6 +16,7 @@ import org.quorate.model.Constraint.ResourceAction;
 import org.quorate.model.Constraint.ResourceRole;
 import org.quorate.model.Constraint.Subject;
 import org.quorate.model.Constraint.Symmetry;
+import org.quorate.model.EnumWords;
 import org.quorate.model.Extras;
 import org.quorate.model.OptionKind;
 import org.quorate.model.ResourceId;
@@ -25,14 +29,19 @@ final class ConstraintParser {
 
     static final List<String> ROLES = List.of("Started", "Stopped", "Promoted", "Unpromoted", "Master",
             "Slave");
-    private static final List<String> ORDERED = List.of("start", "stop", "promote", "demote");
+    static final List<String> ORDERED = List.of("start", "stop", "promote", "demote");
     private static final List<String> DISCOVERIES = List.of("always", "never", "exclusive");
     private static final List<String> LOSS_POLICIES = List.of("stop", "demote", "fence", "freeze");
 
     private final Cursor cursor;
+    private final WrittenResources resources;
+
+    /** The XML attributes whose spelling is kept. */
+    private final Map<String, String> written = new HashMap<>();
     private Extras extras = Extras.NONE;
 
-    ConstraintParser(Cursor cursor) {
+    ConstraintParser(Cursor cursor, CrmLanguage.Source source) {
+        resources = new WrittenResources(source, written);
         this.cursor = cursor;
     }
 
@@ -49,7 +58,7 @@ final class ConstraintParser {
         if (constraint.isEmpty()) {
             cursor.skipRest();
         }
-        return constraint.map(Constraint.class::cast);
+        return constraint.map(found -> Spellings.recorded(found, written));
     }
 
     // ----- location
@@ -162,6 +171,7 @@ final class ConstraintParser {
         if (score.isEmpty()) {
             cursor.problem(token, "'" + token + "' is not a score (a number, inf or -inf, and a colon)");
         }
+        score.ifPresent(_ -> written.put("score", Scores.written(token)));
         return score;
     }
 
@@ -182,8 +192,8 @@ final class ConstraintParser {
                     : Optional.of(new Constraint.ColocationOfSets(id, score.get(), sets, extras));
         } else {
             var pair = cursor.within(items);
-            var dependent = role(pair);
-            var primary = role(pair);
+            var dependent = resources.role(pair, "rsc-role");
+            var primary = resources.role(pair, "with-rsc-role");
             options(Set.of("node-attribute", "influence"));
             constraint = dependent.isPresent() && primary.isPresent()
                     ? Optional.of(new Constraint.Colocation(id, score.get(), dependent.get(), primary.get(),
@@ -224,7 +234,9 @@ final class ConstraintParser {
     // ----- order
 
     private Optional<Constraint> order(ResourceId id) {
+        boolean hasKind = !cursor.atEnd() && Scores.isScore(cursor.peek());
         var kind = kind();
+        kind.filter(_ -> hasKind).ifPresent(one -> written.put("kind", EnumWords.capital(one)));
         if (kind.isEmpty()) {
             return Optional.empty();
         }
@@ -238,8 +250,9 @@ final class ConstraintParser {
                     ? Optional.empty()
                     : Optional.of(new Constraint.OrderOfSets(id, kind.get(), sets, symmetry, extras));
         } else {
-            var first = action(pair, OrderedAction.START);
-            var then = action(pair, first.map(ResourceAction::action).orElse(OrderedAction.START));
+            var first = resources.action(pair, "first-action", OrderedAction.START);
+            var then = resources.action(pair, "then-action",
+                    first.map(ResourceAction::action).orElse(OrderedAction.START));
             var symmetry = orderOptions(kind.get());
             constraint = first.isPresent() && then.isPresent()
                     ? Optional.of(new Constraint.Order(id, kind.get(), first.get(), then.get(), symmetry,
@@ -258,6 +271,7 @@ final class ConstraintParser {
     }
 
     private Symmetry symmetry(Token token, String value) {
+        written.put("symmetrical", Boolean.toString(OptionKind.isTrue(value)));
         if (OptionKind.isTrue(value)) {
             return Symmetry.SYMMETRICAL;
         }
@@ -278,7 +292,7 @@ final class ConstraintParser {
                 return Optional.of(kind);
             }
         }
-        var score = Score.parse(word);
+        var score = Scores.parse(token);
         if (score.isEmpty()) {
             cursor.problem(token, "'" + token
                     + "' is not a kind of order: Mandatory:, Optional: or Serialize:"
@@ -299,7 +313,7 @@ final class ConstraintParser {
         var one = cursor.within(items);
         var subject = isSet(items, 1)
                 ? sets(items)
-                : role(one).<Subject>map(Subject.One::new);
+                : resources.role(one, "rsc-role").<Subject>map(Subject.One::new);
         var at = cursor.atEnd() ? cursor.keyword() : cursor.peek();
         options(Set.of("loss-policy"));
         var policy = taken("loss-policy").orElse("");
@@ -313,50 +327,5 @@ final class ConstraintParser {
     private Optional<Subject> sets(List<Token> items) {
         var sets = new SetsParser(cursor, "role", ROLES).read(items);
         return sets.isEmpty() ? Optional.empty() : Optional.of(new Subject.Sets(sets));
-    }
-
-    // ----- resources
-
-    private Optional<ResourceRole> role(Cursor cursor) {
-        var qualified = qualified(cursor);
-        if (qualified.isEmpty()) {
-            return Optional.empty();
-        }
-        var word = qualified.get().qualifier();
-        if (word.isEmpty()) {
-            return Optional.of(new ResourceRole(qualified.get().id(), Role.STARTED));
-        }
-        var role = Role.parse(word);
-        if (role.isEmpty()) {
-            cursor.problem(qualified.get().token(), "'" + word + "' is not a role"
-                    + Suggestion.hint(word, ROLES));
-        }
-        return role.map(r -> new ResourceRole(qualified.get().id(), r));
-    }
-
-    private Optional<ResourceAction> action(Cursor cursor, OrderedAction otherwise) {
-        var qualified = qualified(cursor);
-        if (qualified.isEmpty()) {
-            return Optional.empty();
-        }
-        var word = qualified.get().qualifier().toLowerCase(Locale.ROOT);
-        if (word.isEmpty()) {
-            return Optional.of(new ResourceAction(qualified.get().id(), otherwise));
-        }
-        if (!ORDERED.contains(word)) {
-            cursor.problem(qualified.get().token(), "'" + word + "' cannot be ordered: start, stop, promote"
-                    + " and demote can" + Suggestion.hint(word, ORDERED));
-            return Optional.empty();
-        }
-        return Optional.of(new ResourceAction(qualified.get().id(),
-                OrderedAction.valueOf(word.toUpperCase(Locale.ROOT))));
-    }
-
-    private static Optional<Qualified> qualified(Cursor cursor) {
-        if (cursor.atEnd()) {
-            cursor.expected("the id of a resource");
-            return Optional.empty();
-        }
-        return Qualified.of(cursor, cursor.take());
     }
 }

@@ -8,7 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.crmsh.language.CrmLanguage.Source;
 import org.quorate.model.Extras;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
+import org.quorate.model.Part;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
@@ -39,15 +41,18 @@ final class ContainerParser {
         var extras = CrmLanguage.description(cursor, Extras.NONE);
         var params = new ArrayList<NvSet>();
         var meta = new ArrayList<NvSet>();
+        var parts = new ArrayList<String>();
         while (!cursor.atEnd()) {
             boolean isMeta = cursor.takeIf("meta");
             if (!isMeta) {
                 cursor.takeIf("params");
             }
             (isMeta ? meta : params).add(new SetParser(cursor, KEYWORDS).read());
+            parts.add(isMeta ? Part.META : Part.PARAMS);
         }
+        extras = extras.withOrder(Layout.PARTS, parts);
         if (keyword.equals("group")) {
-            if (members.isEmpty()) {
+            if (members.isEmpty() && parts.isEmpty()) {
                 cursor.problem(cursor.keyword(), "group: a group has at least one member");
                 return Optional.empty();
             }

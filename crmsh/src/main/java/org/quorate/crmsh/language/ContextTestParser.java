@@ -1,6 +1,5 @@
 package org.quorate.crmsh.language;
 
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,11 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.quorate.model.Expression;
+import org.quorate.cib.Element;
 import org.quorate.model.Expression.Bounds;
 import org.quorate.model.Expression.DateField;
 import org.quorate.model.Expression.DateUnit;
@@ -31,19 +28,20 @@ final class ContextTestParser {
     private static final TreeSet<String> DATE_WORDS = new TreeSet<>(
             List.of("lt", "gt", "in", "in_range", "spec", "date_spec"));
 
+    private static final String DATE = "a date such as 2026-01-31T12:00:00Z";
+
     private final Cursor cursor;
 
     ContextTestParser(Cursor cursor) {
         this.cursor = cursor;
     }
 
-    Optional<Expression> parse(Token word) {
+    Optional<Element> parse(Token word) {
         if (word.is("agent")) {
             var pairs = pairs(word, List.of("class", "provider", "type"));
             return pairs.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new Expression.OfAgent(
-                            text(pairs, "class"), text(pairs, "provider"), text(pairs, "type")));
+                    : Optional.of(element("rsc_expression", pairs));
         }
         if (word.is("operation")) {
             return operation();
@@ -51,26 +49,27 @@ final class ContextTestParser {
         return date();
     }
 
-    private Optional<Expression> operation() {
+    private Optional<Element> operation() {
         if (cursor.atEnd()) {
             cursor.expected("the name of an operation");
             return Optional.empty();
         }
         var name = cursor.take().text();
         var isTimed = !cursor.atEnd() && cursor.peek().text().startsWith("interval=");
-        var interval = isTimed ? text(pairs(cursor.peek(), List.of("interval")), "interval") : "";
-        return Optional.of(new Expression.OfOperation(name, interval));
+        return Optional
+                .of(element("op_expression", isTimed ? pairs(cursor.peek(), List.of("interval")) : Map.of())
+                        .with("name", name));
     }
 
-    private Optional<Expression> date() {
+    private Optional<Element> date() {
         if (cursor.atEnd()) {
             cursor.expected("lt, gt, in or spec");
             return Optional.empty();
         }
         var word = cursor.take();
         return switch (word.text().toLowerCase(Locale.ROOT)) {
-            case "lt" -> instant().map(Expression.Before::new);
-            case "gt" -> instant().map(Expression.After::new);
+            case "lt" -> limit("lt", "end");
+            case "gt" -> limit("gt", "start");
             case "in", "in_range" -> during(word);
             case "spec", "date_spec" -> calendar(word);
             default -> {
@@ -81,46 +80,39 @@ final class ContextTestParser {
         };
     }
 
-    private Optional<Instant> instant() {
+    private Optional<Element> limit(String operation, String bound) {
         if (cursor.atEnd()) {
             cursor.expected("a date");
             return Optional.empty();
         }
-        return value(cursor.peek(), cursor.take().text(), "a date such as 2026-01-31T12:00:00Z",
-                Instants::parse);
+        var date = cursor.take();
+        return value(date, date.text(), DATE, Instants::parse)
+                .map(_ -> Element.of("date_expression", "operation", operation, bound, date.text()));
     }
 
-    private Optional<Expression> during(Token word) {
+    private Optional<Element> during(Token word) {
         var names = new TreeSet<>(names(DateUnit.values()));
         names.addAll(List.of("start", "end"));
         var pairs = pairs(word, names);
-        var start = dateOf(pairs, "start");
-        var end = dateOf(pairs, "end");
-        var duration = new TreeMap<DateUnit, Integer>();
-        for (var unit : DateUnit.values()) {
-            taken(pairs, lower(unit), "a whole number", ContextTestParser::number)
-                    .ifPresent(count -> duration.put(unit, count));
-        }
-        return pairs.isEmpty() ? Optional.empty() : Optional.of(new Expression.During(start, end, duration));
+        var dates = new LinkedHashMap<>(pairs);
+        dates.keySet().retainAll(List.of("start", "end"));
+        pairs.keySet().removeAll(dates.keySet());
+        check(dates, DATE, Instants::parse);
+        check(pairs, "a whole number", ContextTestParser::number);
+        var range = element("date_expression", dates).with("operation", "in_range");
+        return Optional.of(pairs.isEmpty() ? range : range.withChild(element("duration", pairs)));
     }
 
-    private Optional<Instant> dateOf(Map<String, Token> pairs, String name) {
-        return taken(pairs, name, "a date such as 2026-01-31T12:00:00Z", Instants::parse);
-    }
-
-    private Optional<Expression> calendar(Token word) {
+    private Optional<Element> calendar(Token word) {
         var names = new TreeSet<>(names(DateField.values()));
-        names.add("yearsdays");
+        names.addAll(List.of("yearsdays", "moon"));
         var pairs = pairs(word, names);
         if (pairs.containsKey("yearsdays")) {
-            pairs.putIfAbsent("yeardays", pairs.get("yearsdays"));
+            pairs.putIfAbsent("yeardays", pairs.remove("yearsdays"));
         }
-        SortedMap<DateField, Bounds> fields = new TreeMap<>();
-        for (var field : DateField.values()) {
-            taken(pairs, lower(field), "a number or a range such as 9-16", Bounds::parse)
-                    .ifPresent(bounds -> fields.put(field, bounds));
-        }
-        return pairs.isEmpty() ? Optional.empty() : Optional.of(new Expression.Calendar(fields));
+        check(pairs, "a number or a range such as 9-16", Bounds::parse);
+        return Optional.of(Element.of("date_expression", "operation", "date_spec")
+                .withChild(element("date_spec", pairs)));
     }
 
     private static List<String> names(Enum<?>[] constants) {
@@ -166,15 +158,18 @@ final class ContextTestParser {
         return pairs;
     }
 
-    private static String text(Map<String, Token> pairs, String name) {
-        var token = pairs.get(name);
-        return token == null ? "" : token.text().substring(token.text().indexOf('=') + 1);
+    private static String valueOf(Token pair) {
+        return pair.text().substring(pair.text().indexOf('=') + 1);
     }
 
-    private <T> Optional<T> taken(Map<String, Token> pairs, String name, String kind,
-            Function<String, Optional<T>> parse) {
-        var token = pairs.get(name);
-        return token == null ? Optional.empty() : value(token, text(pairs, name), kind, parse);
+    private static Element element(String name, Map<String, Token> pairs) {
+        var attributes = new LinkedHashMap<String, String>();
+        pairs.forEach((attribute, pair) -> attributes.put(attribute, valueOf(pair)));
+        return new Element(name, attributes, List.of(), "");
+    }
+
+    private <T> void check(Map<String, Token> pairs, String kind, Function<String, Optional<T>> parse) {
+        pairs.values().forEach(pair -> value(pair, valueOf(pair), kind, parse));
     }
 
     private <T> Optional<T> value(Token at, String text, String kind, Function<String, Optional<T>> parse) {

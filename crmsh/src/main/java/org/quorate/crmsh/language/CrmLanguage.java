@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Extras;
+import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
+import org.quorate.model.Layouts;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
 import org.quorate.model.Problem;
@@ -39,7 +40,6 @@ public final class CrmLanguage {
         TYPED
     }
 
-    private static final String MEMBER = "member";
     private static final String DESCRIPTION = "description=";
 
     private final Source source;
@@ -50,10 +50,16 @@ public final class CrmLanguage {
     private final Set<ResourceId> defined = new HashSet<>();
 
     private final Additions additions;
+    private final Supplier<Configuration> base;
+
+    /** The comments of the statement that is being read. */
+    private List<String> comments = List.of();
+    private boolean hasReferences;
 
     private CrmLanguage(Source source, AgentKnowledge agents, Supplier<Configuration> base) {
         additions = new Additions(base, edits);
         this.source = source;
+        this.base = base;
         this.agents = agents;
     }
 
@@ -65,10 +71,26 @@ public final class CrmLanguage {
     /** The same for a text that updates a configuration, which is asked for where a statement needs it. */
     public static Parsed parse(String text, AgentKnowledge agents, Supplier<Configuration> base) {
         var language = new CrmLanguage(Source.TEXT, agents, base);
-        var lexed = Lexer.lex(text);
-        language.problems.addAll(lexed.problems());
-        Script.definitions(lexed.lines()).forEach(language::statement);
+        language.statements(Lexer.lex(text));
         return language.parsed();
+    }
+
+    /** Reads the print of one object, and leaves its references as they are. */
+    static Parsed parseAlone(String text) {
+        var language = new CrmLanguage(Source.TEXT, AgentKnowledge.NONE, () -> Configuration.EMPTY);
+        language.statements(Lexer.lex(text));
+        return new Parsed(language.nodes, language.edits, language.problems);
+    }
+
+    /** A comment belongs to the statement below it or around it. */
+    private void statements(Lexer.Lexed lexed) {
+        problems.addAll(lexed.problems());
+        int from = 0;
+        for (var words : Script.definitions(lexed.lines())) {
+            comments = List.copyOf(lexed.comments().subMap(from, words.getLast().line()).values());
+            from = words.getLast().line();
+            statement(words);
+        }
     }
 
     /** Reads one statement, of at least one word, that someone typed. */
@@ -80,39 +102,69 @@ public final class CrmLanguage {
     }
 
     private Parsed parsed() {
-        return new Parsed(nodes, edits, problems);
+        var addressed = Targets.ofOptions(edits, base);
+        return new Parsed(nodes,
+                hasReferences && problems.isEmpty() ? Targets.ofReferences(addressed, base.get()) : addressed,
+                problems);
+    }
+
+    private Layouts commented() {
+        return Layouts.ofObjects((_, layout) -> layout.withComments(comments));
+    }
+
+    private void add(ConfigurationEdit edit) {
+        edits.add(comments.isEmpty() ? edit : commented().in(edit));
+    }
+
+    private void keep(Foreign object) {
+        additions.keep(object.withLayout(Layout.NONE.withComments(comments)));
+    }
+
+    private Resource completed(Resource resource) {
+        return source == Source.TYPED && resource instanceof Resource.Clone clone
+                ? new TypedDefaults(agents).completeClone(clone, base.get())
+                : resource;
     }
 
     private void statement(List<Token> words) {
         var cursor = new Cursor(words, problems);
         var keyword = cursor.keyword();
+        hasReferences |= words.stream()
+                .anyMatch(word -> word.text().startsWith("$id-ref=") || word.text().startsWith("@"));
         switch (keyword.text().toLowerCase(Locale.ROOT)) {
-            case "node" -> node(cursor);
+            case "node" -> new NodeParser(cursor).read().map(commented()::in).ifPresent(this::node);
             case "primitive", "rsc_template" -> resource(keyword,
                     new PrimitiveParser(cursor, source, agents).read());
             case "group", "clone", "ms", "master" ->
-                resource(keyword, new ContainerParser(cursor, source).read());
+                resource(keyword, new ContainerParser(cursor, source).read().map(this::completed));
             case "bundle" -> resource(keyword, new BundleParser(cursor, source).read());
             case "tag" -> resource(keyword, tag(cursor));
             case "location", "colocation", "collocation", "order", "rsc_ticket" ->
-                new ConstraintParser(cursor).read().ifPresent(constraint -> {
+                new ConstraintParser(cursor, source).read().ifPresent(constraint -> {
                     define(keyword, constraint.id());
-                    edits.add(new ConfigurationEdit.PutConstraint(constraint));
+                    add(new ConfigurationEdit.PutConstraint(constraint));
                 });
-            case "fencing_topology" ->
-                edits.add(new ConfigurationEdit.SetFencing(new FencingParser(cursor, nodes).read()));
+            case "fencing_topology" -> fencing(cursor);
             case "xml" -> xml(keyword, XmlStatement.read(cursor));
             case "property" -> options(cursor, ConfigurationEdit.Section.PROPERTIES);
             case "rsc_defaults" -> options(cursor, ConfigurationEdit.Section.RSC_DEFAULTS);
             case "op_defaults" -> options(cursor, ConfigurationEdit.Section.OP_DEFAULTS);
             case "delete" -> delete(cursor);
             case "monitor" -> additions.monitor(cursor);
-            case "alert" -> AlertSyntax.read(cursor).ifPresent(additions::keep);
+            case "alert" -> AlertSyntax.read(cursor).ifPresent(this::keep);
             case "role", "user", "acl_target", "acl_group" ->
-                RightsSyntax.read(cursor).ifPresent(additions::keep);
+                RightsSyntax.read(cursor).ifPresent(this::keep);
             case String word -> cursor.problem(keyword, "unknown statement '" + word + "'"
                     + Suggestion.hint(word, STATEMENTS));
         }
+    }
+
+    /** In a file the keyword alone means an empty topology. Typed alone, it is more likely a mistake. */
+    private void fencing(Cursor cursor) {
+        if (source == Source.TYPED && cursor.atEnd()) {
+            cursor.expected("a fence device, or a node and a colon");
+        }
+        add(new ConfigurationEdit.SetFencing(new FencingParser(cursor, nodes).read()));
     }
 
     private void define(Token keyword, ResourceId id) {
@@ -124,7 +176,7 @@ public final class CrmLanguage {
     private void resource(Token keyword, Optional<? extends Resource> read) {
         read.ifPresent(resource -> {
             define(keyword, resource.id());
-            edits.add(new ConfigurationEdit.PutResource(resource));
+            add(new ConfigurationEdit.PutResource(resource));
         });
     }
 
@@ -132,7 +184,13 @@ public final class CrmLanguage {
         said.resources().forEach(resource -> define(keyword, resource.id()));
         said.constraints().forEach(constraint -> define(keyword, constraint.id()));
         nodes.addAll(said.nodes());
-        edits.addAll(XmlStatement.edits(said.withExtras(Extras.NONE)));
+        var objects = new ArrayList<>(XmlStatement.edits(said.withExtras(Extras.NONE)));
+        if (!objects.isEmpty()) {
+            // The outermost object comes last, and takes the comments.
+            var outermost = objects.removeLast();
+            edits.addAll(objects);
+            add(outermost);
+        }
         said.extras().elements().forEach(additions::keep);
     }
 
@@ -149,56 +207,16 @@ public final class CrmLanguage {
         return id.map(name -> new Resource.Tag(name, objects, Extras.NONE));
     }
 
-    private void node(Cursor cursor) {
-        var id = "";
-        if (!cursor.atEnd() && cursor.peek().text().startsWith("$id=")) {
-            id = cursor.take().text().substring(4);
-        } else if (!cursor.atEnd() && Scores.isScore(cursor.peek())) {
-            id = Scores.word(cursor.take());
-        }
-        if (cursor.atEnd()) {
-            cursor.expected("the name of a node");
-            return;
-        }
-        var token = cursor.take();
-        int colon = token.text().indexOf(':');
-        var name = colon < 0 ? token.text() : token.text().substring(0, colon);
-        var type = colon < 0 ? MEMBER : token.text().substring(colon + 1);
-        if (!type.equals("remote") && !type.equals(MEMBER)) {
-            cursor.problem(token, "'" + type + "' is not a type of node: member or remote is");
-        } else if (!NodeName.isValid(name)) {
-            cursor.problem(token, "'" + name + "' is not a node name");
-        } else {
-            var extras = type.equals(MEMBER) ? Extras.NONE : Extras.NONE.with("type", type);
-            attributes(cursor, new NodeName(name),
-                    id.isEmpty() || id.equals(name) ? extras : extras.with("id", id));
-        }
-    }
-
-    private void attributes(Cursor cursor, NodeName node, Extras known) {
-        var keywords = new TreeSet<>(Set.of("attributes", "utilization"));
-        var values = new java.util.TreeMap<String, String>();
-        var utilization = new ArrayList<NvSet>();
-        var extras = description(cursor, known);
-        while (!cursor.atEnd()) {
-            if (cursor.takeIf("utilization")) {
-                utilization.add(new SetParser(cursor, keywords).read());
-            } else {
-                cursor.takeIf("attributes");
-                var set = new SetParser(cursor, keywords).read();
-                if (!set.rules().isEmpty()) {
-                    problems.add(cursor.keyword().problem("a rule does not apply to attributes of a node"));
-                }
-                values.putAll(set.values());
-            }
-        }
-        var entry = new NodeEntry(node, NvSet.of(values), utilization, extras);
-        nodes.add(entry);
-        if (!extras.isEmpty() || !utilization.isEmpty()) {
-            edits.add(new ConfigurationEdit.PutNode(entry));
-        } else {
-            values.forEach((name, value) -> edits.add(
-                    new ConfigurationEdit.SetNodeAttribute(node, name, value)));
+    /** A name alone changes nothing: nodes join a cluster by themselves; see {@link Parsed#onFile}. */
+    private void node(NodeEntry node) {
+        nodes.add(node);
+        var values = node.attributes().values();
+        boolean isBare = values.isEmpty() && node.utilization().isEmpty() && node.extras().isEmpty();
+        if (node.equals(new NodeEntry(node.name(), NvSet.of(values)))) {
+            values.forEach((name, value) -> edits
+                    .add(new ConfigurationEdit.SetNodeAttribute(node.name(), name, value)));
+        } else if (!isBare || base.get().node(node.name()).isPresent()) {
+            edits.add(new ConfigurationEdit.PutNode(node));
         }
     }
 
@@ -210,13 +228,9 @@ public final class CrmLanguage {
     }
 
     private void options(Cursor cursor, ConfigurationEdit.Section section) {
-        var id = "";
-        if (!cursor.atEnd() && cursor.peek().text().startsWith("$id=")) {
-            id = cursor.take().text().substring(4);
-        } else if (!cursor.atEnd() && Scores.isScore(cursor.peek())) {
-            id = Scores.word(cursor.take());
-        }
-        var set = new SetParser(cursor, Set.of()).read();
+        var id = cursor.takeNewId();
+        var parser = new SetParser(cursor, Set.of());
+        var set = source == Source.TYPED ? parser.readValues() : parser.read();
         if (set.saysNothing()) {
             // crmsh prints a set that has become empty by its id alone.
             if (id.isEmpty()) {
@@ -225,7 +239,7 @@ public final class CrmLanguage {
             return;
         }
         var finalId = id.equals(section.usualId()) ? "" : id;
-        edits.add(new ConfigurationEdit.SetValues(section,
+        add(new ConfigurationEdit.SetValues(section,
                 new NvSet(finalId, set.score(), set.rules(), set.values(), set.pairIds(), set.extras())));
     }
 
@@ -237,7 +251,7 @@ public final class CrmLanguage {
                     .ifPresent(ids::add);
         } while (!cursor.atEnd());
         if (!ids.isEmpty()) {
-            edits.add(new ConfigurationEdit.Delete(ids));
+            add(new ConfigurationEdit.Delete(ids));
         }
     }
 }

@@ -123,4 +123,12 @@ final class Cursor {
         }
         return take().text();
     }
+
+    /** Takes {@code $id=ID} or {@code ID:} if it comes next; otherwise returns an empty text. */
+    String takeNewId() {
+        if (!atEnd() && peek().text().startsWith("$id=")) {
+            return take().text().substring("$id=".length());
+        }
+        return !atEnd() && Scores.isScore(peek()) ? Scores.word(take()) : "";
+    }
 }

@@ -2,9 +2,11 @@ package org.quorate.crmsh.language;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.quorate.model.Extras;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.FencingLevel.Target;
+import org.quorate.model.Layout;
 import org.quorate.model.NodeEntry;
 
 /**
@@ -16,6 +18,7 @@ final class FencingParser {
 
     private static final String PATTERN = "pattern:";
     private static final String ATTRIBUTE = "attr:";
+    private static final String TARGET = "target";
 
     private final Cursor cursor;
     private final List<NodeEntry> nodes;
@@ -28,14 +31,18 @@ final class FencingParser {
 
     List<FencingLevel> read() {
         if (cursor.atEnd()) {
-            cursor.expected("a fence device, or a node and a colon");
+            return List.of();
         }
         var targets = everywhere();
+        var extras = nodes.isEmpty()
+                ? Extras.NONE.withLayout(Layout.NONE.withSpelling(TARGET, ""))
+                : Extras.NONE;
         while (!cursor.atEnd()) {
             var named = target(cursor.peek());
             if (!named.isEmpty()) {
                 cursor.take();
                 targets = named;
+                extras = Extras.NONE;
             }
             var devices = new ArrayList<List<String>>();
             while (!cursor.atEnd() && target(cursor.peek()).isEmpty()) {
@@ -43,7 +50,7 @@ final class FencingParser {
             }
             for (var target : targets) {
                 for (int i = 0; i < devices.size(); i++) {
-                    levels.add(new FencingLevel("", target, i + 1, devices.get(i), Extras.NONE));
+                    levels.add(new FencingLevel("", target, i + 1, devices.get(i), extras));
                 }
             }
         }
@@ -81,5 +88,30 @@ final class FencingParser {
             cursor.problem(token, "'" + token + "': a device is missing beside a comma");
         }
         return devices;
+    }
+
+    /** Whether the level was written without a target when no node was known. */
+    static boolean isForEveryNode(FencingLevel level) {
+        return level.extras().layout().spellings().containsKey(TARGET);
+    }
+
+    /** Replaces the levels without a target with levels for each of the nodes. */
+    static List<FencingLevel> expanded(List<FencingLevel> levels, List<NodeEntry> nodes) {
+        var general = levels.stream().filter(FencingParser::isForEveryNode).toList();
+        if (nodes.isEmpty() || general.isEmpty()) {
+            return levels;
+        }
+        var expanded = new ArrayList<FencingLevel>();
+        for (var node : nodes.stream().map(one -> one.name().value()).sorted().toList()) {
+            for (var level : general) {
+                var layout = expanded.isEmpty()
+                        ? level.extras().layout().withSpellings(Map.of())
+                        : Layout.NONE;
+                expanded.add(new FencingLevel("", new Target.OfNode(node), level.index(), level.devices(),
+                        Extras.NONE.withLayout(layout)));
+            }
+        }
+        levels.stream().filter(level -> !isForEveryNode(level)).forEach(expanded::add);
+        return expanded;
     }
 }

@@ -34,7 +34,10 @@ final class FencingPrinter {
         var nodes = configuration.nodes().stream()
                 .map(node -> (Target) new Target.OfNode(node.name().value()))
                 .collect(Collectors.toSet());
-        return !nodes.isEmpty() && byTarget.keySet().equals(nodes)
+        if (nodes.isEmpty()) {
+            return configuration.fencing().stream().allMatch(FencingParser::isForEveryNode);
+        }
+        return byTarget.keySet().equals(nodes)
                 && Set.copyOf(byTarget.values().stream().map(FencingPrinter::devices).toList()).size() == 1;
     }
 

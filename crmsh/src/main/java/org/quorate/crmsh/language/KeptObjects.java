@@ -3,8 +3,10 @@ package org.quorate.crmsh.language;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 
 /** Alerts and rights: objects to the shell, and children of a section that the configuration keeps whole. */
 final class KeptObjects {
@@ -35,8 +37,18 @@ final class KeptObjects {
         return section.withChildren(children);
     }
 
-    static List<String> lines(Foreign object) {
-        return object.name().equals("alert") ? AlertSyntax.lines(object) : RightsSyntax.lines(object);
+    /** The head line, and the description on a line of its own. */
+    static List<String> head(String head, Foreign object) {
+        return description(object).isEmpty() ? List.of(head) : List.of(head, description(object).strip());
+    }
+
+    /** The object without the ids of its parts, except those that something refers to. */
+    static Foreign withoutIds(Foreign object, Predicate<String> isReferred) {
+        return object.withLayout(Layout.NONE).withChildren(object.children().stream()
+                .map(part -> part.name().startsWith("role") || isReferred.test(id(part))
+                        ? part
+                        : part.with("id", ""))
+                .map(part -> withoutIds(part, isReferred)).toList());
     }
 
     /** With {@code description="..."}, where that is next. */

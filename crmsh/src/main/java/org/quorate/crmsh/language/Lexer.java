@@ -1,7 +1,10 @@
 package org.quorate.crmsh.language;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.model.Problem;
 
@@ -17,7 +20,7 @@ import org.quorate.model.Problem;
 public final class Lexer {
 
     /** {@code crm(live/n1)configure#}. */
-    private static final Pattern PROMPT = Pattern.compile("crm\\([\\w./-]*\\)\\w*#");
+    private static final Pattern PROMPT = Pattern.compile("crm\\([\\w./@-]*\\)\\w*#");
 
     private static final Pattern ATTRIBUTE = Pattern
             .compile("#[\\w-]+[\\s\\\\]+(?:\\w+:)?(?:eq|ne|lt|gt|lte|gte)\\s", Pattern.CASE_INSENSITIVE);
@@ -26,6 +29,7 @@ public final class Lexer {
     private final List<List<Token>> lines = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     private List<Token> words = new ArrayList<>();
+    private final TreeMap<Integer, String> comments = new TreeMap<>();
     private int at;
     private int line = 1;
     private int lineStart;
@@ -39,19 +43,22 @@ public final class Lexer {
      *
      * @param lines the logical lines, none of them empty
      * @param problems quotes that are never closed
+     * @param comments the comment lines, by line number
      */
-    public record Lexed(List<List<Token>> lines, List<Problem> problems) {
+    public record Lexed(List<List<Token>> lines, List<Problem> problems,
+            SortedMap<Integer, String> comments) {
 
         public Lexed {
             lines = List.copyOf(lines);
             problems = List.copyOf(problems);
+            comments = Collections.unmodifiableSortedMap(new TreeMap<>(comments));
         }
     }
 
     public static Lexed lex(String text) {
         var lexer = new Lexer(text);
         lexer.run();
-        return new Lexed(lexer.lines, lexer.problems);
+        return new Lexed(lexer.lines, lexer.problems, lexer.comments);
     }
 
     /** Words that a shell has split already (the arguments of a command), as if typed with single blanks. */
@@ -66,6 +73,7 @@ public final class Lexer {
     }
 
     private void run() {
+        var prompt = PROMPT.matcher(text);
         while (at < text.length()) {
             char c = text.charAt(at);
             if (c == '\n') {
@@ -75,6 +83,8 @@ public final class Lexer {
                 continueLine();
             } else if (Typography.isBlank(c) || Typography.isInvisible(c)) {
                 at++;
+            } else if (words.isEmpty() && prompt.region(at, text.length()).lookingAt()) {
+                at = prompt.end();
             } else if (c == '#' && (words.isEmpty() || beginsComment())) {
                 skipComment();
             } else if (c == '<' && words.size() == 1 && words.getFirst().is("xml")) {
@@ -120,9 +130,7 @@ public final class Lexer {
     }
 
     private void endLogicalLine() {
-        if (!words.isEmpty() && PROMPT.matcher(words.getFirst().text()).matches()) {
-            words.removeFirst();
-        }
+
         if (!words.isEmpty()) {
             lines.add(List.copyOf(words));
             words = new ArrayList<>();
@@ -133,6 +141,11 @@ public final class Lexer {
      * A line of a statement that was made a comment leaves the statement whole: its backslash still counts.
      */
     private void skipComment() {
+        if (at > 0 || !text.startsWith("#!")) {
+            int end = text.indexOf('\n', at);
+            var comment = text.substring(at, end < 0 ? text.length() : end);
+            comments.put(line, words.isEmpty() ? comment : comment.replaceFirst("\\\\\\s*$", ""));
+        }
         while (at < text.length() && text.charAt(at) != '\n') {
             if (!words.isEmpty() && isContinuation()) {
                 continueLine();

@@ -2,6 +2,7 @@ package org.quorate.crmsh.language;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
@@ -10,6 +11,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
+import org.quorate.model.OptionSets;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 
@@ -30,7 +32,27 @@ public record Parsed(List<NodeEntry> nodes, List<ConfigurationEdit> edits, List<
 
     /** What a configuration says, as a text without problems would. */
     public static Parsed of(Configuration configuration) {
-        return new Parsed(configuration.nodes(), XmlStatement.edits(configuration), List.of());
+        return new Parsed(configuration.nodes(),
+                Targets.ofOptions(XmlStatement.edits(configuration), () -> configuration), List.of());
+    }
+
+    /**
+     * What the text means for a CIB file, which lists all of its nodes: {@code node NAME} creates the node,
+     * and fencing levels without a target are written out for each node.
+     */
+    public Parsed onFile(Configuration file) {
+        var all = new ArrayList<ConfigurationEdit>();
+        nodes.stream().filter(node -> file.node(node.name()).isEmpty()).map(ConfigurationEdit.PutNode::new)
+                .forEach(all::add);
+        var created = Set.copyOf(all);
+        for (var edit : edits) {
+            if (edit instanceof ConfigurationEdit.SetFencing(var levels)) {
+                all.add(new ConfigurationEdit.SetFencing(FencingParser.expanded(levels, file.nodes())));
+            } else if (!created.contains(edit)) {
+                all.add(edit);
+            }
+        }
+        return new Parsed(nodes, all, problems);
     }
 
     /** The configuration that consists of the definitions of this text and nothing else. */
@@ -50,7 +72,7 @@ public record Parsed(List<NodeEntry> nodes, List<ConfigurationEdit> edits, List<
                     case PROPERTIES -> properties;
                     case RSC_DEFAULTS -> rscDefaults;
                     case OP_DEFAULTS -> opDefaults;
-                }, values);
+                }, OptionSets.unmarked(values));
                 // No definitions; node attributes are in the nodes.
                 case ConfigurationEdit.SetNodeAttribute _ -> {
                 }
@@ -85,7 +107,7 @@ public record Parsed(List<NodeEntry> nodes, List<ConfigurationEdit> edits, List<
                     && values.pairIds().isEmpty()) {
                 var both = new TreeMap<>(set.values());
                 both.putAll(values.values());
-                sets.set(i, set.withValues(both));
+                sets.set(i, set.withValues(both).withLayout(set.layoutAfter(values)));
                 return;
             }
         }

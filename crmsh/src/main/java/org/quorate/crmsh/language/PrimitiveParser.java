@@ -1,21 +1,25 @@
 package org.quorate.crmsh.language;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.quorate.crmsh.language.CrmLanguage.Source;
 import org.quorate.model.AgentName;
 import org.quorate.model.Durations;
 import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
+import org.quorate.model.Part;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
@@ -46,7 +50,9 @@ final class PrimitiveParser {
     private final List<NvSet> meta = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
     private final List<NvSet> utilization = new ArrayList<>();
+    private final List<String> parts = new ArrayList<>();
     private Extras extras = Extras.NONE;
+    private Predicate<String> mayStandAlone = _ -> true;
 
     PrimitiveParser(Cursor cursor, Source source, AgentKnowledge agents) {
         this.cursor = cursor;
@@ -71,6 +77,10 @@ final class PrimitiveParser {
         var agent = new AgentResolver(agents).resolve(token.text());
         if (agent instanceof AgentResolver.Resolution.Unknown(var why)) {
             cursor.problem(token, why);
+        } else if (agent instanceof AgentResolver.Resolution.Agent(var known)) {
+            mayStandAlone = word -> agents.metadata(known).stream()
+                    .allMatch(metadata -> metadata.parameters().stream()
+                            .anyMatch(one -> one.name().equals(word)));
         }
         body();
         if (!(agent instanceof AgentResolver.Resolution.Agent(var name))) {
@@ -118,24 +128,32 @@ final class PrimitiveParser {
     private void body() {
         extras = CrmLanguage.description(cursor, extras);
         if (!cursor.atEnd() && !cursor.peekIsOneOf(KEYWORDS)) {
-            params.add(new SetParser(cursor, KEYWORDS).read());
+            parts.add(Part.PARAMS);
+            params.add(new SetParser(cursor, KEYWORDS).readValues());
         }
         while (!cursor.atEnd()) {
             var keyword = cursor.take();
             switch (keyword.text().toLowerCase(Locale.ROOT)) {
-                case "params" -> params.add(new SetParser(cursor, KEYWORDS).read());
-                case "meta" -> meta.add(new SetParser(cursor, KEYWORDS).read());
-                case "utilization" -> utilization.add(new SetParser(cursor, KEYWORDS).read());
+                case "params" -> params.add(set(Part.PARAMS));
+                case "meta" -> meta.add(set(Part.META));
+                case "utilization" -> utilization.add(set(Part.UTILIZATION));
                 case "op" -> operation();
                 case "operations" -> operationsId();
                 default -> cursor.problem(keyword, "unexpected '" + keyword + "'"
                         + Suggestion.hint(keyword.text(), KEYWORDS));
             }
         }
+        extras = extras.withOrder(Layout.PARTS, parts);
+    }
+
+    private NvSet set(String kind) {
+        parts.add(kind);
+        return new SetParser(cursor, KEYWORDS).read(mayStandAlone);
     }
 
     /** The set of operations has an id, for others to refer to, or is another's. */
     private void operationsId() {
+        parts.add(Part.OPERATIONS);
         if (cursor.atEnd() || !cursor.peek().text().startsWith("$id")) {
             cursor.expected("$id=ID");
             return;
@@ -146,38 +164,55 @@ final class PrimitiveParser {
     }
 
     private void operation() {
+        parts.add(Part.OPERATIONS);
         if (cursor.atEnd()) {
             cursor.expected("an action (start, stop, monitor, ...)");
             return;
         }
         var action = cursor.take();
-        if (!ACTIONS.contains(action.text())) {
+        // An agent may have actions of its own, so only what looks like a mistake is refused.
+        if (!ACTIONS.contains(action.text()) && !action.is("status")
+                && !SetParser.isName(action.text(), ACTIONS)) {
             cursor.problem(action, "'" + action + "' is not an action"
                     + Suggestion.hint(action.text(), ACTIONS));
         }
-        var attributes = new TreeMap<String, String>();
-        var values = new TreeMap<String, String>();
-        while (!cursor.atEnd() && !cursor.peekIsOneOf(OP_ENDS)) {
+        var attributes = new LinkedHashMap<String, String>();
+        var values = new LinkedHashMap<String, String>();
+        while (!cursor.atEnd() && !cursor.peekIsOneOf(OP_ENDS) && !startsSet()) {
             opAttribute(cursor.take(), attributes, values);
-        }
-        var sets = new ArrayList<NvSet>();
-        if (!values.isEmpty()) {
-            sets.add(NvSet.of(values));
-        }
-        var opMeta = new ArrayList<NvSet>();
-        while (cursor.peekIs("op_params") || cursor.peekIs("op_meta")) {
-            var target = cursor.take().is("op_meta") ? opMeta : sets;
-            target.add(new SetParser(cursor, OP_ENDS).read());
         }
         if (!action.text().equals("monitor")) {
             attributes.putIfAbsent("interval", "0s");
         }
-        var first = sets.isEmpty() ? NvSet.of(values) : sets.getFirst();
-        operations.add(new Operation(action.text(), attributes, first,
-                sets.isEmpty() ? List.of() : sets.subList(1, sets.size()), opMeta, Extras.NONE));
+        operations.add(withSets(action.text(), attributes, values));
     }
 
-    private void opAttribute(Token token, Map<String, String> attributes, SortedMap<String, String> values) {
+    /** Whether a set of parameters starts here without the keyword {@code op_params}. */
+    private boolean startsSet() {
+        return !cursor.atEnd() && (cursor.peekIs("rule") || Scores.isScore(cursor.peek())
+                || cursor.peek().text().startsWith("$") || cursor.peek().text().startsWith("@"));
+    }
+
+    private Operation withSets(String action, Map<String, String> attributes, Map<String, String> values) {
+        var sets = new ArrayList<NvSet>();
+        var opMeta = new ArrayList<NvSet>();
+        var order = new ArrayList<String>();
+        if (!values.isEmpty()) {
+            sets.add(NvSet.of(values).withLayout(Layout.NONE.withOrder(Layout.VALUES, values.keySet())));
+            order.add(Part.PARAMS);
+        }
+        while (cursor.peekIs("op_meta") || cursor.peekIs("op_params") || startsSet()) {
+            boolean isMeta = !startsSet() && cursor.take().is("op_meta");
+            (isMeta ? opMeta : sets).add(new SetParser(cursor, OP_ENDS).read());
+            order.add(isMeta ? Part.META : Part.PARAMS);
+        }
+        var first = sets.isEmpty() ? NvSet.of(Map.of()) : sets.removeFirst();
+        return new Operation(action, new TreeMap<>(attributes), first, sets, opMeta,
+                Extras.NONE.withOrder(Layout.VALUES, attributes.keySet()).withOrder(Layout.PARTS, order));
+    }
+
+    private void opAttribute(Token token, Map<String, String> attributes,
+            SequencedMap<String, String> values) {
         int equals = token.text().indexOf('=');
         if (equals <= 0) {
             cursor.problem(token, "op: expected NAME=VALUE, got '" + token + "'"
@@ -196,7 +231,8 @@ final class PrimitiveParser {
             return;
         }
         if (!values.isEmpty()) {
-            cursor.problem(token, "'" + name + "' must stand before '" + values.firstKey() + "'");
+            cursor.problem(token,
+                    "'" + name + "' must stand before '" + values.sequencedKeySet().getFirst() + "'");
         }
         checkAttribute(token, name, value);
         if (attributes.put(name, value) != null) {

@@ -1,120 +1,106 @@
 package org.quorate.crmsh.language;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.quorate.model.Container;
-import org.quorate.model.Extras;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
+import org.quorate.model.Part;
 import org.quorate.model.Resource;
 
 /** Prints resources, line by line. */
-final class ResourcePrinter {
+record ResourcePrinter(AgentResolver resolver, Predicate<String> showsId) {
 
-    private static final NvSet NO_PARAMS = NvSet.of(Map.of());
-
-    private final AgentResolver resolver;
-    private final List<String> lines = new ArrayList<>();
-
-    private ResourcePrinter(AgentResolver resolver) {
-        this.resolver = resolver;
-    }
-
-    /** The head line, then one for every part. */
-    static List<String> lines(Resource resource, AgentResolver resolver) {
-        var printer = new ResourcePrinter(resolver);
-        printer.print(resource);
-        return printer.lines;
-    }
-
-    private void print(Resource resource) {
-        switch (resource) {
-            case Resource.Primitive primitive -> primitive("primitive", primitive);
-            case Resource.Template(var definition) -> primitive("rsc_template", definition);
-            case Resource.Derived derived -> {
-                head("primitive " + derived.id() + " @" + derived.template(), derived.extras());
-                body(derived.params(), derived.meta(), derived.utilization());
-                operations(derived.operations(), derived.extras());
-            }
-            case Resource.Group group -> {
-                head("group " + group.id() + members(group), group.extras());
-                body(group.params(), group.meta(), List.of());
-            }
-            case Resource.Clone clone -> {
-                var word = clone.form() == Resource.Clone.Form.MS ? "ms " : "clone ";
-                head(word + clone.id() + members(clone), clone.extras());
-                body(clone.params(), clone.meta(), List.of());
-            }
-            case Resource.Bundle bundle -> bundle(bundle);
-            case Resource.Tag tag -> lines.add("tag " + tag.id() + words(tag.objects()));
-        }
-    }
-
-    private void head(String head, Extras extras) {
-        lines.add(head);
-        var description = SetPrinter.description(extras);
-        if (!description.isEmpty()) {
-            lines.add(description);
-        }
-    }
-
-    private static String members(Resource container) {
-        return words(container.members());
+    /** The head line, then one line for every part. */
+    List<String> lines(Resource resource) {
+        return switch (resource) {
+            case Resource.Primitive one -> primitive("primitive", one);
+            case Resource.Template(var one) -> primitive("rsc_template", one);
+            case Resource.Derived one -> body(one, one.params(), one.utilization(), one.operations())
+                    .below("primitive " + one.id() + " @" + one.template());
+            case Resource.Group one ->
+                sets(one, one.params()).below("group " + one.id() + words(one.members()));
+            case Resource.Clone one -> sets(one, one.params())
+                    .below((one.form() == Resource.Clone.Form.MS ? "ms " : "clone ") + one.id()
+                            + words(one.members()));
+            case Resource.Bundle one -> bundle(one);
+            case Resource.Tag one -> List.of("tag " + one.id() + words(one.objects()));
+        };
     }
 
     private static String words(List<?> words) {
-        var text = new StringBuilder();
-        words.forEach(word -> text.append(' ').append(word));
-        return text.toString();
+        return words.stream().map(Object::toString).collect(Collectors.joining(" ", " ", ""));
     }
 
-    private void primitive(String keyword, Resource.Primitive primitive) {
-        head(keyword + " " + primitive.id() + " " + resolver.shortest(primitive.agent()), primitive.extras());
-        body(primitive.params(), primitive.meta(), primitive.utilization());
-        operations(primitive.operations(), primitive.extras());
+    private List<String> primitive(String keyword, Resource.Primitive one) {
+        return body(one, one.params(), one.utilization(), one.operations())
+                .below(keyword + " " + one.id() + " " + resolver.shortest(one.agent()));
     }
 
-    private void body(List<NvSet> params, List<NvSet> meta, List<NvSet> utilization) {
-        params.forEach(set -> lines.add("params" + SetPrinter.print(set)));
-        meta.forEach(set -> lines.add("meta" + SetPrinter.print(set)));
-        utilization.forEach(set -> lines.add("utilization" + SetPrinter.print(set)));
+    private Body sets(Resource resource, List<NvSet> params) {
+        return new Body(resource.extras(), showsId).sets(Part.PARAMS, "params", params)
+                .sets(Part.META, "meta", resource.meta());
     }
 
-    private void operations(List<Operation> operations, Extras extras) {
-        extras.element("operations").ifPresent(around -> around.attributes()
-                .forEach((name, value) -> lines.add("operations $" + name + "=" + Words.value(value))));
-        operations.forEach(this::operation);
+    private Body body(Resource resource, List<NvSet> params, List<NvSet> utilization,
+            List<Operation> operations) {
+        var lines = new ArrayList<String>();
+        resource.extras().element(Part.OPERATIONS).ifPresent(around -> {
+            around.attribute("id").ifPresent(id -> lines.add("operations $id=" + Words.value(id)));
+            // crmsh prints two blanks here.
+            around.attribute("id-ref").ifPresent(id -> lines.add("operations  $id-ref=" + Words.value(id)));
+        });
+        operations.forEach(operation -> lines.addAll(operation(operation)));
+        return sets(resource, params).sets(Part.UTILIZATION, "utilization", utilization)
+                .part(Part.OPERATIONS, lines);
     }
 
-    private void operation(Operation operation) {
-        lines.add("op " + operation.name() + SetPrinter.pairs(operation.attributes()));
-        if (!operation.params().equals(NO_PARAMS)) {
-            lines.add("op_params" + SetPrinter.print(operation.params()));
-        }
-        operation.further().forEach(set -> lines.add("op_params" + SetPrinter.print(set)));
-        operation.meta().forEach(set -> lines.add("op_meta" + SetPrinter.print(set)));
+    private List<String> operation(Operation operation) {
+        var first = operation.params();
+        return new Body(operation.extras(), showsId)
+                .sets(Part.PARAMS, "op_params",
+                        first.equals(NvSet.of(Map.of())) ? List.of() : List.of(first))
+                .sets(Part.PARAMS, "op_params", operation.further())
+                .sets(Part.META, "op_meta", operation.meta())
+                .below("op " + operation.name() + pairs(operation.writtenAttributes()));
     }
 
-    private void bundle(Resource.Bundle bundle) {
-        head("bundle " + bundle.id(), bundle.extras());
-        Container container = bundle.container();
-        lines.add(container.engine() + SetPrinter.pairs(container.options()));
+    private List<String> bundle(Resource.Bundle bundle) {
+        var container = bundle.container();
+        var layout = bundle.extras().layout();
+        var engine = new ArrayList<String>();
+        layout.arranged(container.engine(), container.options()).forEach((name, value) -> engine
+                .add((engine.isEmpty() ? container.engine() + " " : "\t") + name + "=" + Words.value(value)));
+        var body = new Body(bundle.extras(), showsId).part(container.engine(), engine);
         if (!container.network().isEmpty() || !container.ports().isEmpty()) {
-            lines.add("network" + SetPrinter.pairs(container.network())
-                    + mappings("port-mapping", container.ports()));
+            body.part("network", mappings("network" + pairs(layout.arranged("network", container.network())),
+                    "port-mapping", container.ports(), layout));
         }
         if (!container.storage().isEmpty()) {
-            lines.add("storage" + mappings("storage-mapping", container.storage()));
+            body.part("storage", mappings("storage", "storage-mapping", container.storage(), layout));
         }
-        body(List.of(), bundle.meta(), List.of());
-        bundle.members().forEach(member -> lines.add("primitive " + member));
+        return body.sets(Part.META, "meta", bundle.meta())
+                .part("primitive", bundle.members().stream().map(member -> "primitive " + member).toList())
+                .below("bundle " + bundle.id());
     }
 
-    private static String mappings(String word, List<SortedMap<String, String>> mappings) {
-        var text = new StringBuilder();
-        mappings.forEach(mapping -> text.append(" \\\n\t\t").append(word).append(SetPrinter.pairs(mapping)));
-        return text.toString();
+    private List<String> mappings(String head, String keyword, List<SortedMap<String, String>> mappings,
+            Layout layout) {
+        var lines = new ArrayList<>(List.of(head));
+        for (int i = 0; i < mappings.size(); i++) {
+            lines.add("\t" + keyword + pairs(layout.arranged(keyword + i, mappings.get(i))));
+        }
+        return lines;
+    }
+
+    private String pairs(Map<String, String> attributes) {
+        var shown = new LinkedHashMap<>(attributes);
+        shown.entrySet().removeIf(pair -> pair.getKey().equals("id") && !showsId.test(pair.getValue()));
+        return SetPrinter.pairs(shown);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,7 +76,7 @@ final class RightsSyntax {
     /** One for each subject; an attribute belongs to the type beside it. */
     private void permissions() {
         var right = Foreign.of("acl_permission", "kind", cursor.take().text().toLowerCase(Locale.ROOT));
-        var own = !cursor.atEnd() && Scores.isScore(cursor.peek()) ? Scores.word(cursor.take()) : "";
+        var own = cursor.takeNewId();
         var permission = KeptObjects.described(cursor, own.isEmpty() ? right : right.with("id", own));
         if (cursor.atEnd() || cursor.peekIsOneOf(RIGHTS)) {
             cursor.expected("what it is for, such as ref:ID");
@@ -100,7 +101,7 @@ final class RightsSyntax {
 
     private Map.Entry<String, String> subject(Token word) {
         var parts = word.text().split(":", 2);
-        var attribute = SUBJECTS.get(parts[0]);
+        var attribute = SUBJECTS.get(parts[0].toLowerCase(Locale.ROOT));
         if (attribute != null && parts.length == 2) {
             return Map.entry(attribute, parts[1]);
         }
@@ -122,17 +123,20 @@ final class RightsSyntax {
     }
 
     /** The head line, then one for each role or permission. */
-    static List<String> lines(Foreign object) {
+    static List<String> lines(Foreign object, Predicate<String> showsId) {
         var id = KeptObjects.id(object);
-        var lines = new ArrayList<>(List.of(object.name().replaceFirst("acl_(role|user)", "$1") + " " + id
-                + KeptObjects.description(object)));
+        var lines = new ArrayList<>(
+                KeptObjects.head(object.name().replaceFirst("acl_(role|user)", "$1") + " " + id, object));
+        int head = lines.size();
         for (var child : object.children()) {
             var own = KeptObjects.id(child);
             lines.add(switch (child.name()) {
                 case "role" -> own;
                 case "role_ref" -> "role:" + own;
                 default -> child.attribute("kind").orElse("")
-                        + (own.equals(id + "-" + (lines.size() - 1)) ? "" : " " + own + ":")
+                        + (own.equals(id + "-" + (lines.size() - head)) || !showsId.test(own)
+                                ? ""
+                                : " " + own + ":")
                         + KeptObjects.description(child) + subjects(child);
             });
         }

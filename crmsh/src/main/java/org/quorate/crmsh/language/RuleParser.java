@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.quorate.model.Expression;
-import org.quorate.model.Expression.Comparison;
+import org.quorate.cib.ConfigurationReader;
+import org.quorate.cib.Element;
+import org.quorate.model.EnumWords;
 import org.quorate.model.Expression.Junction;
 import org.quorate.model.Expression.ValueType;
-import org.quorate.model.Extras;
 import org.quorate.model.Role;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
@@ -40,8 +40,7 @@ final class RuleParser {
     }
 
     private Optional<Rule> rule() {
-        var id = "";
-        var extras = Extras.NONE;
+        var head = Element.of("rule");
         while (!cursor.atEnd() && (cursor.peek().text().startsWith("$") || isRole(cursor.peek()))) {
             var token = cursor.take();
             var value = token.text().substring(token.text().indexOf('=') + 1);
@@ -49,29 +48,26 @@ final class RuleParser {
                 return Optional.of(Rule.reference(value));
             }
             if (token.text().startsWith("$id=")) {
-                id = value;
+                head = head.with("id", value);
             } else if (isRole(token)) {
-                extras = extras.with("role", value);
+                head = head.with("role", value);
                 checkRole(token, value);
             } else {
                 cursor.problem(token,
                         "'" + token + "' does not belong in a rule; $id=, $id-ref= and $role= do");
             }
         }
-        var score = Score.INFINITY;
-        var attribute = "";
-        if (!cursor.atEnd() && Scores.isScore(cursor.peek())) {
-            var token = cursor.take();
-            var parsed = Scores.parse(token);
-            score = parsed.orElse(Score.ZERO);
-            attribute = parsed.isPresent() ? "" : Scores.word(token);
+        return expression(scored(head)).map(ConfigurationReader::rule);
+    }
+
+    private Element scored(Element rule) {
+        if (cursor.atEnd() || !Scores.isScore(cursor.peek())) {
+            return rule.with("score", Score.INFINITY.toString());
         }
-        var expression = expression();
-        var finalId = id;
-        var finalScore = score;
-        var finalAttribute = attribute;
-        var finalExtras = extras;
-        return expression.map(e -> new Rule(finalId, finalScore, finalAttribute, e, finalExtras));
+        var token = cursor.take();
+        return Scores.parse(token).isPresent()
+                ? rule.with("score", Scores.written(token))
+                : rule.with("score-attribute", Scores.word(token));
     }
 
     private void checkRole(Token token, String word) {
@@ -86,8 +82,8 @@ final class RuleParser {
         return text.startsWith("role=") || text.startsWith("$role=");
     }
 
-    private Optional<Expression> expression() {
-        var parts = new ArrayList<Expression>();
+    private Optional<Element> expression(Element rule) {
+        var parts = new ArrayList<Element>();
         var junction = Optional.<Junction>empty();
         boolean more = true;
         boolean good = true;
@@ -110,18 +106,17 @@ final class RuleParser {
         if (!good || parts.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(parts.size() == 1
-                ? parts.getFirst()
-                : new Expression.Combined(junction.orElse(Junction.AND), parts));
+        return Optional.of(
+                rule.with("boolean-op", EnumWords.word(junction.orElse(Junction.AND))).withChildren(parts));
     }
 
-    private Optional<Expression> simple() {
+    private Optional<Element> simple() {
         if (cursor.atEnd()) {
             cursor.expected("an expression");
             return Optional.empty();
         }
         if (cursor.takeIf("(")) {
-            var inner = expression();
+            var inner = expression(Element.of("rule"));
             if (!cursor.takeIf(")")) {
                 cursor.expected("')'");
             }
@@ -137,16 +132,15 @@ final class RuleParser {
                 return Optional.empty();
             }
             var attribute = cursor.take().text();
-            return Optional.of(token.is("defined")
-                    ? new Expression.Defined(attribute)
-                    : new Expression.NotDefined(attribute));
+            return Optional.of(Element.of("expression", "attribute", attribute, "operation",
+                    token.text().toLowerCase(Locale.ROOT)));
         }
         return compare(token);
     }
 
     /** Also an attribute may be called {@code date}: then an operator with a value of its own follows. */
     private boolean isTestOfContext(Token token) {
-        if (!ContextTestParser.WORDS.contains(token.text())) {
+        if (!ContextTestParser.WORDS.contains(token.text().toLowerCase(Locale.ROOT))) {
             return false;
         }
         var rest = cursor.rest();
@@ -154,7 +148,7 @@ final class RuleParser {
         return !isCompared || (token.is("date") && (rest.getFirst().is("lt") || rest.getFirst().is("gt")));
     }
 
-    private Optional<Expression> compare(Token attribute) {
+    private Optional<Element> compare(Token attribute) {
         if (cursor.atEnd()) {
             cursor.expected("lt, gt, lte, gte, eq or ne");
             return Optional.empty();
@@ -175,8 +169,20 @@ final class RuleParser {
             cursor.expected("a value");
             return Optional.empty();
         }
-        return Optional.of(new Expression.Compare(attribute.text(),
-                Comparison.valueOf(word.toUpperCase(Locale.ROOT)), type, cursor.take().text()));
+        var test = Element.of("expression", "attribute", attribute.text(), "operation", word);
+        return Optional
+                .of(withValue(type == ValueType.DEFAULT ? test : test.with("type", EnumWords.word(type)),
+                        cursor.take().text()));
+    }
+
+    /** <code>param{NAME}</code> and <code>meta{NAME}</code> take the value from the resource. */
+    private static Element withValue(Element test, String text) {
+        if (!text.matches("(literal|param|meta)\\{.+}")) {
+            return test.with("value", text);
+        }
+        int brace = text.indexOf('{');
+        return test.with("value-source", text.substring(0, brace)).with("value",
+                text.substring(brace + 1, text.length() - 1));
     }
 
     private ValueType valueType(Token token, String word) {

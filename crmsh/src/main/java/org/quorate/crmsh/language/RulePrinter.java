@@ -1,77 +1,79 @@
 package org.quorate.crmsh.language;
 
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.quorate.model.Expression;
-import org.quorate.model.Expression.ValueType;
-import org.quorate.model.Instants;
+import org.quorate.cib.ConfigurationCib;
+import org.quorate.cib.Element;
 import org.quorate.model.Rule;
 
-/** Prints rules. */
+/** Prints rules. It works on their XML, which has scores and dates as they were written. */
 final class RulePrinter {
 
     private RulePrinter() {}
 
-    static String print(Rule rule) {
+    static String print(Rule rule, Predicate<String> showsId) {
         if (rule.reference().isPresent()) {
             return "rule $id-ref=" + Words.value(rule.reference().get());
         }
         var text = new StringBuilder("rule ");
-        if (!rule.id().isEmpty()) {
+        if (!rule.id().isEmpty() && showsId.test(rule.id())) {
             text.append("$id=").append(Words.value(rule.id())).append(' ');
         }
         rule.extras().attribute("role").ifPresent(role -> text.append("$role=").append(role).append(' '));
+        var element = ConfigurationCib.element(rule);
+        var score = element.attribute("score", "0");
         if (!rule.scoreAttribute().isEmpty()) {
             text.append(rule.scoreAttribute()).append(": ");
-        } else if (!rule.score().isInfinite()) {
-            text.append(Scores.print(rule.score())).append(": ");
+        } else if (!score.equals("INFINITY")) {
+            text.append(Scores.print(score)).append(' ');
         }
-        return text.append(expression(rule.expression())).toString();
+        return text.append(tests(element)).toString();
     }
 
-    private static String expression(Expression expression) {
-        return switch (expression) {
-            case Expression.Defined(var attribute) -> "defined " + Words.raw(attribute);
-            case Expression.NotDefined(var attribute) -> "not_defined " + Words.raw(attribute);
-            case Expression.Compare(var attribute, var comparison, var type, var value) ->
-                Words.raw(attribute) + " " + (type == ValueType.DEFAULT ? "" : lower(type) + ":")
-                        + lower(comparison) + " " + Words.raw(value);
-            case Expression.After(var start) -> "date gt " + Instants.text(start);
-            case Expression.Before(var end) -> "date lt " + Instants.text(end);
-            case Expression.During(var start, var end, var duration) -> "date in"
-                    + start.map(date -> " start=" + Instants.text(date)).orElse("")
-                    + end.map(date -> " end=" + Instants.text(date)).orElse("")
-                    + pairs(duration);
-            case Expression.Calendar(var fields) -> "date spec" + pairs(fields);
-            case Expression.OfAgent(var agentClass, var provider, var type) -> "agent"
-                    + pair("class", agentClass) + pair("provider", provider) + pair("type", type);
-            // No words say it; the printer then writes the object as XML.
-            case Expression.Unread(var element) -> "<" + element.name() + ">";
-            case Expression.OfOperation(var operation, var interval) -> "operation " + Words.raw(operation)
-                    + pair("interval", interval);
-            case Expression.Combined(var junction, var parts) ->
-                join(parts, " " + lower(junction) + " ");
+    private static String tests(Element rule) {
+        return rule.children().stream().map(RulePrinter::test)
+                .collect(Collectors.joining(" " + rule.attribute("boolean-op", "and") + " "));
+    }
+
+    private static String test(Element test) {
+        return switch (test.name()) {
+            case "rule" -> "( " + tests(test) + " )";
+            case "expression" -> comparison(test);
+            case "date_expression" -> "date " + date(test);
+            case "rsc_expression" -> "agent" + pairs(test);
+            case "op_expression" -> "operation " + word(test, "name") + pairs(test.without("name"));
+            // This does not parse, so the object is printed as XML.
+            default -> "<" + test.name() + ">";
         };
     }
 
-    private static String join(List<Expression> parts, String between) {
-        return parts.stream().map(part -> part instanceof Expression.Combined
-                ? "( " + expression(part) + " )"
-                : expression(part)).collect(Collectors.joining(between));
+    private static String comparison(Element test) {
+        var operation = test.attribute("operation", "");
+        if (operation.endsWith("defined")) {
+            return operation + " " + word(test, "attribute");
+        }
+        var value = test.attribute("value", "");
+        return word(test, "attribute") + " " + test.attribute("type").map(type -> type + ":").orElse("")
+                + operation + " "
+                + Words.raw(
+                        test.attribute("value-source").map(from -> from + "{" + value + "}").orElse(value));
     }
 
-    private static String pairs(Map<? extends Enum<?>, ?> values) {
-        return values.entrySet().stream().map(value -> " " + lower(value.getKey()) + "=" + value.getValue())
-                .collect(Collectors.joining());
+    private static String date(Element test) {
+        var fields = test.children().stream().map(RulePrinter::pairs).collect(Collectors.joining());
+        return switch (test.attribute("operation", "")) {
+            case "lt" -> "lt " + word(test, "end");
+            case "gt" -> "gt " + word(test, "start");
+            case "date_spec" -> "spec" + fields;
+            default -> "in" + pairs(test.without("operation")) + fields;
+        };
     }
 
-    private static String pair(String name, String value) {
-        return value.isEmpty() ? "" : " " + name + "=" + Words.value(value);
+    private static String word(Element test, String attribute) {
+        return Words.raw(test.attribute(attribute, ""));
     }
 
-    private static String lower(Enum<?> word) {
-        return word.name().toLowerCase(Locale.ROOT);
+    private static String pairs(Element element) {
+        return SetPrinter.pairs(element.without("id").attributes());
     }
 }

@@ -27,11 +27,16 @@ final class Scores {
         };
     }
 
-    /** As crmsh prints it: {@code inf}, {@code -inf}, {@code 100}. */
-    static String print(Score score) {
-        if (score.isInfinite()) {
-            return "inf";
-        }
-        return score.isMinusInfinite() ? "-inf" : Integer.toString(score.value());
+    /** A valid score as the CIB has it. A plus sign stays. */
+    static String written(Token token) {
+        var word = Typography.withMinus(word(token));
+        return word.matches("[+-]?\\d+")
+                ? word
+                : (word.startsWith("+") ? "+" : "") + parse(token).orElseThrow();
+    }
+
+    /** A score of the CIB as crmsh prints it: {@code inf:}, {@code -inf:}, {@code 100:}. */
+    static String print(String written) {
+        return written.replace("INFINITY", "inf") + ":";
     }
 }

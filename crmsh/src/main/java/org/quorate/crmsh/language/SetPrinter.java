@@ -1,10 +1,13 @@
 package org.quorate.crmsh.language;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import org.quorate.model.Extras;
+import java.util.function.Predicate;
+import org.quorate.cib.Spellings;
 import org.quorate.model.Foreign;
+import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
-import org.quorate.model.Score;
 
 /** Prints sets of names and values; {@link SetParser} is the way back. */
 final class SetPrinter {
@@ -12,32 +15,41 @@ final class SetPrinter {
     private SetPrinter() {}
 
     /** With a blank before each part. */
-    static String print(NvSet set) {
+    static String print(NvSet set, Predicate<String> showsId) {
         if (set.reference().isPresent()) {
             return " $id-ref=" + Words.value(set.reference().get());
         }
         var text = new StringBuilder();
-        if (!set.id().isEmpty()) {
+        if (!set.id().isEmpty() && showsId.test(set.id())) {
             text.append(" $id=").append(Words.value(set.id()));
         }
-        if (!set.score().equals(Score.ZERO)) {
-            text.append(' ').append(Scores.print(set.score())).append(':');
-        }
-        set.rules().forEach(rule -> text.append(' ').append(RulePrinter.print(rule)));
-        set.values().forEach((name, value) -> text.append(' ').append(pair(set, name, value)));
-        set.extras().elements().forEach(kept -> text.append(' ').append(reference(kept)));
+        Spellings.score(set).ifPresent(score -> text.append(' ').append(Scores.print(score)));
+        items(set, showsId).forEach(item -> text.append(' ').append(item));
         return text.toString();
     }
 
-    static String pair(NvSet set, String name, String value) {
-        var id = set.pairIds().get(name);
-        return (id == null ? "" : "$" + id + ":") + name + "=" + Words.value(value);
+    /** The rules, then the pairs in the written order. */
+    static List<String> items(NvSet set, Predicate<String> showsId) {
+        var pairs = new ArrayList<Map.Entry<String, String>>();
+        set.values().forEach((name, value) -> {
+            var id = set.pairIds().get(name);
+            var prefix = id == null || !showsId.test(id) ? "" : "$" + id + ":";
+            pairs.add(Map.entry(name, prefix + name + "=" + Words.value(value)));
+        });
+        set.extras().elements()
+                .forEach(kept -> pairs.add(Map.entry(NvSet.nameOf(kept.attributes()), withoutValue(kept))));
+        var items = new ArrayList<String>();
+        set.rules().forEach(rule -> items.add(RulePrinter.print(rule, showsId)));
+        set.extras().layout().arranged(Layout.VALUES, pairs, Map.Entry::getKey)
+                .forEach(pair -> items.add(pair.getValue()));
+        return items;
     }
 
-    /** A pair that stands elsewhere. */
-    static String reference(Foreign kept) {
-        return "@" + kept.attribute("id-ref").orElse("")
-                + kept.attribute("name").map(name -> ":" + name).orElse("");
+    /** A reference to another pair, or a name alone. */
+    private static String withoutValue(Foreign pair) {
+        var name = pair.attribute("name");
+        return pair.attribute("id-ref").map(id -> "@" + id + name.map(own -> ":" + own).orElse(""))
+                .orElse(name.orElse(""));
     }
 
     /** {@code name=value}, with a blank before each. */
@@ -47,7 +59,4 @@ final class SetPrinter {
         return text.toString();
     }
 
-    static String description(Extras extras) {
-        return extras.attribute("description").map(text -> "description=" + Words.value(text)).orElse("");
-    }
 }

@@ -1,11 +1,13 @@
 package org.quorate.crmsh.language;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.agent.AgentMetadata;
+import org.quorate.model.Configuration;
 import org.quorate.model.Durations;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -21,7 +23,7 @@ import org.quorate.model.Role;
 final class TypedDefaults {
 
     private static final Set<String> TIMES = Set.of("interval", "timeout");
-    private static final Set<String> ADDED = Set.of("start", "stop", "promote", "demote", "monitor");
+    private static final List<String> ADDED = List.of("monitor", "start", "stop", "promote", "demote");
 
     private final AgentKnowledge agents;
 
@@ -55,7 +57,9 @@ final class TypedDefaults {
 
     private static void addAdvertised(List<Operation> operations, AgentMetadata metadata) {
         var given = List.copyOf(operations);
-        for (var advertised : metadata.actions()) {
+        var actions = new ArrayList<>(metadata.actions());
+        actions.sort(Comparator.comparingInt(action -> ADDED.indexOf(action.name())));
+        for (var advertised : actions) {
             if (!ADDED.contains(advertised.name()) || advertised.depth() > 0) {
                 continue;
             }
@@ -65,28 +69,51 @@ final class TypedDefaults {
                         ? filledIn(op, advertised)
                         : op);
             } else {
-                operations.add(filledIn(new Operation(advertised.name(), role(advertised),
-                        NvSet.of(new TreeMap<>())), advertised));
+                var added = filledIn(new Operation(advertised.name(), new TreeMap<>(), NvSet.of(Map.of())),
+                        advertised);
+                operations.add(Role.parse(advertised.role()).map(role -> added.with("role", role.word()))
+                        .orElse(added));
             }
         }
     }
 
-    private static SortedMap<String, String> role(AgentMetadata.Action advertised) {
-        var attributes = new TreeMap<String, String>();
-        Role.parse(advertised.role()).ifPresent(role -> attributes.put("role", role.word()));
-        return attributes;
+    private static Operation filledIn(Operation operation, AgentMetadata.Action advertised) {
+        var timed = advertised.timeout().isPositive()
+                ? withDefault(operation, "timeout", Durations.text(advertised.timeout()))
+                : operation;
+        if (!operation.name().equals("monitor")) {
+            return withDefault(timed, "interval", "0s");
+        }
+        return advertised.interval().isPositive()
+                ? withDefault(timed, "interval", Durations.text(advertised.interval()))
+                : timed;
     }
 
-    private static Operation filledIn(Operation operation, AgentMetadata.Action advertised) {
-        var attributes = new TreeMap<>(operation.attributes());
-        if (advertised.timeout().isPositive()) {
-            attributes.putIfAbsent("timeout", Durations.text(advertised.timeout()));
+    private static Operation withDefault(Operation operation, String name, String value) {
+        return operation.attributes().containsKey(name) ? operation : operation.with(name, value);
+    }
+
+    /** A clone of a primitive is interleaved, and promotable if its agent can promote, unless it says not. */
+    Resource completeClone(Resource.Clone clone, Configuration configuration) {
+        var primitive = configuration.primitive(clone.member());
+        if (primitive.isEmpty() || clone.form() == Resource.Clone.Form.MS) {
+            return clone;
         }
-        if (!operation.name().equals("monitor")) {
-            attributes.putIfAbsent("interval", "0s");
-        } else if (advertised.interval().isPositive()) {
-            attributes.putIfAbsent("interval", Durations.text(advertised.interval()));
+        boolean promotes = agents.metadata(primitive.get().agent()).stream()
+                .flatMap(metadata -> metadata.actions().stream()).map(AgentMetadata.Action::name).toList()
+                .containsAll(List.of("promote", "demote"));
+        return enabled(promotes ? enabled(clone, "promotable") : clone, "interleave");
+    }
+
+    private static Resource enabled(Resource clone, String name) {
+        var meta = new ArrayList<>(clone.meta());
+        if (meta.stream().anyMatch(set -> set.values().containsKey(name) || set.reference().isPresent())) {
+            return clone;
         }
-        return operation.withAttributes(attributes);
+        if (meta.isEmpty() || !meta.getFirst().rules().isEmpty()) {
+            meta.addFirst(NvSet.of(Map.of()));
+        }
+        meta.set(0, meta.getFirst().with(name, "true"));
+        return clone.withMeta(meta);
     }
 }

@@ -21,6 +21,7 @@ public final class Lint {
         findings.addAll(ScriptRules.findings(configuration, machine));
         findings.addAll(PlacementRules.findings(configuration));
         findings.addAll(MonitorRules.findings(configuration));
+        findings.addAll(SpellingRules.findings(configuration));
         return List.copyOf(findings);
     }
 

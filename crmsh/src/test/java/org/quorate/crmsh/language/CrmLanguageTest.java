@@ -190,7 +190,7 @@ class CrmLanguageTest {
                 primitve a Dummy
                 primitive 1a Dummy
                 group g
-                primitive b Dummy params x y=1 y=2 \\
+                primitive b Dummy params 7 y=1 y=2 \\
                   op monitr intervall=5 op start timeout=soon
                 colocation c inf: a
                 order o Mandatry: a b
@@ -201,7 +201,7 @@ class CrmLanguageTest {
                 "line 2, column 11: '1a' is not an id (letters, digits, '_', '.', '-', beginning with a"
                         + " letter or '_')",
                 "line 3, column 1: group: a group has at least one member",
-                "line 4, column 26: primitive: expected NAME=VALUE, got 'x'",
+                "line 4, column 26: primitive: expected NAME=VALUE, got '7'",
                 "line 4, column 32: 'y' is given twice",
                 "line 5, column 6: 'monitr' is not an action; did you mean 'monitor'?",
                 "line 5, column 13: 'intervall' is not an attribute of an operation; did you mean "
@@ -216,7 +216,7 @@ class CrmLanguageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"role r read cib write mine: meta:db:is-managed deny attr:id type:node",
+    @ValueSource(strings = {"role r read cib write meta:db:is-managed deny attr:id type:node",
             "alert a prog select nodes attributes { standby } to { ops meta timeout=5s } meta enabled=no",
             "acl_target t r s", "user u role:r"})
     void printsAlertsAndRightsAsTheyWereTyped(String text) {

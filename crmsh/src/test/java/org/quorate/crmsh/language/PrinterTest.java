@@ -43,19 +43,19 @@ class PrinterTest {
                 \tparams rule #uname eq n1 a=1
                 primitive ip ocf:quorate:IPaddr \\
                 \tparams ip=10.0.0.1 \\
-                \top start interval=0s timeout=20
+                \top start timeout=20 interval=0s
                 primitive web apache \\
                 \tparams configfile="/etc/a b" port=80 \\
                 \top monitor interval=120m \\
                 \top_params OCF_CHECK_LEVEL=10
                 group g ip web \\
                 \tmeta target-role=Started
-                colocation c1 inf: web db:Promoted
+                colocation c1 inf: web db:Master
                 location l1 g -inf: n1
                 location l2 g \\
                 \trule -inf: not_defined pingd or pingd number:lte 0 \\
                 \trule 5: #uname eq n1
-                order o1 Mandatory: db:promote web:start
+                order o1 db:promote web:start
                 order o2 Serialize: web db symmetrical=true
                 property cib-bootstrap-options: \\
                 \trule 10: #uname eq node1 \\
@@ -63,8 +63,8 @@ class PrinterTest {
                 property other: \\
                 \tx="a b"
                 rsc_defaults rsc-options: \\
-                \tmigration-threshold=3 \\
-                \tresource-stickiness=1
+                \tresource-stickiness=1 \\
+                \tmigration-threshold=3
                 op_defaults op-options: \\
                 \ttimeout=60s
                 """);

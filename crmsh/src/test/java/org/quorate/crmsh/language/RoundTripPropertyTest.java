@@ -11,29 +11,30 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import java.util.stream.LongStream;
-import org.quorate.membership.NodeName;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.ConfigurationReader;
-import org.quorate.model.Difference;
+import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.Constraint;
+import org.quorate.model.Container;
+import org.quorate.model.Difference;
 import org.quorate.model.EditResult;
 import org.quorate.model.Expression;
-import org.quorate.model.Container;
 import org.quorate.model.Extras;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
-import org.quorate.model.ResourceSet;
+import org.quorate.model.Layouts;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
@@ -64,9 +65,10 @@ class RoundTripPropertyTest {
         }
     }
 
-    /** As XML keeps it: without ids that nothing refers to, and with members before what contains them. */
+    /** Read back from XML, without ids that nothing refers to, and with members before what contains them. */
     private static Configuration asWritten(Configuration configuration) {
-        var read = ConfigurationReader.configuration(ConfigurationCib.element(configuration));
+        var read = Layouts.ofObjects((_, layout) -> layout.withIds(Map.of()))
+                .in(ConfigurationReader.configuration(ConfigurationCib.element(configuration)));
         return read
                 .withResources(read.resources().stream().sorted(Comparator.comparing(Resource::id)).toList());
     }
