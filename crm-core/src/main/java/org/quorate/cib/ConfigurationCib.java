@@ -15,8 +15,8 @@ import org.quorate.model.Resource;
 import org.quorate.model.Rule;
 
 /**
- * A configuration as Pacemaker writes it: the element {@code <configuration>} of a CIB. Ids that the
- * configuration does not tell are made as crmsh makes them. {@link ConfigurationReader} is the way back.
+ * Writes a configuration as the {@code <configuration>} element of a CIB. Missing ids are generated as crmsh
+ * generates them. {@link ConfigurationReader} reads it back.
  */
 public final class ConfigurationCib {
 
@@ -40,7 +40,7 @@ public final class ConfigurationCib {
                 .withChildren(List.of(element(configuration)));
     }
 
-    /** One resource with whatever it contains. */
+    /** One resource with its members. */
     public static Element element(Configuration configuration, Resource resource) {
         return resource instanceof Resource.Tag tag
                 ? tag(tag)
@@ -123,7 +123,7 @@ public final class ConfigurationCib {
         return ConfigurationReader.SECTIONS.contains(element.name());
     }
 
-    /** What of a section is not understood stands at its end. */
+    /** Appends the unknown elements of a section to it. */
     private void keep(Foreign element) {
         if (isSection(element)) {
             element.children().forEach(child -> sections

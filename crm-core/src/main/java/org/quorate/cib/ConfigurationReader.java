@@ -30,7 +30,7 @@ public final class ConfigurationReader {
     static final Set<String> SECTIONS = Set.of("crm_config", "nodes", "resources", "constraints",
             "fencing-topology", "tags", "rsc_defaults", "op_defaults");
 
-    /** Those that a CIB has even when there is nothing in them. */
+    /** The sections that a CIB has even when they are empty. */
     static final Set<String> ALWAYS = Set.of("crm_config", "nodes", "resources", "constraints");
 
     private final Element configuration;

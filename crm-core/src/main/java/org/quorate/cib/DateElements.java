@@ -7,7 +7,7 @@ import org.quorate.model.Expression.Bounds;
 import org.quorate.model.Expression.DateField;
 import org.quorate.model.Expression.DateUnit;
 
-/** The elements inside a {@code <date_expression>}; what is not understood in them is passed over. */
+/** Reads the children of a {@code <date_expression>}. Unknown attributes are ignored. */
 public final class DateElements {
 
     private DateElements() {}

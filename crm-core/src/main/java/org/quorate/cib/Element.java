@@ -62,7 +62,7 @@ public record Element(String name, SequencedMap<String, String> attributes, List
         return Optional.empty();
     }
 
-    /** Those of that name; mostly all are, and then it is the same list. */
+    /** The children with that name. If all match, the list is not copied. */
     public List<Element> children(String wanted) {
         var same = 0;
         while (same < children.size() && children.get(same).is(wanted)) {

@@ -14,7 +14,7 @@ import org.quorate.model.Printable;
  */
 public final class ElementText {
 
-    /** How deep elements may stand inside each other. */
+    /** The maximum nesting depth of elements. */
     private static final int MAX_DEPTH = 100;
 
     private final String text;
@@ -24,7 +24,7 @@ public final class ElementText {
         this.text = text;
     }
 
-    /** What is wrong with a text that should be an element. */
+    /** The text is not a well-formed element. */
     public static final class Malformed extends RuntimeException {
 
         private static final long serialVersionUID = 1;

@@ -6,7 +6,7 @@ import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
 import org.quorate.model.Layout;
 
-/** What is kept without being understood, to elements and back. */
+/** Converts between XML elements and the elements that the model keeps without interpreting them. */
 public final class ForeignCib {
 
     private ForeignCib() {}
@@ -22,7 +22,7 @@ public final class ForeignCib {
                 element.children().stream().map(ForeignCib::foreign).toList(), element.text());
     }
 
-    /** The element with what an object carries beside its named parts. */
+    /** Adds the extras to an element, and applies the order and the comments of their layout. */
     static Element with(Element element, Extras extras) {
         if (extras.isEmpty() && extras.layout().isEmpty()) {
             return element;

@@ -35,7 +35,7 @@ final class Ids {
         return made(id);
     }
 
-    /** What an id may not hold becomes a dot. */
+    /** Replaces characters that an id may not have with dots. A leading digit gets a prefix. */
     private static String clean(String text) {
         var id = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * A CIB of Pacemaker 1 as Pacemaker 2 and 3 read it: they bring it to their own schema first, and then some
- * settings stand elsewhere ("Upgrading the Configuration", Pacemaker Explained).
+ * Upgrades a Pacemaker 1 CIB as Pacemaker 2 and 3 do. Some settings move or get new names ("Upgrading the
+ * Configuration", Pacemaker Explained).
  */
 public final class OldSchema {
 
@@ -29,7 +29,7 @@ public final class OldSchema {
 
     private OldSchema() {}
 
-    /** The same where its schema is of today. */
+    /** Returns a CIB with a current schema unchanged. */
     public static Cib upgraded(Cib cib) {
         var root = cib.root();
         var schema = root.attribute("validate-with", "");
@@ -46,7 +46,7 @@ public final class OldSchema {
                 .map(child -> child.is(name) ? change.apply(child) : child).toList());
     }
 
-    /** What holds for a {@code <configuration>} of such a schema. */
+    /** Upgrades the {@code <configuration>} element. */
     private static Element configuration(Element configuration) {
         var moved = new ArrayList<Element>();
         var changed = changed(configuration, "crm_config",
@@ -98,7 +98,7 @@ public final class OldSchema {
                 : changed(configuration, to.section(), _ -> added);
     }
 
-    /** What had to be so before a start was said of that operation, and is said of the resource now. */
+    /** Moves {@code requires} from the start or promote operation to the meta attributes of the resource. */
     private static Element resources(Element element) {
         if (!element.is("primitive") && !element.is("template")) {
             return element.withChildren(element.children().stream().map(OldSchema::resources).toList());

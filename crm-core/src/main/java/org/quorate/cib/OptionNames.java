@@ -4,10 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.quorate.model.OptionCatalog;
 
-/**
- * A quick look at whether a configuration sets any option that there is not, without reading what it means:
- * for most configurations that is all that is to be known of it.
- */
+/** Checks quickly whether a CIB sets any unknown option. Most do not, and need not be read into the model. */
 public final class OptionNames {
 
     private final Set<String> properties = new HashSet<>();

@@ -14,7 +14,7 @@ import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** Resources as Pacemaker writes them, each with what it contains. */
+/** Writes resources as XML, each with its members. */
 final class ResourceCib {
 
     private static final String OPERATIONS = "operations";

@@ -19,7 +19,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 
-/** Reads resources, members before what contains them. */
+/** Reads resources. Members come before their containers in the result. */
 final class ResourceReader {
 
     private static final String PARAMS = "instance_attributes";
@@ -66,7 +66,7 @@ final class ResourceReader {
         return resource.map(Resource::id);
     }
 
-    /** The members of what cannot be read stay inside it. */
+    /** Drops the members of an unreadable container. They stay inside its kept XML. */
     private void forget(int from) {
         var members = read.subList(from, read.size());
         members.forEach(member -> ids.remove(member.id()));
@@ -99,7 +99,7 @@ final class ResourceReader {
         return around.map(extras::with).orElse(extras);
     }
 
-    /** The element around operations, with those that cannot be read. */
+    /** The {@code <operations>} element with only its unreadable children. */
     private Foreign aroundOperations(Element operations) {
         return ForeignCib.foreign(operations.withChildren(operations.children().stream()
                 .filter(child -> !isOperation(child)).toList()));

@@ -17,7 +17,7 @@ import org.quorate.model.Rule;
 import org.quorate.model.Score;
 
 /**
- * Reads rules. A test of which anything would be lost is kept as it stands.
+ * Reads rules. An expression that the model cannot fully represent is kept as XML.
  *
  * @param referred the ids that something refers to
  */

@@ -76,7 +76,7 @@ record SetReader(Set<String> referred) {
         return attributes;
     }
 
-    /** What an element carries beside what is known of it. */
+    /** The attributes and children of an element, except the known ones. */
     static Extras extras(Element element, Set<String> attributes, Set<String> children) {
         return new Extras(without(element, attributes), element.children().stream()
                 .filter(child -> !children.contains(child.name())).map(ForeignCib::foreign).toList());

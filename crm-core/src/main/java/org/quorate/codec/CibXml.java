@@ -23,7 +23,7 @@ import org.quorate.cib.XmlComments;
  */
 public final class CibXml {
 
-    /** How deep elements may stand inside each other; a CIB needs about ten levels. */
+    /** The maximum nesting depth. A CIB needs about ten levels. */
     private static final int MAX_DEPTH = 100;
 
     private CibXml() {}

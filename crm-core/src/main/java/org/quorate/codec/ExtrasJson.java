@@ -8,10 +8,10 @@ import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
 import org.quorate.model.Layout;
 
-/** What objects carry beside their named parts. */
+/** The extras of an object as JSON. */
 final class ExtrasJson {
 
-    /** How deep elements may stand inside each other. */
+    /** The maximum nesting depth of elements. */
     private static final int MAX_DEPTH = 100;
 
     private ExtrasJson() {}

@@ -8,11 +8,9 @@ import java.util.Optional;
 import org.quorate.cib.Element;
 
 /**
- * Reads the plain XML that clusters write, several times faster than a parser for all of XML does, the more
- * so in a process that has only begun: ASCII, elements with attributes, text only where there are no
- * elements, no comments, and no references but the five names of XML itself. Everything else, and everything
- * that is wrong, is left to that parser, so that there is one place that knows the whole language and says
- * what is wrong.
+ * A fast reader for the plain XML that clusters write: ASCII, no mixed content, no comments, and only the
+ * five predefined entities. It is several times faster than the full parser, especially at startup. Other
+ * input and all errors are left to the full parser.
  */
 final class PlainXml {
 
@@ -162,7 +160,7 @@ final class PlainXml {
         attributes += 2;
     }
 
-    /** Names with a colon are left to those who know about namespaces. */
+    /** Names with a colon are left to the full parser. */
     private String name() {
         var begin = at;
         var hash = 0;
@@ -183,7 +181,7 @@ final class PlainXml {
         return (one >= 'a' && one <= 'z') || (one >= 'A' && one <= 'Z') || one == '_';
     }
 
-    /** What stands before the quote, which is passed over. */
+    /** Reads up to the closing quote and skips it. */
     private String value(byte quote) {
         var begin = at;
         var hash = 0;
@@ -218,7 +216,7 @@ final class PlainXml {
         return resolved.append(value, from, value.length()).toString();
     }
 
-    /** White space between elements, or all that is in an element. */
+    /** Reads white space between elements, or the text of an element. */
     private void text() {
         var begin = at;
         var isBlank = true;

@@ -31,7 +31,7 @@ public record AgentName(String standard, String provider, String type) implement
         }
     }
 
-    /** Old fence agents stand in a directory of their own: {@code external/sbd}. */
+    /** Legacy fence agents are in a subdirectory: {@code external/sbd}. */
     private static String typeName(String standard, String type) {
         return standard.equals("stonith") && type.startsWith(EXTERNAL)
                 ? type.substring(EXTERNAL.length())

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A program that is told of events, for one of its recipients (Pacemaker Explained, "Alerts").
+ * An alert agent with one of its recipients (Pacemaker Explained, "Alerts").
  *
  * @param recipient empty where the alert has none
  * @param select the kinds of events that it wants, as elements such as {@code select_nodes}
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record Alert(String id, String path, String recipient, Map<String, String> parameters,
         Map<String, String> meta, List<Foreign> select) {
 
-    /** Those that are enabled. What a recipient says hides what its alert does. */
+    /** The enabled alerts. The values of a recipient override those of its alert. */
     public static List<Alert> of(Configuration configuration) {
         return configuration.extras().elements().stream().filter(kept -> kept.name().equals("alerts"))
                 .flatMap(section -> children(section, "alert")).flatMap(alert -> {
@@ -55,7 +55,7 @@ public record Alert(String id, String path, String recipient, Map<String, String
                                         .equals(event.get("attribute_name"))));
     }
 
-    /** After this its program is killed; in (0 s, 1 h], 30 s unless it says otherwise. */
+    /** The time after which the agent is killed, in (0 s, 1 h]. The default is 30 s. */
     public Duration timeout() {
         return Durations.parse(meta.getOrDefault("timeout", ""))
                 .filter(time -> time.isPositive() && time.compareTo(Duration.ofHours(1)) <= 0)

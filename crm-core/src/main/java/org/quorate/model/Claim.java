@@ -12,7 +12,7 @@ public enum Claim {
     START,
     /** The promotion: a promotable clone runs on every node, and one instance owns the data. */
     PROMOTE,
-    /** None: instances of other clones own nothing, unless they are told apart. */
+    /** No claim: the instances of an anonymous clone that is not promotable own nothing. */
     NOTHING;
 
     /** The claim of a primitive. */
@@ -24,7 +24,7 @@ public enum Claim {
         return clone.get().isPromotable() && promotedMax(clone.get()) == 1 ? PROMOTE : NOTHING;
     }
 
-    /** How many instances may be promoted at once; 1 where nothing is said, or nothing that can be read. */
+    /** How many instances may be promoted at once; 1 if the option is missing or invalid. */
     public static int promotedMax(Clone clone) {
         return NvSet.unconditional(clone.meta(), "promoted-max")
                 .or(() -> NvSet.unconditional(clone.meta(), "master-max")).flatMap(Score::parse)

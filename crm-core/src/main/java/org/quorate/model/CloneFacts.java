@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the agent of a clone's instance is told of the clone, with each of its actions, recurring monitors and
- * probes included. Whom it is notified of is the plan's to say ({@code notify_start_uname} and the like).
+ * The clone variables that the agent of an instance gets with every action, including monitors and probes.
+ * Notification variables such as {@code notify_start_uname} come from the transition.
  *
  * @param number    of the instance, from 0; 0 where instances are not told apart
  * @param instances how many there may be
@@ -33,7 +33,7 @@ public record CloneFacts(int number, Limits instances, Limits promoted, Set<Trai
         public static final Limits NONE = new Limits(0, 0);
     }
 
-    /** What a clone's meta-attributes of these names say. */
+    /** Boolean meta attributes of a clone. */
     public enum Trait {
 
         GLOBALLY_UNIQUE("globally-unique"), INTERLEAVE("interleave"), NOTIFY("notify");

@@ -125,7 +125,7 @@ final class ClusterOptionTable {
                     new Choice(List.of("default", "utilization", "minimal", "balanced")), "default",
                     "Whether and how capacities of nodes count for placement"));
 
-    /** What Pacemaker and its tools write by themselves, and nobody reads. */
+    /** Properties that Pacemaker and its tools write. They are accepted and ignored. */
     static final Set<String> WRITTEN_BY_TOOLS = Set.of("last-lrm-refresh", "expected-quorum-votes",
             "notification-agent", "notification-recipient", "remove-after-stop", "cib-last-written");
 

@@ -53,19 +53,19 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
     }
 
     /**
-     * The primitives, in order of definition, what clones contain included: what they take from templates,
-     * and from values that stand elsewhere, is filled in. What bundles contain is not among them.
+     * The primitives in order of definition, with templates and references resolved. It includes members of
+     * clones, but not members of bundles.
      */
     public List<Resource.Primitive> primitives() {
         return List.copyOf(index().primitives().values());
     }
 
-    /** The same as they run: each instance by itself where those of a clone are told apart. */
+    /** Like {@link #primitives}, but with one entry for each instance of a globally unique clone. */
     public List<Resource.Primitive> instances() {
         return List.copyOf(index().instances().values());
     }
 
-    /** Whatever is a member of a group, clone or bundle. */
+    /** The members of all groups, clones and bundles. */
     public Set<ResourceId> contained() {
         return index().containers().keySet();
     }
@@ -100,8 +100,8 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
     }
 
     /**
-     * What runs of a resource, in order: its primitives, or their instances where those are told apart.
-     * Itself where it is one, or not configured.
+     * The primitives of a resource in order, or their instances in a globally unique clone. For a primitive
+     * or an unknown id it is that id.
      */
     public List<ResourceId> primitivesOf(ResourceId id) {
         var members = resource(id).map(Resource::members).orElse(List.of());

@@ -16,10 +16,9 @@ public sealed interface ConfigurationEdit {
     record PutConstraint(Constraint constraint) implements ConfigurationEdit {}
 
     /**
-     * Removes resources and constraints together, with every constraint that names a removed resource;
-     * a container that loses all members goes too. {@code fencing_topology} stands for the fencing topology,
-     * and the name of a section that is kept without being understood for that section. An id that is not
-     * there is a problem.
+     * Removes resources and constraints, every constraint that names a removed resource, and containers that
+     * become empty. An id may also be {@code fencing_topology} or the name of a kept section. An unknown id
+     * is an error.
      */
     record Delete(List<ResourceId> ids) implements ConfigurationEdit {
 
@@ -55,8 +54,8 @@ public sealed interface ConfigurationEdit {
     record UnsetNodeAttribute(NodeName node, String name) implements ConfigurationEdit {}
 
     /**
-     * Creates a node, or sets what the entry says on the one of that name: attributes and capacities by their
-     * names, id and type where they are told.
+     * Creates a node or updates it. Attributes and utilization are merged by name. Id and type change only
+     * if the entry has them.
      */
     record PutNode(NodeEntry node) implements ConfigurationEdit {}
 
@@ -68,7 +67,7 @@ public sealed interface ConfigurationEdit {
         }
     }
 
-    /** Creates what is kept without being understood, or replaces what has the same name and id. */
+    /** Adds an uninterpreted element, or replaces the one with the same name and id. */
     record PutForeign(Foreign element) implements ConfigurationEdit {}
 
     /** Replaces the whole configuration. */

@@ -35,7 +35,7 @@ public sealed interface Constraint {
         return sets.stream().flatMap(set -> set.members().stream());
     }
 
-    /** What it carries beside what its record names. */
+    /** Further attributes and elements, and the layout. */
     Extras extras();
 
     /**
@@ -77,7 +77,7 @@ public sealed interface Constraint {
         }
     }
 
-    /** What happens before what. */
+    /** Orders the actions of two resources. */
     record Order(ResourceId id, Kind kind, ResourceAction first, ResourceAction then, Symmetry symmetry,
             Extras extras) implements Constraint {
 
@@ -97,7 +97,7 @@ public sealed interface Constraint {
     }
 
     /**
-     * What may run only where the site holds a ticket.
+     * Lets resources run only while the site holds a ticket.
      *
      * @param lossPolicy what is done when it is lost: stop, demote, fence or freeze; empty for the default
      */
@@ -120,7 +120,7 @@ public sealed interface Constraint {
         }
     }
 
-    /** What a location says. */
+    /** The node scores of a location constraint. */
     sealed interface Preference {
 
         /** The score of one node. */
@@ -135,7 +135,7 @@ public sealed interface Constraint {
         }
     }
 
-    /** A resource in a role; STARTED stands for any running role. */
+    /** A resource in a role. STARTED means any running role. */
     record ResourceRole(ResourceId resource, Role role) {}
 
     /** An action of a resource. */

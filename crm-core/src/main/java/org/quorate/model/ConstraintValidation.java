@@ -10,7 +10,7 @@ import java.util.regex.PatternSyntaxException;
 import org.quorate.model.Constraint.Preference;
 import org.quorate.model.Constraint.Subject;
 
-/** What is wrong with constraints. */
+/** Validates constraints. */
 final class ConstraintValidation {
 
     private static final List<String> LOSS_POLICIES = List.of("stop", "demote", "fence", "freeze");

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the containers of a bundle are made of.
+ * The container settings of a bundle.
  *
  * @param engine {@code docker}, {@code podman} or {@code rkt}
  * @param options of the engine: image, replicas, ...

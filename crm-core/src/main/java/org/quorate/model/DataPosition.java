@@ -32,7 +32,7 @@ public final class DataPosition {
         }
     }
 
-    /** By who numbered them; in order and apart. */
+    /** The ranges by the source that numbered them, sorted and without overlap. */
     private final SortedMap<String, List<Span>> spans = new TreeMap<>();
 
     private DataPosition() {}

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Takes objects out of a configuration, with whatever makes no sense without them. */
+/** Deletes objects from a configuration, together with the objects that depend on them. */
 final class Deletion {
 
-    /** What names the fencing topology, which has no id. */
+    /** The name of the fencing topology, which has no id. */
     static final String FENCING = "fencing_topology";
 
     private final Configuration before;
@@ -20,7 +20,7 @@ final class Deletion {
         this.before = before;
     }
 
-    /** What is wrong with deleting these: ids of nothing that is there. */
+    /** Reports the ids that do not exist. */
     static List<Problem> problems(Configuration configuration, List<ResourceId> ids) {
         var known = new TreeSet<String>();
         configuration.resources().forEach(resource -> known.add(resource.id().value()));
@@ -35,7 +35,7 @@ final class Deletion {
                 .toList();
     }
 
-    /** What an element that is kept is called: its id, else the name of the section it is. */
+    /** The id of a kept element, or its name if it has none. */
     static String nameOf(Foreign element) {
         return element.attribute("id").orElse(element.name());
     }
@@ -91,7 +91,7 @@ final class Deletion {
         return members.stream().filter(member -> !gone.contains(member)).toList();
     }
 
-    /** A constraint of sets lives on while it still says something. */
+    /** A set constraint stays while enough of its members remain. */
     private Optional<Constraint> without(Constraint constraint) {
         if (constraint.resources().stream().noneMatch(gone::contains)) {
             return Optional.of(constraint);

@@ -12,9 +12,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ConfigurationEdit.Section;
 
 /**
- * The edits that lead from one configuration to another, object by object, so that what others change at the
- * same time stays. Where object-wise edits cannot express it (sets of options that come or go), one
- * replacement of the whole.
+ * Computes the edits from one configuration to another. It works object by object, so concurrent changes to
+ * other objects survive. If such edits cannot express the change, it replaces the whole configuration.
  */
 public final class Difference {
 
@@ -27,7 +26,7 @@ public final class Difference {
         this.to = to;
     }
 
-    /** No edits where the two say the same; the order of definition does not count. */
+    /** Returns no edits if the two differ only in the order of their objects. */
     public static List<ConfigurationEdit> between(Configuration from, Configuration target) {
         var to = Layouts.withIdsOf(from, target);
         var wanted = normal(to);
@@ -130,7 +129,7 @@ public final class Difference {
         }
     }
 
-    /** Only what is new in a set that is there already. */
+    /** The changed values of a set, or all of them if their order changes. */
     private static NvSet changed(NvSet set, List<NvSet> before) {
         var old = before.stream().filter(other -> other.id().equals(set.id())
                 && other.rules().equals(set.rules())).findFirst();
@@ -140,7 +139,7 @@ public final class Difference {
         return set.withValues(values);
     }
 
-    /** The same configuration in an order that depends on nothing but its contents. */
+    /** Sorts a configuration for comparison. */
     private static Configuration normal(Configuration configuration) {
         return new Configuration(
                 configuration.nodes().stream().filter(node -> !isBare(node))

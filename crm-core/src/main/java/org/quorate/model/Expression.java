@@ -58,20 +58,20 @@ public sealed interface Expression {
         }
     }
 
-    /** The agent of the resource that is asked for is of that class, provider and type; empty for any. */
+    /** Matches resources by the class, provider and type of their agent. An empty value matches any. */
     record OfAgent(String agentClass, String provider, String type) implements Expression {}
 
     /**
-     * The operation that is asked for has that name.
+     * Matches operations by name and interval.
      *
      * @param interval how often it recurs, as written; empty for any
      */
     record OfOperation(String operation, String interval) implements Expression {}
 
-    /** A test that is not understood; it holds nowhere. */
+    /** An expression that is kept as XML. The package {@code rules} evaluates it as false. */
     record Unread(Foreign element) implements Expression {}
 
-    /** What stands where a rule refers to another. */
+    /** The placeholder in a rule that refers to another rule. */
     Expression NOTHING = new Combined(Junction.AND, List.of());
 
     /** The units of a duration by the calendar; {@code word} is Pacemaker's. */
@@ -119,7 +119,7 @@ public sealed interface Expression {
         LT, GT, LTE, GTE, EQ, NE
     }
 
-    /** As what a value is compared; DEFAULT is number where both are numbers for an order, else string. */
+    /** The type of a comparison. DEFAULT orders two numbers numerically, and otherwise compares strings. */
     enum ValueType {
         DEFAULT, STRING, INTEGER, NUMBER, VERSION
     }

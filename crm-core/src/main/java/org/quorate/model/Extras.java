@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an object carries beside what its record names: attributes such as {@code description} or
- * {@code resource-discovery}, and elements that are kept as they are. Most objects have none.
+ * The parts of an object that have no field of their own: attributes such as {@code description},
+ * uninterpreted elements, and the layout.
  */
 public record Extras(SortedMap<String, String> attributes, List<Foreign> elements, Layout layout) {
 

@@ -3,8 +3,7 @@ package org.quorate.model;
 import java.util.List;
 
 /**
- * One level of the fencing topology: the devices that together fence what it aims at. A higher index is tried
- * when the lower ones have failed.
+ * One level of the fencing topology. All its devices must succeed. The next level is tried if it fails.
  *
  * @param id empty where the user gave none
  * @param index from 1 to 9

@@ -8,13 +8,13 @@ import org.quorate.model.Constraint.OrderOfSets;
 import org.quorate.model.Constraint.Ticket;
 
 /**
- * What nodes of feature level 1 can do with a configuration: primitives and groups, each written out, with
+ * The configurations that nodes of feature level 1 can run: primitives and groups without references, and
  * constraints between two of them.
  */
 public final class FirstLevel {
 
     private static final Set<String> HARMLESS = Set.of("description", "id");
-    /** Sections in which what is not understood would have to be done. */
+    /** The sections in which an unknown element cannot be ignored. */
     private static final Set<String> EFFECTIVE = Set.of("crm_config", "nodes", "resources", "constraints",
             "fencing-topology", "rsc_defaults", "op_defaults");
 
@@ -64,7 +64,7 @@ public final class FirstLevel {
                 && operation.meta().isEmpty() && isPlain(operation.extras());
     }
 
-    /** Whether nothing but descriptions and ids stands there. */
+    /** Whether the extras hold only descriptions and ids. */
     private static boolean isPlain(Extras extras) {
         return HARMLESS.containsAll(extras.attributes().keySet())
                 && extras.elements().stream().allMatch(element -> element.name().equals("operations")
@@ -72,7 +72,7 @@ public final class FirstLevel {
                         && HARMLESS.containsAll(element.attributes().keySet()));
     }
 
-    /** Whether none of these stands elsewhere, or has a rule of another kind than for nodes and dates. */
+    /** Whether the sets have no references, and their rules test only nodes and dates. */
     private static boolean isWritten(List<NvSet> sets) {
         return sets.stream().allMatch(set -> set.extras().isEmpty()
                 && set.rules().stream().allMatch(FirstLevel::does));

@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Options that a running cluster does nothing with, where they ask for something. Who sets one is told; what
- * was set before goes on being there.
- */
+/** Finds options that have no effect in a running cluster. Setting one is reported. Existing ones stay. */
 public final class IdleOptions {
 
     private record Idle(Predicate<String> asks, String why) {}
@@ -29,7 +26,7 @@ public final class IdleOptions {
             new Idle(IdleOptions::isLong, "a stop or a demotion begins at once, for safety"));
     private static final Map<String, Idle> NOT_RECURRING = Map.of("interval",
             new Idle(IdleOptions::isLong, "only monitors recur; a deeper look is one with OCF_CHECK_LEVEL"));
-    /** These are done once whatever their interval is, as in Pacemaker; a monitor recurs. */
+    /** These actions run once regardless of their interval, as in Pacemaker. */
     private static final Set<String> STANDARD = Set.of("start", "stop", "promote", "demote", "notify",
             "reload",
             "reload-agent", "migrate_to", "migrate_from", "monitor");

@@ -2,7 +2,7 @@ package org.quorate.model;
 
 import org.quorate.model.Resource.Clone;
 
-/** Instances of clones that are told apart: each is a resource of its own, that runs on one node. */
+/** The instances of globally unique clones. Each is a resource of its own and runs on one node. */
 public final class Instances {
 
     /** As many as a clone may have. */
@@ -16,18 +16,18 @@ public final class Instances {
                 .orElseGet(() -> number(clone, "clone-node-max") > 1);
     }
 
-    /** Whether some are told apart in a clone where some are promoted. */
+    /** Whether any globally unique clone is promotable. */
     public static boolean areAnyPromoted(Configuration configuration) {
         return configuration.resources().stream().anyMatch(
                 resource -> resource instanceof Clone clone && clone.isPromotable() && areToldApart(clone));
     }
 
-    /** How many there are; 0 where that is not said, or they are not told apart. */
+    /** The number of instances; 0 if it is not set or the clone is anonymous. */
     public static int count(Clone clone) {
         return areToldApart(clone) ? Math.clamp(configured(clone), 0, MOST) : 0;
     }
 
-    /** What {@code clone-max} says, be it too many; 0 where it says nothing. */
+    /** The value of {@code clone-max}, even if it is too large; 0 if it is not set. */
     static int configured(Clone clone) {
         return number(clone, "clone-max");
     }

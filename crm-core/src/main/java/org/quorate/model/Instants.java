@@ -26,7 +26,7 @@ public final class Instants {
 
     private Instants() {}
 
-    /** Empty for what is no instant. */
+    /** Returns empty if the text is not a date. */
     public static Optional<Instant> parse(String text) {
         var match = DATE_TIME.matcher(text.strip());
         if (!match.matches()) {

@@ -30,7 +30,7 @@ public record IpAddress(BigInteger bits, int width) {
         return DOTTED.matcher(text).matches() && text.contains(".");
     }
 
-    /** What is wrong with a text that should be an address; empty for one that is. */
+    /** Explains why a text is not an address; empty if it is one. */
     public static Optional<String> problem(String text) {
         if (parse(text).isPresent()) {
             return Optional.empty();

@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a configuration can say and a running cluster cannot do yet. It is refused when it is committed, for
- * nothing may be taken and then silently not done; the simulator does all of it. One problem for each object.
- * When the daemon learns to do something, its line goes from here.
+ * Finds features that the simulator supports but a running cluster does not. A commit refuses them, so that
+ * nothing is accepted and then ignored. There is one problem for each object.
  */
 public final class LiveLimits {
 
     private static final String ONLY = "; it can be simulated only, with: crm simulate";
-    /** Sections in which what is not understood would have to be done. */
+    /** The sections in which an unknown element cannot be ignored. */
     private static final Set<String> EFFECTIVE = Set.of("crm_config", "nodes", "resources", "constraints",
             "fencing-topology", "rsc_defaults", "op_defaults");
 
@@ -35,7 +34,7 @@ public final class LiveLimits {
         return limits.problems;
     }
 
-    /** What is kept and does nothing, such as rights. */
+    /** Warns of sections that are stored but have no effect, such as ACLs. */
     public static List<Problem> warnings(Configuration configuration) {
         return configuration.extras().elements().stream()
                 .filter(kept -> !EFFECTIVE.contains(kept.name()) && !kept.name().equals("alerts"))

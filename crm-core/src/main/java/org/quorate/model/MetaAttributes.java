@@ -3,8 +3,8 @@ package org.quorate.model;
 import java.util.Optional;
 
 /**
- * Meta-attributes that must mean the same everywhere and at all times, and so are read without rules: from
- * the resource, else from the group it is in, else from the resource defaults.
+ * Meta attributes that must have one value on all nodes at all times, so rules are ignored. The lookup order
+ * is resource, group, resource defaults.
  */
 public final class MetaAttributes {
 
@@ -23,9 +23,8 @@ public final class MetaAttributes {
     }
 
     /**
-     * Whether the resource may be owned by one node only: so unless {@code exclusivity=at-least-one}. A
-     * fence device holds nothing that two nodes could damage; for it at-least-one is the default. What owns
-     * nothing ({@link Claim#NOTHING}) may be everywhere.
+     * Whether only one node may own the resource. That is the default, except for fence devices, which hold
+     * nothing that two nodes could damage. A resource with {@link Claim#NOTHING} may run everywhere.
      */
     public static Exclusivity exclusivity(Configuration configuration, ResourceId id) {
         if (Claim.of(configuration, id) == Claim.NOTHING) {
@@ -37,7 +36,7 @@ public final class MetaAttributes {
                         : Exclusivity.AT_MOST_ONE);
     }
 
-    /** What a resource promises when a partition cannot know of the other. */
+    /** The guarantee for a resource during a network partition. */
     public enum Exclusivity {
 
         /** Never on two nodes, even if that means on none: data. */

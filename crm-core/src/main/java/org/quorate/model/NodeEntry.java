@@ -7,8 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 
 /**
- * What the configuration says of a node: its permanent attributes ({@code standby=on}, {@code site=a}, ...)
- * and what it offers to resources.
+ * A configured node with its permanent attributes ({@code standby=on}, {@code site=a}) and its utilization.
  *
  * @param utilization the capacities of the node
  * @param extras {@code id} where it is not the name, {@code type} where it is not {@code member}

@@ -1,6 +1,6 @@
 package org.quorate.model;
 
-/** Tells whether a text is a number before it is read as one; many are, so no pattern is matched. */
+/** Checks whether a text is a number. It is called often, so it uses no regular expression. */
 public final class Numbers {
 
     private Numbers() {}
@@ -10,7 +10,7 @@ public final class Numbers {
         return isDigits(text, 0, most);
     }
 
-    /** The same, perhaps with a minus before it. */
+    /** Also accepts a leading minus. */
     public static boolean isSigned(String text, int most) {
         return isDigits(text, text.startsWith("-") ? 1 : 0, most);
     }

@@ -36,13 +36,13 @@ public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, 
         this(id, score, rules, values, new TreeMap<>(), Extras.NONE);
     }
 
-    /** A set that stands elsewhere. */
+    /** A reference to another set. */
     public static NvSet reference(String id) {
         return new NvSet("", Score.ZERO, List.of(), new TreeMap<>(), new TreeMap<>(),
                 Extras.NONE.with("id-ref", id));
     }
 
-    /** The id of the set that stands in its place. */
+    /** The id of the set that this one refers to. */
     public Optional<String> reference() {
         return extras.attribute("id-ref");
     }
@@ -62,9 +62,7 @@ public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, 
         return new NvSet("", Score.ZERO, List.of(), new TreeMap<>(values));
     }
 
-    /**
-     * The value that holds whatever the rules say: from the set with the highest score, the first of equals.
-     */
+    /** The value from the sets without rules. The highest score wins, then the first set. */
     static Optional<String> unconditional(List<NvSet> sets, String name) {
         @Nullable
         NvSet best = null;

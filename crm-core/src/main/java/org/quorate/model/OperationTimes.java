@@ -24,7 +24,7 @@ public record OperationTimes(Duration delay, Optional<Instant> origin) {
         return of(attributes.getOrDefault(DELAY, "0"), attributes);
     }
 
-    /** From what {@link #meta} has made. */
+    /** Reads the result of {@link #meta}. */
     public static OperationTimes told(Map<String, String> meta) {
         return of(meta.getOrDefault(DELAY, "0") + "ms", meta);
     }
@@ -41,7 +41,7 @@ public record OperationTimes(Duration delay, Optional<Instant> origin) {
         return Instants.parse(text).or(() -> Instants.parse("1970-01-01 " + text));
     }
 
-    /** As agents are told: the delay in milliseconds. */
+    /** The values for the agent. The delay is in milliseconds. */
     public SortedMap<String, String> meta() {
         var meta = new TreeMap<String, String>();
         if (delay.isPositive()) {

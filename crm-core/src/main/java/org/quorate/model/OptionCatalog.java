@@ -25,7 +25,7 @@ public final class OptionCatalog {
     public static final OptionCatalog OPERATION = new OptionCatalog("operation attribute",
             ResourceOptionTable.OPERATION, Set.of());
 
-    /** Parameters that every fence device takes beside those of its agent. */
+    /** The parameters that every fence device takes in addition to those of its agent. */
     public static final OptionCatalog FENCE_DEVICE = new OptionCatalog("fence device parameter",
             ResourceOptionTable.FENCE_DEVICE, Set.of());
 
@@ -56,12 +56,12 @@ public final class OptionCatalog {
         return Optional.ofNullable(exact != null ? exact : byName.get(nameOrAlias.replace('_', '-')));
     }
 
-    /** The name of today; a name that is unknown stays as it is. */
+    /** The current name for an alias. An unknown name is returned unchanged. */
     public String canonical(String nameOrAlias) {
         return find(nameOrAlias).map(Option::name).orElse(nameOrAlias);
     }
 
-    /** What is wrong with setting {@code name} to {@code value}; empty when nothing is. */
+    /** Explains why the option cannot have that value; empty if it can. */
     public Optional<String> problem(String name, String value) {
         return find(name).map(option -> option.kind().problem(value))
                 .orElseGet(() -> unknown(name));

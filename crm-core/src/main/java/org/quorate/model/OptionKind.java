@@ -64,7 +64,7 @@ public sealed interface OptionKind {
         };
     }
 
-    /** What is wrong with a value; empty when nothing is. */
+    /** Explains why a value is invalid; empty if it is valid. */
     default Optional<String> problem(String value) {
         return switch (this) {
             case Text() -> Optional.empty();

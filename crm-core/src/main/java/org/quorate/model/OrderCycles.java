@@ -14,9 +14,8 @@ import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.Resource.Group;
 
 /**
- * Finds mandatory orders that can never be kept, because what comes first waits for what comes after it.
- * The order inside a group counts; an order of a group is one of its last member (done) or first member
- * (begun).
+ * Finds cycles among mandatory orders, including the order inside groups. A group begins with its first
+ * member and is done with its last.
  */
 final class OrderCycles {
 

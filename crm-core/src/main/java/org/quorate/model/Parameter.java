@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** One parameter of a resource, in whichever sets of its definition it stands. */
+/** One parameter of a resource, across all its parameter sets. */
 public record Parameter(Resource resource, String name) {
 
-    /** Throws {@link IllegalArgumentException} for what has no agent of its own. */
+    /** Throws {@link IllegalArgumentException} if the resource has no agent. */
     public Parameter {
         if (sets(resource).isEmpty()) {
             throw new IllegalArgumentException("it has no agent; parameters are those of its members");
         }
     }
 
-    /** Empty for what has no agent of its own. */
+    /** Returns empty if the resource has no agent. */
     public static Optional<Parameter> of(Resource resource, String name) {
         return sets(resource).map(_ -> new Parameter(resource, name));
     }
@@ -50,7 +50,7 @@ public record Parameter(Resource resource, String name) {
                 .map(values -> values.getOrDefault(name, "")).toList();
     }
 
-    /** The resource with this value, whatever the rules of its sets say. */
+    /** Sets the value in the first set without rules. */
     public Resource set(String value) {
         var sets = new ArrayList<>(sets());
         int plain = 0;

@@ -1,8 +1,6 @@
 package org.quorate.model;
 
-/**
- * Text of agents and users as it may be shown: what would steer a terminal or break a line is written out.
- */
+/** Escapes control characters in text from agents and users, so that it is safe to show on a terminal. */
 public final class Printable {
 
     private static final char FIRST_OF_C1 = 0x80;

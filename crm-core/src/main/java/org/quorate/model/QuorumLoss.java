@@ -2,18 +2,18 @@ package org.quorate.model;
 
 import java.util.Locale;
 
-/** What becomes of the resources of nodes without quorum: option {@code no-quorum-policy}. */
+/** The values of {@code no-quorum-policy}. */
 public enum QuorumLoss {
 
-    /** What must not run twice is stopped there. */
+    /** Nodes without quorum stop their at-most-one resources. */
     STOP,
-    /** The same, and promoted instances are demoted: they may go on as such. */
+    /** Like STOP, but promoted instances are demoted and may keep running. */
     DEMOTE,
     /** All goes on there, so nothing but fencing lets others take over. */
     FREEZE,
-    /** The same, and the nodes go on deciding where they can. */
+    /** The nodes keep their resources, and go on deciding where they can. */
     IGNORE,
-    /** What must not run twice is stopped there, and others take over once the nodes are fenced. */
+    /** Like STOP, and other nodes take over after fencing. */
     FENCE;
 
     public static QuorumLoss of(Configuration configuration) {
@@ -26,7 +26,7 @@ public enum QuorumLoss {
         };
     }
 
-    /** Whether the nodes keep what they run. */
+    /** Whether nodes without quorum keep their resources. */
     public boolean isKeeping() {
         return this == FREEZE || this == IGNORE;
     }

@@ -5,7 +5,7 @@ import org.quorate.model.Constraint.ResourceAction;
 import org.quorate.model.Constraint.ResourceRole;
 import org.quorate.model.Constraint.Subject;
 
-/** Gives an object another id, and changes whatever names it. */
+/** Renames an object and all references to it. */
 public final class Renaming {
 
     private final ResourceId from;
@@ -16,7 +16,7 @@ public final class Renaming {
         this.to = to;
     }
 
-    /** The same configuration with one resource or constraint under another id. */
+    /** Renames one resource or constraint. */
     public static Configuration of(Configuration before, ResourceId from, ResourceId to) {
         var renaming = new Renaming(from, to);
         return before.withResources(before.resources().stream().map(renaming::resource).toList())

@@ -2,10 +2,7 @@ package org.quorate.model;
 
 import java.util.List;
 
-/**
- * A resource of the configuration, or what stands for some: a template that primitives are made of, a tag.
- * Containers name their members by id; each id stands once.
- */
+/** A resource, a resource template or a tag. Containers name their members by id. Ids are unique. */
 public sealed interface Resource {
 
     ResourceId id();
@@ -14,10 +11,10 @@ public sealed interface Resource {
 
     Resource withMeta(List<NvSet> meta);
 
-    /** What it carries beside what its record names. */
+    /** Further attributes and elements, and the layout. */
     Extras extras();
 
-    /** The resources that it contains, in order; none of those that contain nothing. */
+    /** The members in order; empty if it is not a container. */
     default List<ResourceId> members() {
         return List.of();
     }
@@ -67,7 +64,7 @@ public sealed interface Resource {
         }
     }
 
-    /** A primitive whose agent, and whatever it does not say itself, comes from a template. */
+    /** A primitive that takes its agent and its defaults from a template. */
     record Derived(ResourceId id, ResourceId template, List<NvSet> params, List<NvSet> meta,
             List<Operation> operations, List<NvSet> utilization, Extras extras) implements Resource {
 
@@ -82,13 +79,13 @@ public sealed interface Resource {
             }
         }
 
-        /** Made of a template, with what that primitive says; the agent of that primitive does not count. */
+        /** Copies everything but the agent from the given primitive. */
         public static Derived of(ResourceId template, Primitive own) {
             return new Derived(own.id(), template, own.params(), own.meta(), own.operations(),
                     own.utilization(), own.extras());
         }
 
-        /** A primitive with what this says itself, under an agent. */
+        /** Converts this to a primitive with the given agent, without the values of the template. */
         public Primitive under(AgentName agent) {
             return new Primitive(id, agent, params, meta, operations, utilization, extras);
         }
@@ -99,7 +96,7 @@ public sealed interface Resource {
         }
     }
 
-    /** What primitives are made of ({@code rsc_template}); it runs nowhere itself. */
+    /** A template for primitives ({@code rsc_template}). It does not run. */
     record Template(Primitive definition) implements Resource {
 
         @Override

@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The id of a resource or of another object of the CIB: an XML-like name that holds no blank and no '='. An
- * instance of a clone whose instances are told apart has that of its resource and a number: {@code r:0}.
+ * The id of a resource or another CIB object: an XML-like name without blanks or '='. An instance of a
+ * globally unique clone has a number appended: {@code r:0}.
  */
 public record ResourceId(String value) implements Comparable<ResourceId> {
 

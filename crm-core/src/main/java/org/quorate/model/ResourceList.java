@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
-/** The resources of a configuration, which nobody can change, with what helps to find one among them. */
+/** The immutable list of the resources of a configuration, with a cached index. */
 final class ResourceList extends AbstractList<Resource> implements RandomAccess {
 
     private final List<Resource> resources;
     /** Made when it is first asked for, and again if two threads ask at once. */
     private @Nullable Made made;
 
-    /** An index depends on values that stand outside the resources. */
+    /** An index, with the values outside the resources that it depends on. */
     private record Made(Configuration configuration, ResourceIndex index) {}
 
     private ResourceList(List<Resource> resources) {

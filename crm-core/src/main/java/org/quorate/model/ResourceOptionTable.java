@@ -9,7 +9,7 @@ import org.quorate.model.OptionKind.Time;
 import org.quorate.model.OptionKind.Truth;
 import org.quorate.model.OptionKind.Whole;
 
-/** The tables of what resources, operations and fence devices take. */
+/** The options of resources, operations and fence devices. */
 final class ResourceOptionTable {
 
     private static final OptionKind ANY_TIME = new Time(Duration.ZERO, Duration.ofDays(3650));

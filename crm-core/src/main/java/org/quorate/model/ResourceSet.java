@@ -20,12 +20,12 @@ public record ResourceSet(String id, List<ResourceId> members, SortedMap<String,
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }
 
-    /** Whether its members are bound to each other in their order; so unless it is said otherwise. */
+    /** Whether the members depend on each other in their order. The default is true. */
     public boolean isSequential() {
         return option("sequential").map(OptionKind::isTrue).orElse(true);
     }
 
-    /** Whether all of them count, and not just one; so unless it is said otherwise. */
+    /** Whether all members are required, rather than one. The default is true. */
     public boolean requiresAll() {
         return option("require-all").map(OptionKind::isTrue).orElse(true);
     }
@@ -34,7 +34,7 @@ public record ResourceSet(String id, List<ResourceId> members, SortedMap<String,
         return Optional.ofNullable(options.get(name));
     }
 
-    /** The same without some of its members. */
+    /** A copy with other members. */
     public ResourceSet withMembers(List<ResourceId> changed) {
         return new ResourceSet(id, changed, options);
     }

@@ -11,7 +11,7 @@ import org.quorate.model.Constraint.Subject;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.Resource.Clone;
 
-/** What is said of roles and could never come, or would leave open who owns the data. */
+/** Finds roles that a resource can never have, and settings that leave unclear which node owns the data. */
 public final class RoleChecks {
 
     private final Configuration configuration;
@@ -92,7 +92,7 @@ public final class RoleChecks {
         }
     }
 
-    /** The role of a set counts for those of its members that have roles: one of them is enough. */
+    /** The role of a set is valid if at least one member can have it. */
     private void set(String path, ResourceSet set) {
         boolean hasRole = set.option("role").flatMap(Role::parse)
                 .filter(role -> role == Role.PROMOTED || role == Role.UNPROMOTED).isPresent();
@@ -109,7 +109,7 @@ public final class RoleChecks {
         }
     }
 
-    /** Also what is not there, or a tag: others say so. */
+    /** True also for tags and unknown ids, which other checks cover. */
     private boolean mayHaveRole(ResourceId id) {
         var resource = configuration.resource(id);
         return resource.isEmpty() || resource.get() instanceof Resource.Tag

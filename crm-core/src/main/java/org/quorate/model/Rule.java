@@ -15,12 +15,12 @@ public record Rule(String id, Score score, String scoreAttribute, Expression exp
         this(id, score, scoreAttribute, expression, Extras.NONE);
     }
 
-    /** A rule that stands elsewhere. */
+    /** A reference to another rule. */
     public static Rule reference(String id) {
         return new Rule("", Score.ZERO, "", Expression.NOTHING, Extras.NONE.with("id-ref", id));
     }
 
-    /** The id of the rule that stands in its place. */
+    /** The id of the rule that this one refers to. */
     public Optional<String> reference() {
         return extras.attribute("id-ref");
     }

@@ -2,7 +2,7 @@ package org.quorate.model;
 
 import java.util.List;
 
-/** What is wrong with rules. */
+/** Validates rules. */
 final class RuleValidation {
 
     private final List<Problem> problems;
@@ -11,7 +11,7 @@ final class RuleValidation {
         this.problems = problems;
     }
 
-    /** Adds what is wrong with the rules of the object at a path. */
+    /** Adds the problems of the rules of one object. */
     static void check(String path, List<Rule> rules, List<Problem> problems) {
         new RuleValidation(problems).checkRules(path, rules);
     }

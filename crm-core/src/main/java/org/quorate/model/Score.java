@@ -41,7 +41,7 @@ public record Score(int value) implements Comparable<Score> {
         return Optional.of(clamped(Long.parseLong(word)));
     }
 
-    /** The same, and {@code 2.0} is 2 as for {@link LeadingNumber}; empty for what begins otherwise. */
+    /** Like {@link #parse}, but also reads a {@link LeadingNumber}: {@code 2.0} is 2. */
     public static Optional<Score> parseLeading(String text) {
         return parse(text).or(() -> LeadingNumber.parse(text).map(Score::clamped));
     }

@@ -20,7 +20,7 @@ public final class SealedValues {
         return places(configuration).filter(place -> Secrets.isSealed(place.value())).toList();
     }
 
-    /** All parameters that agents may be told, in the order of the configuration. */
+    /** All agent parameters, in the order of the configuration. */
     static Stream<Place> places(Configuration configuration) {
         return configuration.resources().stream().flatMap(resource -> switch (resource) {
             case Resource.Primitive primitive ->

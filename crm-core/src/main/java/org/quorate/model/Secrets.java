@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which values are nobody's business: crmsh hides what is named {@code passw*}; so do we, and its like. */
+/** Recognizes and masks secrets by their names: {@code passw*} as in crmsh, and similar names. */
 public final class Secrets {
 
-    /** What stands in the place of a secret. */
+    /** Replaces a secret in output. */
     public static final String MASK = "******";
 
-    /** How a value begins that only the nodes of the cluster can read; what follows is of {@code [\\w-]}. */
+    /** The prefix of an encrypted value. Only letters, digits, '_' and '-' follow it. */
     public static final String SEALED = "sealed:";
 
     /** A shorter value would be found in words that have nothing to do with it. */
@@ -31,7 +31,7 @@ public final class Secrets {
 
     private static final Pattern SEALED_VALUE = Pattern.compile("^([\"']?" + SEALED + ")[\\w*-]*");
 
-    /** What the cluster reads itself to find, or to end, what an agent started. */
+    /** Parameters that the cluster reads to find or kill the processes and addresses of a resource. */
     private static final Set<String> READ_BY_CLUSTER = Set.of("ip", "ipv6addr", "pgdata", "configfile",
             "tomcat_name");
 
@@ -42,7 +42,7 @@ public final class Secrets {
         return value.startsWith(SEALED);
     }
 
-    /** Whether nobody but the agent needs to read the parameter of this name. */
+    /** Whether only the agent reads this parameter. */
     public static boolean isForAgentAlone(String parameter) {
         return !parameter.startsWith("pcmk_") && !parameter.contains("pid")
                 && !READ_BY_CLUSTER.contains(parameter);
@@ -60,7 +60,7 @@ public final class Secrets {
                 .map(Map.Entry::getValue).toList());
     }
 
-    /** The text without these values, wherever they stand in it. */
+    /** Masks every occurrence of these values. */
     public static String without(String text, Collection<String> values) {
         var masked = text;
         for (var value : values) {
@@ -71,9 +71,7 @@ public final class Secrets {
         return masked;
     }
 
-    /**
-     * A command, or what a configuration is printed as, without the values of what is a secret by its name.
-     */
+    /** Masks the secret values in a command or a printed configuration. */
     public static String inText(String text) {
         var pairs = PAIR.matcher(text)
                 .replaceAll(pair -> quoted(pair.group(1) + "=" + shown(pair.group(1), pair.group(2))));

@@ -15,9 +15,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few names with a value each, in the order in which they were given; it cannot be changed. A big cluster
- * has hundreds of thousands of these (attributes of elements, facts of reasons), so they lie side by side in
- * one array: there a name is found faster than in a table that is not in the processor's cache.
+ * A small immutable map in insertion order. A large cluster has hundreds of thousands of these, so names and
+ * values share one array. Scanning it is faster than a hash table that misses the CPU cache.
  */
 public final class TextMap extends AbstractMap<String, String> implements SequencedMap<String, String> {
 
@@ -45,7 +44,7 @@ public final class TextMap extends AbstractMap<String, String> implements Sequen
         return new TextMap(array);
     }
 
-    /** Name, value, name, value, ...; of a name that is there twice the first place and the last value. */
+    /** Takes name, value, name, value, ... A repeated name keeps its first position and its last value. */
     public static TextMap of(String... namesAndValues) {
         if (namesAndValues.length == 0) {
             return NONE;
@@ -60,12 +59,12 @@ public final class TextMap extends AbstractMap<String, String> implements Sequen
         return new TextMap(namesAndValues.clone());
     }
 
-    /** The same, by name. */
+    /** A copy sorted by name. */
     public static TextMap sorted(Map<String, String> map) {
         return copyOf(map).sorted();
     }
 
-    /** The same, by name. */
+    /** A copy sorted by name. */
     public TextMap sorted() {
         return isSorted() ? this : new TextMap(sorted(namesAndValues.clone()));
     }
@@ -136,7 +135,7 @@ public final class TextMap extends AbstractMap<String, String> implements Sequen
         return new TextMap(changed);
     }
 
-    /** Names are mostly constants and the same object, so that is looked at first; then at their hashes. */
+    /** Most names are constants, so it compares identity first and hashes second. */
     @SuppressWarnings("ReferenceEquality")
     private int indexOf(@Nullable Object name) {
         for (var i = 0; i < namesAndValues.length; i += 2) {

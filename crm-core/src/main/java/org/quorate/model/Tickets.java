@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which tickets this site holds. They are kept beside the cluster options, in a set of their own, so that
- * they outlast every node; to constraints that name them they are what Pacemaker calls the state of a ticket.
+ * The ticket states of this site. They are stored as a set of cluster properties, so they survive the loss
+ * of any node.
  */
 public final class Tickets {
 
@@ -17,7 +17,7 @@ public final class Tickets {
 
     private Tickets() {}
 
-    /** By ticket what is known of it: {@code granted}, {@code standby}, and what a booth keeps there. */
+    /** The attributes of each ticket: {@code granted}, {@code standby}, and those that booth sets. */
     public static SortedMap<String, SortedMap<String, String>> of(Configuration configuration) {
         var tickets = new TreeMap<String, SortedMap<String, String>>();
         configuration.properties().stream().filter(set -> set.id().equals(SET))
@@ -29,7 +29,7 @@ public final class Tickets {
         return Collections.unmodifiableSortedMap(tickets);
     }
 
-    /** Sets some of what is known of a ticket. */
+    /** Sets attributes of a ticket. */
     public static ConfigurationEdit set(String ticket, Map<String, String> values) {
         var named = new TreeMap<String, String>();
         values.forEach((name, value) -> named.put(ticket + SEPARATOR + name, value));
@@ -37,7 +37,7 @@ public final class Tickets {
                 new NvSet(SET, Score.ZERO, List.of(), named));
     }
 
-    /** Forgets some of what is known of a ticket; each must be known. */
+    /** Removes attributes of a ticket. Each must exist. */
     public static ConfigurationEdit unset(String ticket, List<String> names) {
         return new ConfigurationEdit.UnsetValues(ConfigurationEdit.Section.PROPERTIES,
                 names.stream().map(name -> ticket + SEPARATOR + name).toList());

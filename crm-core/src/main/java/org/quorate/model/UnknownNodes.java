@@ -9,9 +9,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Constraint.Preference;
 
 /**
- * Nodes that constraints, rules and fencing levels name and that are not there. Known are the members of the
- * cluster, the nodes of the configuration, and those that resources make: remote nodes and replicas of
- * bundles.
+ * Finds unknown nodes in constraints, rules and fencing levels. Known nodes are cluster members, configured
+ * nodes, remote nodes and bundle replicas.
  */
 final class UnknownNodes {
 
@@ -91,7 +90,7 @@ final class UnknownNodes {
         }
     }
 
-    /** The same host with or without its domain, else what looks alike. */
+    /** Suggests the same host with or without its domain, or else a similar name. */
     private String hint(String node) {
         return known.stream().filter(one -> one.startsWith(node + ".") || node.startsWith(one + "."))
                 .findFirst()

@@ -13,7 +13,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Resource.Group;
 import org.quorate.model.Resource.Primitive;
 
-/** What is wrong with a configuration: all of it, each with its place. Agents are judged elsewhere. */
+/** Finds all errors of a configuration, each with its place. It does not check agents. */
 public final class Validation {
 
     private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
@@ -48,12 +48,12 @@ public final class Validation {
         return OrderCycles.without(configuration);
     }
 
-    /** What is allowed and yet perhaps not meant. */
+    /** Finds valid settings that are probably mistakes. */
     public static List<Problem> warnings(Configuration configuration) {
         return warnings(configuration, List.of());
     }
 
-    /** The same in a cluster that has those members, whether the configuration lists them or not. */
+    /** Also treats these cluster members as known nodes. */
     public static List<Problem> warnings(Configuration configuration, Collection<NodeName> members) {
         return ValidationWarnings.of(configuration, members);
     }

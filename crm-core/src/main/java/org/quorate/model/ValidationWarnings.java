@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 
-/** What is allowed and yet perhaps not meant. */
+/** Finds valid settings that are probably mistakes. */
 final class ValidationWarnings {
 
     private static final String FAILURE_DETECTION = "failure-detection";
@@ -84,7 +84,7 @@ final class ValidationWarnings {
         }
     }
 
-    /** At the default and above it is the status of each node that says what it lacks. */
+    /** Warns only below the default. Otherwise the status of each node reports missing prerequisites. */
     private static void hasty(Configuration configuration, List<Problem> warnings) {
         Durations.parse(OptionCatalog.property(configuration, FAILURE_DETECTION))
                 .filter(detection -> detection.compareTo(Timings.DEFAULT.failureDetection()) < 0)

@@ -13,15 +13,12 @@ import org.quorate.model.Resource.Derived;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.Resource.Template;
 
-/**
- * Primitives with all that they do not say themselves: what their template says, and the sets and pairs of
- * values that stand elsewhere ({@code id-ref}).
- */
+/** Resolves the templates and the {@code id-ref} references of primitives. */
 final class WholePrimitives {
 
     private final Configuration configuration;
     private final Map<ResourceId, Resource> byId;
-    /** Made when something refers to another place for the first time; that is rare. */
+    /** Built on first use, because references are rare. */
     private @Nullable Map<String, NvSet> sets;
 
     WholePrimitives(Configuration configuration, Map<ResourceId, Resource> byId) {
@@ -29,7 +26,7 @@ final class WholePrimitives {
         this.byId = byId;
     }
 
-    /** Empty for what is no primitive, or one of a template that there is not. */
+    /** Returns empty if the resource is not a primitive or its template is missing. */
     Optional<Primitive> of(Resource resource) {
         return switch (resource) {
             case Primitive primitive -> Optional.of(filled(primitive));
@@ -96,7 +93,7 @@ final class WholePrimitives {
         return withPairs(set);
     }
 
-    /** A pair that stands elsewhere has the value, and unless it says another one the name, of that. */
+    /** A reference takes the value of its target, and also the name unless it has its own. */
     private NvSet withPairs(NvSet set) {
         var values = new TreeMap<>(set.values());
         for (var pair : set.extras().elements()) {

@@ -32,8 +32,8 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Validation;
 
 /**
- * A CIB in a file, which {@code CIB_file} names as for Pacemaker's commands: the shell reads and changes its
- * configuration as it does a cluster's. What only a running cluster can do is refused.
+ * Serves the API from the CIB file that {@code CIB_file} names. Calls that need a running cluster are
+ * refused.
  */
 final class CibFile implements Api {
 
@@ -48,7 +48,7 @@ final class CibFile implements Api {
         this.file = file;
     }
 
-    /** A change is made or not: what is half written is never read. */
+    /** The file cannot be read or written. */
     private static final class Unusable extends RuntimeException {
 
         private static final long serialVersionUID = 1;

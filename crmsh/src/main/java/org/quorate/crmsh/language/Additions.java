@@ -20,7 +20,7 @@ import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** Statements that add to, or take from, what an earlier statement or the configuration has. */
+/** Handles statements that change an object from an earlier statement or from the configuration. */
 final class Additions {
 
     private final Supplier<Configuration> base;

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.model.AgentName;
 
-/** What is known of the agents that are installed. Asked only where a statement needs it. */
+/** The installed agents. The parser asks only when a statement needs them. */
 public interface AgentKnowledge {
 
     /** Where no agents are known, as on a machine without a running daemon: nothing is checked. */
@@ -26,6 +26,6 @@ public interface AgentKnowledge {
     /** Every agent found; empty when that is not known. */
     SortedSet<AgentName> agents();
 
-    /** What an agent says of itself; empty when that is not known. */
+    /** The metadata of an agent; empty if it is unknown. */
     Optional<AgentMetadata> metadata(AgentName agent);
 }

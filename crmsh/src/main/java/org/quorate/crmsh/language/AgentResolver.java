@@ -24,7 +24,7 @@ public final class AgentResolver {
         this.agents = agents;
     }
 
-    /** What a word came to. */
+    /** The result of a lookup. */
     public sealed interface Resolution {
 
         record Agent(AgentName name) implements Resolution {}
@@ -106,7 +106,7 @@ public final class AgentResolver {
         return Suggestion.hint(type, types);
     }
 
-    /** Whether an agent is there; where it is not, one line that names the nearest that is. */
+    /** Returns a message with the nearest name if the agent is not installed. */
     public List<String> missing(AgentName name) {
         var known = agents.agents();
         if (known.isEmpty() || known.contains(name)) {

@@ -86,7 +86,7 @@ final class AlertSyntax {
         return ForeignCib.foreign(ConfigurationCib.elements(kind, owner, sets).getLast());
     }
 
-    /** Without a brace behind it, {@code attributes} begins the parameters. */
+    /** Unless a brace follows, {@code attributes} starts the parameters. */
     private Foreign selection() {
         var kinds = new ArrayList<Foreign>();
         while (cursor.peekIsOneOf(EVENTS) || (cursor.peekIs("attributes") && cursor.rest().size() > 1

@@ -109,7 +109,7 @@ final class ConstraintParser {
                 .map(resource -> new Subject.One(new ResourceRole(resource, Role.STARTED)));
     }
 
-    /** Sets for a location stand in braces, since a score follows. */
+    /** The sets of a location are in braces, because a score follows. */
     private Optional<Subject> bracedSets() {
         var items = SetsParser.items(cursor, token -> token.text().endsWith("}"));
         if (items.size() < 2 || !items.getFirst().text().equals("{")
@@ -210,7 +210,7 @@ final class ConstraintParser {
                 || items.stream().anyMatch(item -> item.is(SetsParser.FORCED));
     }
 
-    /** {@code NAME=VALUE} behind the resources. */
+    /** Reads {@code NAME=VALUE} after the resources. */
     private void options(Set<String> names) {
         while (!cursor.atEnd() && cursor.peek().text().indexOf('=') > 0) {
             var text = cursor.peek().text();

@@ -132,8 +132,8 @@ final class ContextTestParser {
     }
 
     /**
-     * Takes each {@code name=value} that belongs to the test; what comes behind them is not its own, as
-     * the values of a set behind its rule. Empty, with a problem, where there is none.
+     * Takes the {@code name=value} pairs of the expression, and stops at the first other name, which belongs
+     * to the enclosing set. It reports a problem if there is no pair.
      */
     private SequencedMap<String, Token> pairs(Token after, java.util.Collection<String> names) {
         var pairs = new LinkedHashMap<String, Token>();

@@ -21,8 +21,8 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
 /**
- * The crm configure language: statements to edits of the CIB. Finds every problem of a text, not only the
- * first, each with its line and column. {@link Printer} is the way back.
+ * Parses the crm configure language into edits. It reports every problem with its line and column.
+ * {@link Printer} does the reverse.
  */
 public final class CrmLanguage {
 
@@ -34,7 +34,7 @@ public final class CrmLanguage {
 
     /** Where a text comes from. */
     public enum Source {
-        /** A file or an editor: taken as it stands. */
+        /** A file or an editor. No defaults are added. */
         TEXT,
         /** A command that someone typed: bare numbers count seconds, and advertised operations are added. */
         TYPED
@@ -68,7 +68,9 @@ public final class CrmLanguage {
         return parse(text, agents, () -> Configuration.EMPTY);
     }
 
-    /** The same for a text that updates a configuration, which is asked for where a statement needs it. */
+    /**
+     * Reads a text that updates a configuration. The configuration is fetched only if a statement needs it.
+     */
     public static Parsed parse(String text, AgentKnowledge agents, Supplier<Configuration> base) {
         var language = new CrmLanguage(Source.TEXT, agents, base);
         language.statements(Lexer.lex(text));

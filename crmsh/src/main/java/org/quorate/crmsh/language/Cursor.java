@@ -8,7 +8,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
-/** Walks the words of one statement and collects what is wrong with it. */
+/** Walks the words of one statement and collects its problems. */
 final class Cursor {
 
     private final List<Token> words;
@@ -64,7 +64,7 @@ final class Cursor {
         return words.subList(next, words.size());
     }
 
-    /** Walks some words of the statement by themselves, behind its keyword. */
+    /** A cursor over some words of this statement. */
     Cursor within(List<Token> some) {
         var all = new ArrayList<Token>();
         all.add(keyword());

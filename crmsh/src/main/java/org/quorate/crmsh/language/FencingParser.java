@@ -60,7 +60,7 @@ final class FencingParser {
         return levels;
     }
 
-    /** What a word aims at; nothing where it names devices. */
+    /** The target that a word names; empty if it names devices. */
     private static List<Target> target(Token token) {
         var text = token.text();
         if (text.startsWith(PATTERN)) {

@@ -16,7 +16,7 @@ final class FencingPrinter {
 
     private FencingPrinter() {}
 
-    /** Where all nodes have the same levels, these alone; else each target on a line of its own. */
+    /** Prints one line for each target, or only the levels if all nodes have the same. */
     static String print(Configuration configuration) {
         Map<Target, List<FencingLevel>> byTarget = new LinkedHashMap<>();
         configuration.fencing().stream().sorted(Comparator.comparingInt(FencingLevel::index)).forEach(

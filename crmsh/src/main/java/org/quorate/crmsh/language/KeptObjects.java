@@ -19,7 +19,7 @@ final class KeptObjects {
         return object.attribute("id").orElse("");
     }
 
-    /** Empty for an element that is no such object. */
+    /** The section of an alert or ACL object; empty for other elements. */
     static Optional<String> section(Foreign object) {
         return object.name().equals("alert")
                 ? Optional.of("alerts")
@@ -51,7 +51,7 @@ final class KeptObjects {
                 .map(part -> withoutIds(part, isReferred)).toList());
     }
 
-    /** With {@code description="..."}, where that is next. */
+    /** Adds {@code description="..."} if it comes next. */
     static Foreign described(Cursor cursor, Foreign element) {
         return CrmLanguage.description(cursor, Extras.NONE).attribute("description")
                 .map(text -> element.with("description", text)).orElse(element);

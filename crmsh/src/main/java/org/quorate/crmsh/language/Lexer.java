@@ -96,7 +96,7 @@ public final class Lexer {
         endLogicalLine();
     }
 
-    /** A backslash with nothing but blanks behind it, which nobody sees. */
+    /** Whether a backslash ends the line. Trailing blanks are ignored. */
     private boolean isContinuation() {
         if (text.charAt(at) != '\\') {
             return false;
@@ -155,7 +155,7 @@ public final class Lexer {
         }
     }
 
-    /** An element stands as it is, quotes and all. */
+    /** Takes XML verbatim, including its quotes. */
     private void restOfLine() {
         int startLine = line;
         int startColumn = at - lineStart + 1;

@@ -16,7 +16,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 
 /**
- * What a text in the crm language says.
+ * The result of parsing a text in the crm language.
  *
  * @param nodes the nodes it defines; their attributes are among the edits as well
  * @param edits what it changes, in the order of the text
@@ -30,7 +30,7 @@ public record Parsed(List<NodeEntry> nodes, List<ConfigurationEdit> edits, List<
         problems = List.copyOf(problems);
     }
 
-    /** What a configuration says, as a text without problems would. */
+    /** The result that parsing the print of this configuration would give. */
     public static Parsed of(Configuration configuration) {
         return new Parsed(configuration.nodes(),
                 Targets.ofOptions(XmlStatement.edits(configuration), () -> configuration), List.of());

@@ -6,9 +6,8 @@ import java.util.Optional;
 import org.quorate.model.Problem;
 
 /**
- * Where a text says what. Problems that are found in what a text means name an object
- * ({@code primitive web}); here they get the line and column of the word that is to blame, as far as it can
- * be told.
+ * Finds the line and column for a validation problem, which only names an object such as {@code primitive
+ * web}.
  */
 public final class Places {
 
@@ -35,7 +34,7 @@ public final class Places {
         return parts.length < 3 ? "" : parts[1];
     }
 
-    /** The same problem with line and column before it; unchanged when nothing in the text is to blame. */
+    /** Adds line and column to a problem, if the text has the object. */
     public Problem locate(Problem problem) {
         return statement(problem.path().split(" ", 3)).map(words -> word(words, blamed(problem)))
                 .map(word -> word.problem(problem.toString())).orElse(problem);

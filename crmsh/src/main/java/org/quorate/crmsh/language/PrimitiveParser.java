@@ -39,7 +39,7 @@ final class PrimitiveParser {
             "interval-origin", "on-fail", "enabled", "role", "record-pending", "description"));
     private static final Set<String> OP_ENDS = new TreeSet<>(List.of("params", "meta", "utilization",
             "operations", "op", "op_params", "op_meta"));
-    /** Stands for the agent that a template gives. */
+    /** A placeholder for the agent of a template. */
     private static final AgentName NO_AGENT = new AgentName("template", "", "template");
     private static final Set<String> DURATIONS = Set.of("interval", "timeout", "start-delay");
 

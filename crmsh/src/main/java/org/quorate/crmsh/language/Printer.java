@@ -14,9 +14,9 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
 /**
- * Prints objects of the CIB in the crm language, in crmsh's canonical form: a head line, then every child on
- * a line of its own after {@code \} and a tab. What it prints, {@link CrmLanguage} reads as the same value;
- * an object that the language has no words for is printed as XML.
+ * Prints the configuration in crmsh's form: a head line, then each child on a continuation line.
+ * {@link CrmLanguage} reads the print back with the same meaning. An object that the language cannot express
+ * is printed as XML.
  */
 public final class Printer {
 

@@ -3,7 +3,7 @@ package org.quorate.crmsh.language;
 import java.util.Optional;
 import org.quorate.model.ResourceId;
 
-/** A resource with what stands after its colon, a role or an action; empty where nothing does. */
+/** A resource with the role or action after its colon. The qualifier may be empty. */
 record Qualified(Token token, ResourceId id, String qualifier) {
 
     /** Empty, with a problem, where it is not the id of a resource. */

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.Foreign;
 
-/** The statements {@code role}, {@code user}, {@code acl_target} and {@code acl_group}, and the way back. */
+/** Parses and prints {@code role}, {@code user}, {@code acl_target} and {@code acl_group}. */
 final class RightsSyntax {
 
     private static final Set<String> RIGHTS = Set.of("read", "write", "deny");
@@ -25,7 +25,7 @@ final class RightsSyntax {
             "attribute");
     private static final String PRIMITIVE = "//primitive[@id='$1']";
     private static final String PROPERTIES = "//crm_config/cluster_property_set";
-    /** Short words for paths; {@code $1} and {@code $2} are what follows the colons. */
+    /** The XPath shortcuts. {@code $1} and {@code $2} are their arguments. */
     private static final Map<String, String> SHORT = new TreeMap<>(Map.ofEntries(Map.entry("cib", "/cib"),
             Map.entry("status", "/cib/status"), Map.entry("property", PROPERTIES),
             Map.entry("property:$1", PROPERTIES + "/nvpair[@name='$1']"),
@@ -73,7 +73,7 @@ final class RightsSyntax {
         return object.withChildren(children);
     }
 
-    /** One for each subject; an attribute belongs to the type beside it. */
+    /** Adds one permission for each subject. A type and an attribute form one subject. */
     private void permissions() {
         var right = Foreign.of("acl_permission", "kind", cursor.take().text().toLowerCase(Locale.ROOT));
         var own = cursor.takeNewId();

@@ -6,9 +6,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The definitions of a text. Many files were written for the shell's input: they go to {@code configure}
- * first and end with {@code commit}, or say {@code crm configure} on each line. Loading does all that by
- * itself.
+ * Extracts the definitions from a file that was written as shell input. It drops {@code crm configure}
+ * prefixes and lines such as {@code commit}.
  */
 final class Script {
 

@@ -15,9 +15,8 @@ import org.quorate.model.Score;
 import org.quorate.model.Suggestion;
 
 /**
- * Reads {@code [$id=ID] [SCORE:] {rule ...} {NAME=VALUE}} up to the end or to one of some keywords. A set may
- * stand elsewhere ({@code $id-ref=ID}), and so may a pair ({@code @ID} or {@code @ID:NAME}); a pair that
- * others refer to has an id of its own ({@code $ID:NAME=VALUE}).
+ * Reads {@code [$id=ID] [SCORE:] {rule ...} {NAME[=VALUE]}} up to the next keyword. {@code $id-ref=ID}
+ * refers to another set, {@code @ID[:NAME]} to another pair. {@code $ID[:NAME]=VALUE} gives a pair an id.
  */
 final class SetParser {
 

@@ -9,7 +9,7 @@ import org.quorate.model.Foreign;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 
-/** Prints sets of names and values; {@link SetParser} is the way back. */
+/** Prints the sets of name-value pairs that {@link SetParser} reads. */
 final class SetPrinter {
 
     private SetPrinter() {}

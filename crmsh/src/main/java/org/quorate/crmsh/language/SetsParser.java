@@ -11,13 +11,12 @@ import org.quorate.model.ResourceSet;
 import org.quorate.model.Suggestion;
 
 /**
- * Reads sets of resources: {@code a b ( c d ) [ e f ]}. Round brackets mean that the order inside does not
- * count, square ones that moreover one of them is enough; a change of what stands behind the colon (a role or
- * an action) begins another set.
+ * Reads resource sets: {@code a b ( c d ) [ e f ]}. Round brackets mean sequential=false. Square brackets
+ * also mean require-all=false. A change of role or action starts a new set.
  */
 final class SetsParser {
 
-    /** What says that even two resources are meant as a set. */
+    /** Forces the set form for one or two resources. */
     static final String FORCED = "_rsc_set_";
 
     private static final Set<String> OPTIONS = Set.of("sequential", "require-all");

@@ -3,13 +3,13 @@ package org.quorate.crmsh.language;
 import java.util.List;
 import org.quorate.model.ResourceSet;
 
-/** Prints sets of resources; {@link SetsParser} is the way back. */
+/** Prints the resource sets that {@link SetsParser} reads. */
 final class SetsPrinter {
 
     private SetsPrinter() {}
 
     /**
-     * The sets, one behind the other.
+     * Prints the sets in order.
      *
      * @param few up to how many resources in a row would be read as no set
      */

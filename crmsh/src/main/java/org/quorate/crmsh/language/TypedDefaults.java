@@ -15,10 +15,9 @@ import org.quorate.model.Resource;
 import org.quorate.model.Role;
 
 /**
- * What crmsh does to a primitive that someone types, and not to one that it reads from a text: a bare number
- * of an operation's interval or timeout gets its {@code s}, old names of roles become new ones, and what the
- * agent advertises for start, stop, promote, demote and monitor is added where the operation, or its interval
- * or timeout, is not given. Fence devices are left alone.
+ * The defaults that crmsh adds to typed commands, but not to files. A bare interval or timeout gets an
+ * {@code s}. Old role names become the current ones. Missing operations, intervals and timeouts come from
+ * the agent's metadata, except for fence devices.
  */
 final class TypedDefaults {
 

@@ -28,8 +28,8 @@ final class Typography {
     }
 
     /**
-     * Where the curly quote is closed that begins there: on the same line, at the end of a word. -1 where it
-     * is none, or is never closed; then it is a character like others.
+     * The index of the closing curly quote, which must end a word on the same line. It is -1 if there is
+     * none; the opening character is then ordinary text.
      */
     static int closing(String text, int begin) {
         char c = text.charAt(begin);
@@ -44,8 +44,8 @@ final class Typography {
     }
 
     /**
-     * Arguments whose curly quotes a shell took for letters, as if they had been plain ones. An argument
-     * with a blank was in plain quotes, and is what was meant.
+     * Joins and unquotes arguments in curly quotes, which a shell does not recognize. An argument with a
+     * blank was properly quoted and stays.
      */
     static List<String> unquoted(List<String> arguments) {
         var meant = new ArrayList<String>();
@@ -71,7 +71,7 @@ final class Typography {
         return argument.isEmpty() || argument.chars().anyMatch(Character::isWhitespace);
     }
 
-    /** The same word with a plain minus where a dash begins it. */
+    /** Replaces a leading dash with a minus. */
     static String withMinus(String word) {
         return !word.isEmpty() && DASHES.indexOf(word.charAt(0)) >= 0 ? "-" + word.substring(1) : word;
     }

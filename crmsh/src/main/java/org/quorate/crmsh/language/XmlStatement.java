@@ -14,7 +14,7 @@ import org.quorate.model.ConfigurationEdit.Section;
 /** Reads {@code xml <ELEMENT ...>}: an object, or a section of the CIB, as Pacemaker writes it. */
 final class XmlStatement {
 
-    /** In which section elements stand that are no section themselves. */
+    /** The section that each kind of object belongs to. */
     private static final Map<String, String> SECTIONS = Map.ofEntries(Map.entry("primitive", "resources"),
             Map.entry("group", "resources"), Map.entry("clone", "resources"),
             Map.entry("master", "resources"), Map.entry("bundle", "resources"),
@@ -26,7 +26,7 @@ final class XmlStatement {
 
     private XmlStatement() {}
 
-    /** What it says as a configuration of its own; nothing, with a problem, where it is no element. */
+    /** Reads the element as a configuration. Malformed XML gives a problem and an empty configuration. */
     static Configuration read(Cursor cursor) {
         if (cursor.atEnd()) {
             cursor.expected("an element");
@@ -51,7 +51,7 @@ final class XmlStatement {
         }
     }
 
-    /** The edits that bring about what a configuration says. */
+    /** The edits that create the objects of a configuration. */
     static List<ConfigurationEdit> edits(Configuration said) {
         var edits = new ArrayList<ConfigurationEdit>();
         said.nodes().forEach(node -> edits.add(new ConfigurationEdit.PutNode(node)));

@@ -7,10 +7,10 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 
-/** Two resources that are one and the same: they would take it from each other. */
+/** Finds two resources that manage the same thing and would compete for it. */
 final class DoubleRules {
 
-    /** Parameters that say which thing a resource is, whatever its agent. */
+    /** The parameters that identify the managed thing, for any agent. */
     private static final List<String> IDENTITIES = List.of("ip", "drbd_resource", "device", "directory",
             "volgrpname", "vgname", "pidfile", "havip_id", "allocation_id");
 

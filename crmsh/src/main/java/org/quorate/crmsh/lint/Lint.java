@@ -6,14 +6,14 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 
 /**
- * Finds what a cluster would take and nobody can mean: addresses with typing errors, scripts that are missing
- * or cannot fail, preferences without effect, services that nobody looks after.
+ * Finds mistakes in a valid configuration: mistyped addresses, scripts that are missing or cannot fail,
+ * preferences without effect, and services without a monitor.
  */
 public final class Lint {
 
     private Lint() {}
 
-    /** Everything found, each with its object and what would be right. */
+    /** All findings, each with its object and a fix. */
     public static List<Problem> findings(Configuration configuration, Machine machine) {
         var findings = new ArrayList<Problem>();
         findings.addAll(AddressRules.findings(configuration, machine));
@@ -25,7 +25,7 @@ public final class Lint {
         return List.copyOf(findings);
     }
 
-    /** What a change brings with it; what was there before has been told. */
+    /** The findings that a change introduces. */
     public static List<Problem> added(Configuration before, Configuration after, Machine machine) {
         var added = new ArrayList<>(findings(after, machine));
         if (!added.isEmpty()) {

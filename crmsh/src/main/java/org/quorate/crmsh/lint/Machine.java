@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.model.IpAddress;
 
-/** What the machine has that a configuration names; a file may be read each time it is asked for. */
+/** The files and interfaces of this machine. A file may be read on every call. */
 public interface Machine {
 
-    /** One of which nothing is known: no rule says anything of files and interfaces. */
+    /** An unknown machine. The rules about files and interfaces report nothing. */
     Machine UNKNOWN = new Machine() {
 
         @Override
@@ -32,13 +32,13 @@ public interface Machine {
     /** An address of an interface and the length of its network's prefix. */
     record Network(IpAddress address, String text, int prefixLength) {}
 
-    /** What is found at a path. */
+    /** The result of looking at a path. */
     sealed interface Look {
 
         /** A file; its text where it is a script of at most a megabyte. */
         record Found(Optional<String> script) implements Look {}
 
-        /** Nothing is there. The names are those of the files beside it. */
+        /** The path does not exist. The names are the other files in its directory. */
         record Missing(List<String> siblings) implements Look {
 
             public Missing {
@@ -46,7 +46,7 @@ public interface Machine {
             }
         }
 
-        /** Nobody looked, or may look. */
+        /** The path was not examined, or access was denied. */
         record Unknown() implements Look {}
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 
-/** Services that nobody looks after: the cluster starts them and never hears of their end. */
+/** Finds services without a monitor. The cluster would not notice when they fail. */
 final class MonitorRules {
 
     private MonitorRules() {}

@@ -8,7 +8,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.Secrets;
 
-/** What a primitive tells its agent, whatever rules say of when. */
+/** The parameters of a primitive, regardless of rules. */
 final class Parameters {
 
     private Parameters() {}

@@ -79,7 +79,9 @@ final class PlacementRules {
         }
     }
 
-    /** As keepalived's weights: what a failed check takes away must be more than what holds it. */
+    /**
+     * As with keepalived's weights, a failed check must outweigh the scores that keep the resource in place.
+     */
     private void weights(ResourceId resource, List<Location> locations) {
         var scores = new ArrayList<>(preferences(locations).values());
         scores.add(Score.ZERO);
@@ -111,7 +113,7 @@ final class PlacementRules {
         }
     }
 
-    /** What may change while the cluster runs; the name of a node does not. */
+    /** Whether it tests something that can change at run time, unlike the node name. */
     private static boolean testsAttribute(Rule rule) {
         return tests(rule.expression());
     }

@@ -18,7 +18,7 @@ final class ScriptRules {
     /** Parameters that are a shell command; its first word may be a path. */
     private static final Pattern HOOKS = Pattern.compile(".*_hook|.*_cmd|notify|notify_.*");
 
-    /** What a check of kind script runs. */
+    /** The parameter with the command of a script check. */
     private static final String CHECKED = "target";
     private static final int SHORTEST_HINTED = 5;
 

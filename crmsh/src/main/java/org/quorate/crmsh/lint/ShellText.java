@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Whether a shell script can end with anything but 0, as far as its text tells. In doubt it can: only what
- * ends in nothing but messages, on every way through, is said to always succeed.
+ * Estimates whether a shell script can fail. It counts as always succeeding only if every path ends by just
+ * printing a message.
  */
 final class ShellText {
 
@@ -15,9 +15,9 @@ final class ShellText {
     /** Commands that do not fail. */
     private static final Pattern SAYS = Pattern
             .compile("(echo|printf|log|logger|log_\\w+|true|exit\\s+0|return\\s+0)\\b.*|:");
-    /** Ends with what the command before it ended with. */
+    /** Exits with the status of the previous command. */
     private static final Pattern SAME = Pattern.compile("(exit|return)(\\s+\"?\\$\\?\"?)?");
-    /** What ends a way through, when it stands after a command. */
+    /** The words that end a path after a command. */
     private static final Pattern ENDS = Pattern.compile("(else|elif\\b.*|fi|esac|;;|\\})");
     private static final Pattern STATUS = Pattern
             .compile("(?m)^\\s*\\(?[\\w|\"' ]*\\bstatus\\b[\\w|\"' ]*\\)");
@@ -29,7 +29,7 @@ final class ShellText {
         return isOnlyTalk(commands(text));
     }
 
-    /** What an init script does for {@code status}. */
+    /** Examines the {@code status} branch of an init script. */
     static boolean statusOnlySucceeds(String text) {
         return statusPart(text).filter(ShellText::isOnlyTalk).isPresent();
     }
