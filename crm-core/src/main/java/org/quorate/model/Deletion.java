@@ -117,7 +117,7 @@ final class Deletion {
     private Constraint simplified(Constraint constraint) {
         var first = constraint.resources().getFirst();
         var second = constraint.resources().getLast();
-        if (before.topOf(first).equals(before.topOf(second))) {
+        if (isInside(first, second) || isInside(second, first)) {
             return constraint;
         }
         if (constraint instanceof Constraint.ColocationOfSets one && isPair(one.sets())) {
@@ -131,6 +131,12 @@ final class Deletion {
                     new Constraint.ResourceAction(second, start), one.symmetry(), one.extras());
         }
         return constraint;
+    }
+
+    /** A pair may not bind a container to its member. Containers nest two deep at most. */
+    private boolean isInside(ResourceId inner, ResourceId outer) {
+        return before.containerOf(inner).filter(one -> one.id().equals(outer)).isPresent()
+                || before.cloneOf(inner).filter(one -> one.id().equals(outer)).isPresent();
     }
 
     private static boolean isPair(List<ResourceSet> sets) {

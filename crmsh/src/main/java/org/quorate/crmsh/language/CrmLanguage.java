@@ -1,12 +1,15 @@
 package org.quorate.crmsh.language;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Extras;
@@ -55,6 +58,9 @@ public final class CrmLanguage {
     /** The comments of the statement that is being read. */
     private List<String> comments = List.of();
     private boolean hasReferences;
+
+    /** Several statements may fill one set of options. The set gets the comments of all. */
+    private final Map<String, List<String>> commentsOfSets = new HashMap<>();
 
     private CrmLanguage(Source source, AgentKnowledge agents, Supplier<Configuration> base) {
         additions = new Additions(base, edits);
@@ -241,6 +247,10 @@ public final class CrmLanguage {
             return;
         }
         var finalId = id.equals(section.usualId()) ? "" : id;
+        if (!comments.isEmpty() && set.rules().isEmpty()) {
+            comments = commentsOfSets.merge(section + " " + finalId, comments,
+                    (earlier, own) -> Stream.concat(earlier.stream(), own.stream()).toList());
+        }
         add(new ConfigurationEdit.SetValues(section,
                 new NvSet(finalId, set.score(), set.rules(), set.values(), set.pairIds(), set.extras())));
     }

@@ -89,4 +89,10 @@ class PrinterTest {
         assertThat(new Printer(AgentKnowledge.NONE).print(configuration, Arrangement.SORTED))
                 .isEqualTo("primitive a Dummy\n");
     }
+
+    @Test
+    void aSetKeepsTheCommentsOfAllItsStatements() {
+        assertThat(printed("# one\nproperty b=1\n# two\nproperty a=2\n", Arrangement.SORTED))
+                .isEqualTo("# one\n# two\nproperty cib-bootstrap-options: \\\n\tb=1 \\\n\ta=2\n");
+    }
 }
