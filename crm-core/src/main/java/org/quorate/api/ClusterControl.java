@@ -1,7 +1,7 @@
 package org.quorate.api;
 
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -10,54 +10,33 @@ import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ResourceId;
-import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
-import org.quorate.state.Reason;
+import org.quorate.state.Owners;
 import org.quorate.state.Voter;
 
 /**
  * What the control API asks of the daemon. Every method may be called from any thread, returns at once and
  * does not throw; the stages complete within the limit that was given and never exceptionally.
  */
-public interface ClusterControl {
+public interface ClusterControl extends ClusterView {
 
-    /** What this daemon is and sees at this moment. */
-    LocalView view();
+    /** What this node has recorded of the past. */
+    ClusterHistory history();
 
     /** How well this daemon keeps time. */
     Punctuality punctuality();
 
-    /** The newest state this node has applied. */
-    ClusterState state();
-
-    /** What this node knows by itself, were it without quorum now. */
-    default Alone alone() {
-        var state = state();
-        return new Alone(Alone.newest(state), state, Alone.Itself.KNOWN);
-    }
-
-    /** What of this node's own settings and files is unsafe, in words. */
-    default List<String> unsafe() {
-        return List.of();
+    @Override
+    default List<String> notes() {
+        var notes = new ArrayList<>(
+                PunctualityJson.advice(punctuality(), Owners.timings(state().configuration())));
+        history().trouble().ifPresent(why -> notes.add("this node records no history: " + why));
+        return notes;
     }
 
     /** The voters of this node's settings: what counts while the state says nothing of voters. */
     List<Voter> votersAtSetUp();
-
-    /** What the scheduler makes of a state, or of one shortly before it while a transition goes on. */
-    DecisionView decision(ClusterState state);
-
-    /** A reason in words for a person: no capital at the start, no full stop at the end. */
-    String words(Reason reason);
-
-    /**
-     * Why a resource is where it is, why it is not elsewhere, and the smallest change that would allow it; a
-     * line each, for a person. With a node: why there, or why not there, alone. Empty for what is not
-     * configured.
-     */
-    List<String> explain(ResourceId resource, Collection<NodeName> nodes);
 
     /** What would keep a resource from a node even when it is asked to move there; empty: nothing. */
     List<String> whyNotThere(Command.MoveResource move);

@@ -33,7 +33,7 @@ import org.quorate.transition.Readiness;
 record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision, Optional<Alone> alone) {
 
     /** The view first: its revision must not be newer than the state that is shown with it. */
-    static ClusterSnapshot of(ClusterControl control) {
+    static ClusterSnapshot of(ClusterView control) {
         var view = control.view();
         var alone = view.quorum().isQuorate() ? Optional.<Alone>empty() : Optional.of(control.alone());
         var state = alone.map(Alone::state).orElseGet(control::state);

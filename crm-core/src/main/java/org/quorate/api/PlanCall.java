@@ -5,10 +5,10 @@ import java.time.InstantSource;
 import java.util.UUID;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
+import org.quorate.decision.Forecast;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.Durations;
 import org.quorate.model.EditResult;
-import org.quorate.decision.Forecast;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 
@@ -32,8 +32,8 @@ record PlanCall(ClusterControl control, InstantSource clock) {
         var command = new Command.EditConfiguration(UUID.randomUUID().toString(), clock.instant(),
                 new Origin(call.caller().user(), control.view().node().value(), ""), "",
                 state.cib().version(), edits);
-        return Reply
-                .ok(Reply.fields().put("effects", Json.list(Forecast.of(state, command), PlanCall::json)));
+        var effects = Forecast.of(state, command, control.history()::lastDuration);
+        return Reply.ok(Reply.fields().put("effects", Json.list(effects, PlanCall::json)));
     }
 
     private static Json json(Forecast.Effect effect) {

@@ -16,7 +16,7 @@ import org.quorate.model.EnumWords;
 /** How well the daemon keeps time: the figures, and the lines for an operator who could mend it. */
 final class PunctualityJson {
 
-    /** Of RLIMIT_RTPRIO: the priority of the heartbeats (docs/decisions/0053). */
+    /** Of RLIMIT_RTPRIO: the priority of the heartbeats (docs/design/daemon.md). */
     private static final int NEEDED = 2;
 
     private PunctualityJson() {}

@@ -8,13 +8,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.agent.AgentCatalog.Lookup;
-import org.quorate.model.AgentName;
 import org.quorate.codec.AgentMetadataJson;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
-import org.quorate.membership.NodeName;
-import org.quorate.model.ResourceId;
+import org.quorate.history.ActionWords;
+import org.quorate.model.AgentName;
 import org.quorate.model.Suggestion;
 import org.quorate.state.ConfigurationChange;
 
@@ -55,7 +54,7 @@ final class QueryCalls {
         call.onlyQuery();
         var cib = control.state().cib();
         return Reply.ok(Reply.fields().put("version", cib.version())
-                .put("configuration", ConfigurationJson.json(cib.current()))
+                .putAll(ConfigurationJson.reply(cib.current()))
                 .put("history", list(cib.history().reversed(), QueryCalls::change)));
     }
 
@@ -68,75 +67,7 @@ final class QueryCalls {
 
     Reply why(Call call) {
         call.onlyQuery("resource", "node");
-        var snapshot = ClusterSnapshot.of(control);
-        var asked = call.query("resource")
-                .orElseThrow(
-                        () -> new CodecException("the query names no resource: ?resource=ID", "resource"));
-        var id = snapshot.known(asked);
-        var node = call.query("node").map(snapshot::knownNode);
-        var judged = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE);
-        var running = new ArrayList<ClusterSnapshot.Running>();
-        snapshot.primitives(id).forEach(primitive -> running.addAll(snapshot.running(primitive)));
-        var scores = new ArrayList<Json>();
-        judged.nodes().forEach((name, score) -> {
-            if (node.isEmpty() || node.get().equals(name)) {
-                scores.add(object().put("node", name.value()).put("score", score.total().toString())
-                        .put("parts",
-                                list(score.parts(), part -> object().put("score", part.score().toString())
-                                        .put("why", control.words(part.reason())).done()))
-                        .done());
-            }
-        });
-        return Reply.ok(Reply.fields().put("resource", id.value())
-                .put("index", snapshot.state().position().index())
-                .put("running", list(running, ClusterSnapshot::runningJson))
-                .put("wanted", list(judged.wanted(), place -> object().put("node", place.node().value())
-                        .put("role", place.role().word()).done()))
-                .put("why", list(judged.why(), reason -> Json.text(control.words(reason))))
-                .put("blocked", list(judged.blocked(), reason -> Json.text(control.words(reason))))
-                .put("nodes", new Json.Arr(scores))
-                .put("says", Json.texts(says(snapshot, id, running, judged, node.map(List::of)
-                        .orElse(List.of())))));
-    }
-
-    private List<String> says(ClusterSnapshot snapshot, ResourceId id, List<ClusterSnapshot.Running> running,
-            DecisionView.Judgement judged, List<NodeName> nodes) {
-        if (snapshot.alone().isPresent()) {
-            return saysAlone(snapshot, id, snapshot.alone().get());
-        }
-        var says = new ArrayList<String>();
-        var standing = new ResourceStanding(snapshot, id, control::words);
-        says.add(standing.headline(running, judged));
-        says.addAll(standing.warnings(nodes));
-        says.addAll(standing.failures(nodes));
-        says.addAll(control.explain(id, nodes));
-        for (var action : snapshot.open()) {
-            if (ActionWords.line(action.work()).contains(" " + id + " ")) {
-                says.add("under way: " + ActionWords.line(action.work()) + ", "
-                        + control.words(action.reason()));
-            }
-        }
-        return says;
-    }
-
-    /** Nothing is decided here, and what the last decision was would only mislead. */
-    private static List<String> saysAlone(ClusterSnapshot snapshot, ResourceId id, Alone alone) {
-        var self = snapshot.view().node();
-        var says = new ArrayList<String>();
-        says.add("this node has no quorum and decides nothing; ask a node that has it");
-        for (var primitive : snapshot.primitives(id)) {
-            var places = snapshot.running(primitive);
-            if (alone.letGo().containsKey(primitive)) {
-                says.add(primitive + " was let go here: " + alone.letGo().get(primitive));
-            } else if (places.isEmpty()) {
-                says.add(primitive + " ran nowhere when that was last known");
-            }
-            places.forEach(
-                    place -> says.add(primitive + (place.node().equals(self) && !snapshot.isLastKnown(self)
-                            ? " runs here"
-                            : " was last known to run on " + place.node())));
-        }
-        return says;
+        return new WhyCall(control).answer(call);
     }
 
     Reply agents(Call call) {

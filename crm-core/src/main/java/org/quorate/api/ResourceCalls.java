@@ -7,6 +7,7 @@ import java.util.List;
 import org.quorate.api.Submitting.Effect;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Durations;
 import org.quorate.model.ResourceId;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.quorate.codec.Json;
+import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
 import org.quorate.model.EnumWords;
 import org.quorate.model.OptionCatalog;
@@ -32,10 +33,10 @@ final class ResourceStatusLines {
     private static final String PROBE = "monitor_0";
 
     private final ClusterSnapshot snapshot;
-    private final ClusterControl control;
+    private final ClusterView control;
     private final Map<ResourceId, String> pending;
 
-    ResourceStatusLines(ClusterSnapshot snapshot, ClusterControl control) {
+    ResourceStatusLines(ClusterSnapshot snapshot, ClusterView control) {
         this.snapshot = snapshot;
         this.control = control;
         pending = pending(snapshot);

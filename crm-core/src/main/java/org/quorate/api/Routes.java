@@ -58,10 +58,11 @@ final class Routes {
         routes.put("POST", "/v1/cluster/stop", nodes::stop);
         routes.put("POST", "/v1/cluster/restart", nodes::restart);
         routes.put("POST", "/v1/cluster/voters", voters::change);
+        new HistoryCalls(control, control.history(), clock).addTo(routes);
         return routes;
     }
 
-    private void put(String method, String path, Answering answering) {
+    void put(String method, String path, Answering answering) {
         routes.put(path, new Route(method, answering));
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.codec.Json;
 import org.quorate.codec.VotersJson;
+import org.quorate.history.ActionWords;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Durations;
@@ -26,16 +27,16 @@ import org.quorate.transition.Readiness;
 final class StatusJson {
 
     private final ClusterSnapshot snapshot;
-    private final ClusterControl control;
+    private final ClusterView control;
     private final ResourceStatusLines resources;
 
-    private StatusJson(ClusterSnapshot snapshot, ClusterControl control) {
+    private StatusJson(ClusterSnapshot snapshot, ClusterView control) {
         this.snapshot = snapshot;
         this.control = control;
         resources = new ResourceStatusLines(snapshot, control);
     }
 
-    static Json.Fields of(ClusterControl control, Instant now) {
+    static Json.Fields of(ClusterView control, Instant now) {
         return new StatusJson(ClusterSnapshot.of(control), control).status(now);
     }
 
@@ -155,8 +156,7 @@ final class StatusJson {
     private List<String> notes() {
         var notes = new ArrayList<String>();
         snapshot.decision().notes().forEach(note -> notes.add(control.words(note)));
-        notes.addAll(PunctualityJson.advice(control.punctuality(),
-                Owners.timings(snapshot.state().configuration())));
+        notes.addAll(control.notes());
         return notes;
     }
 

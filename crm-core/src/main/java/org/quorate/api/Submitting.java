@@ -59,10 +59,17 @@ final class Submitting {
         return switch (answer(command)) {
             case Answer.Said(var outcome) -> outcome;
             case Answer.NotAgreed(var why) -> throw new Refusal(Reply.UNAVAILABLE, "",
-                    "the cluster did not agree, nothing changed: " + why);
+                    "the cluster did not agree, nothing changed: " + cause(why));
             case Answer.Unsure(var why) -> throw new Refusal(Reply.UNSURE, "",
-                    "nobody can say whether the cluster agreed; repeat it with the same key: " + why);
+                    "nobody can say whether the cluster agreed; repeat it with the same key: " + cause(why));
         };
+    }
+
+    /** Without quorum the log's own reason only says that this node is not the leader. */
+    private String cause(String why) {
+        return control.view().quorum().isQuorate()
+                ? why
+                : "this node has no quorum; see crm status, and try again when it has, or on a node that has";
     }
 
     private Answer answer(Command command) throws InterruptedException {

@@ -5,6 +5,7 @@ import static org.quorate.codec.Json.object;
 import static org.quorate.codec.Json.texts;
 
 import java.time.Instant;
+import org.quorate.history.EntryNotes;
 import org.quorate.model.EnumWords;
 import org.quorate.state.Command;
 import org.quorate.state.SameParameters;
@@ -21,6 +22,16 @@ public final class CommandCodec {
 
     public static byte[] encode(Command command) {
         return json(command).bytes();
+    }
+
+    /** The command with notes for the history, in fields that {@link #decode} does not read. */
+    public static byte[] encode(Command command, EntryNotes notes) {
+        return object().putAll(json(command)).putUnlessEmpty("dc", notes.dc())
+                .putUnlessEmpty("outputs", texts(notes.outputs())).done().bytes();
+    }
+
+    public static EntryNotes notes(JsonAt in) {
+        return new EntryNotes(in.text("dc", ""), in.texts("outputs"));
     }
 
     /** Throws {@link CodecException} where the bytes are damaged or name an unknown command. */
@@ -126,7 +137,7 @@ public final class CommandCodec {
         return object().put("do", kind).put("at", at.toString());
     }
 
-    private static Command command(JsonAt in) {
+    public static Command command(JsonAt in) {
         var at = in.field("at").instant();
         return switch (in.text("do")) {
             case "node-joined" -> new Command.NodeJoined(Values.node(in, "node"),

@@ -1,10 +1,12 @@
 package org.quorate.daemon;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.model.Configuration;
 import org.quorate.model.Printable;
 import org.quorate.model.Secrets;
 
@@ -24,12 +26,29 @@ final class AgentWords {
 
     /** The same of a monitor that expects the resource to run. */
     static List<String> ofRecurring(AgentCall call, AgentOutcome outcome) {
+        return lastLines(outcome, output -> Secrets.masked(output, call.parameters()));
+    }
+
+    /** The same for fencing. Several devices may have run, so the secrets of all resources are masked. */
+    static List<String> ofFencing(Configuration configuration, AgentOutcome outcome) {
+        return outcome.code().isWell() ? List.of() : lastLines(outcome, output -> {
+            var masked = output;
+            for (var primitive : configuration.primitives()) {
+                for (var set : primitive.params()) {
+                    masked = Secrets.masked(masked, set.values());
+                }
+            }
+            return masked;
+        });
+    }
+
+    private static List<String> lastLines(AgentOutcome outcome, UnaryOperator<String> mask) {
         var output = switch (outcome) {
             case AgentOutcome.Exited(var code, _, var said) -> code.isWell() ? "" : said;
             case AgentOutcome.TimedOut(_, _, var said) -> said;
             case AgentOutcome.NotInstalled _,AgentOutcome.CouldNotRun _ -> "";
         };
-        var lines = Secrets.masked(output, call.parameters()).lines().filter(line -> !line.isBlank())
+        var lines = mask.apply(output).lines().filter(line -> !line.isBlank())
                 .toList();
         return lines.subList(Math.max(0, lines.size() - MOST_LINES), lines.size()).stream()
                 .map(line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "..." : line)

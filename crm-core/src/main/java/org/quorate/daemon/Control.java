@@ -19,11 +19,14 @@ import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.api.Alone;
 import org.quorate.api.ClusterControl;
+import org.quorate.api.ClusterHistory;
 import org.quorate.api.DecisionView;
+import org.quorate.api.Judgements;
 import org.quorate.api.LocalView;
 import org.quorate.api.Punctuality;
 import org.quorate.codec.CommandCodec;
 import org.quorate.codec.OutcomeCodec;
+import org.quorate.decision.Explain;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
@@ -31,7 +34,6 @@ import org.quorate.membership.Submission;
 import org.quorate.model.Printable;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
-import org.quorate.decision.Explain;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
@@ -50,6 +52,7 @@ final class Control implements ClusterControl {
     private final Inbox inbox;
     private final CompletionStage<String> ended;
     private final Places places;
+    private final ClusterHistory history;
     private final Supplier<Punctuality> punctuality;
     private final AtomicLong revision = new AtomicLong(1);
     private final List<Waiting> waiting = new ArrayList<>();
@@ -67,7 +70,8 @@ final class Control implements ClusterControl {
 
     private record Waiting(long known, CompletableFuture<Long> change) {}
 
-    Control(Settings settings, Parts parts) {
+    Control(Settings settings, Parts parts, ClusterHistory history) {
+        this.history = history;
         this.settings = settings;
         replicated = parts.replicated();
         membership = parts.membership();
@@ -160,9 +164,12 @@ final class Control implements ClusterControl {
 
     @Override
     public List<String> explain(ResourceId resource, Collection<NodeName> nodes) {
-        return Explain.why(replicated.current(), Instant.now(), resource).map(explanation -> nodes.isEmpty()
-                ? explanation.lines()
-                : explanation.about(nodes)).orElse(List.of()).stream().map(Printable::line).toList();
+        return Judgements.explain(replicated.current(), Instant.now(), resource, nodes);
+    }
+
+    @Override
+    public ClusterHistory history() {
+        return history;
     }
 
     @Override

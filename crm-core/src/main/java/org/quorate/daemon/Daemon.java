@@ -5,38 +5,40 @@ import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.api.ApiServer;
 import org.quorate.api.Punctuality;
 import org.quorate.api.RoleServer;
+import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.dc.DcEvent;
 import org.quorate.dc.DcState;
 import org.quorate.executor.ExecutorSettings;
 import org.quorate.executor.GuardedWatchdog;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
+import org.quorate.history.HistoryEvent;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Membership;
 import org.quorate.membership.MembershipEvent;
+import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.setup.ClusterKey;
-import org.quorate.model.Alert;
-import org.quorate.node.NodeEvent;
 import org.quorate.node.LocalState;
-import org.quorate.state.Applied;
-import org.quorate.state.ClusterState;
-import org.quorate.state.Command;
-import org.quorate.state.NodeStatus;
-import org.quorate.state.Outcome;
-import org.quorate.state.Owners;
+import org.quorate.node.NodeEvent;
 import org.quorate.state.MembershipFacts;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Owners;
 import org.quorate.state.Voters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +54,7 @@ final class Daemon implements AutoCloseable {
     private final String life = UUID.randomUUID().toString();
     private final InquiryDesk inquiries;
     private final FileLock lock;
+    private final HistoryStore history;
     private final LocalExecutor executor;
     private final GuardedWatchdog watchdog;
     private final Guardian guardian;
@@ -88,8 +91,7 @@ final class Daemon implements AutoCloseable {
         places = new Places(settings.peers());
         Files.createDirectories(settings.folders().run());
         lock = lock(settings);
-        Exposure.close(settings.folders().data());
-        Exposure.of(settings).forEach(unsafe -> LOG.warn("UNSAFE: {}", unsafe));
+        secure(settings);
         var sink = new AtomicReference<Effects>();
         var vault = new ClusterVault(ClusterKey.read(settings.security(), settings.cluster()));
         executor = LocalExecutor.open(executorSettings(settings), vault, new LocalExecutor.Reports(
@@ -97,7 +99,9 @@ final class Daemon implements AutoCloseable {
                 result -> with(sink, wired -> wired.monitorEnded(result)),
                 (ticket, outcome) -> with(sink, wired -> wired.fenced(ticket, outcome))));
         inquiries = new InquiryDesk(life, executor.validations(), this::log);
-        replicated = new ReplicatedState(() -> listener().changed(), story());
+        history = HistoryStore.open(settings.folders().data().resolve("history"), InstantSource.system());
+        replicated = new ReplicatedState(() -> listener().changed(), new EntryReaders(settings.node(), life,
+                new Narrator(Instant.now()), inquiries, executor, history));
         detection = new KeptDetection(settings.folders().data());
         membership = MembershipAssembly.open(
                 new MembershipSettings(settings.node(), settings.peers(), settings.folders().data(),
@@ -114,10 +118,11 @@ final class Daemon implements AutoCloseable {
         executor.tell(attributes);
         var inbox = new AtomicReference<Inbox>(_ -> {});
         Inbox toLoop = event -> inbox.get().accept(event);
-        effects = new Effects(replicated, new Effects.Parts(membership, executor, guardian, watchdog,
-                new Isolator(executor, membership.clock(), toLoop),
-                new JoinGate(settings.node(), () -> places.voters(replicated.current()), membership),
-                toLoop));
+        effects = new Effects(settings.node(), replicated,
+                new Effects.Parts(membership, executor, guardian, watchdog,
+                        new Isolator(executor, membership.clock(), toLoop),
+                        new JoinGate(settings.node(), () -> places.voters(replicated.current()), membership),
+                        toLoop));
         sink.set(effects);
         var self = self();
         loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
@@ -126,7 +131,7 @@ final class Daemon implements AutoCloseable {
         control = new Control(settings, new Control.Parts(replicated, membership,
                 new Control.Agents(executor.catalog(), vault, inquiries), toLoop, effects.ended(), places,
                 this::punctuality,
-                new Solitude.Self(self.name(), self.life(), self.traits().boot())));
+                new Solitude.Self(self.name(), self.life(), self.traits().boot())), history);
         inbox.set(event -> {
             if (event instanceof NodeEvent.Isolated(var resource, var how)) {
                 control.letGo(resource, how);
@@ -147,29 +152,13 @@ final class Daemon implements AutoCloseable {
         return asked.isPresent() ? Optional.of(RoleServer.start(asked.get(), control)) : Optional.empty();
     }
 
+    private static void secure(Settings settings) throws IOException {
+        Exposure.close(settings.folders().data());
+        Exposure.of(settings).forEach(unsafe -> LOG.warn("UNSAFE: {}", unsafe));
+    }
+
     private AgreedLog log() {
         return membership.log();
-    }
-
-    /** All who are told what each entry of the log did. */
-    private ReplicatedState.Story story() {
-        var narrator = new Narrator(Instant.now());
-        return (before, command, applied) -> {
-            narrator.applied(before, command, applied);
-            inquiries.heard(command);
-            alert(before, command, applied);
-        };
-    }
-
-    /** From this daemon's joining on: what the log repeats was told by an earlier one. */
-    private void alert(ClusterState before, Command command, Applied applied) {
-        var self = applied.state().nodes().get(settings.node());
-        if (self != null && self.life().equals(life) && applied.outcome() instanceof Outcome.Accepted) {
-            for (var alert : Alert.of(before.configuration())) {
-                new AlertEvents(settings.node(), before, applied.state()).of(command).filter(alert::wants)
-                        .forEach(event -> executor.alerts().tell(alert, event, command.at()));
-            }
-        }
     }
 
     /**
@@ -287,6 +276,7 @@ final class Daemon implements AutoCloseable {
         executor.close();
         guardian.close();
         watchdog.close();
+        history.close();
         lock.release();
     }
 
@@ -322,6 +312,17 @@ final class Daemon implements AutoCloseable {
             control.touch();
         }
 
+        private static String millis(Map<NodeName, Duration> times) {
+            var texts = new TreeMap<NodeName, String>();
+            times.forEach((node, time) -> texts.put(node, time.toMillis() + "ms"));
+            return texts.toString();
+        }
+
+        private void record(HistoryEvent.Kind kind, String text) {
+            history.recordLocal(HistoryEvent.of(replicated.current().position().index(), Instant.now(), kind,
+                    "node " + settings.node() + text).on(settings.node()));
+        }
+
         @Override
         public void told(MembershipEvent event) {
             switch (event) {
@@ -330,6 +331,7 @@ final class Daemon implements AutoCloseable {
                     if (!isQuorate) {
                         isQuorate = true;
                         control.quorate(true);
+                        record(HistoryEvent.Kind.QUORUM_HELD, " has quorum");
                     }
                 }
                 case MembershipEvent.LeaseEnded(var mine, var why) -> {
@@ -337,6 +339,7 @@ final class Daemon implements AutoCloseable {
                     loop.offer(new NodeEvent.LeaseEnded(mine, why));
                     isQuorate = false;
                     control.quorate(false);
+                    record(HistoryEvent.Kind.QUORUM_LOST, " has no quorum, its lease ended: " + why);
                 }
                 case MembershipEvent.DeclaredLost(var mine) -> loop.offer(new NodeEvent.DeclaredLost(mine));
                 case MembershipEvent.LeadershipChanged(var leadership) -> {
@@ -346,7 +349,7 @@ final class Daemon implements AutoCloseable {
                     control.touch();
                 }
                 case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
-                    dc.offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + silentFor));
+                    dc.offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + millis(silentFor)));
                 case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stoodStill) ->
                     dc.offer(new DcEvent.NodeSilent(node, incarnation, "its log stands at " + index + " for "
                             + stoodStill.toMillis() + " ms"));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,15 +22,16 @@ import org.quorate.codec.OutcomeCodec;
 import org.quorate.dc.DcEffect;
 import org.quorate.dc.DcEvent;
 import org.quorate.dc.DcEvent.Answer;
+import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
+import org.quorate.history.EntryNotes;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.RecentWorst;
 import org.quorate.membership.Submission;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
-import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
@@ -58,6 +60,8 @@ final class Effects {
 
     private final ReplicatedState replicated;
     private final Parts parts;
+    private final EntryNotes asDc;
+    private final FailureOutputs outputs = new FailureOutputs();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final AtomicReference<String> failure = new AtomicReference<>("");
     private final AtomicLong lastTicket = new AtomicLong();
@@ -78,7 +82,8 @@ final class Effects {
     /** An action that runs, or the isolation that waits for a stop. */
     private record Running(ActionId action, long startedNanos, Optional<AgentCall> call) {}
 
-    Effects(ReplicatedState replicated, Parts parts) {
+    Effects(NodeName self, ReplicatedState replicated, Parts parts) {
+        asDc = new EntryNotes(self.value(), Map.of());
         this.replicated = replicated;
         this.parts = parts;
         guardUsed = new RecentWorst(parts.membership().clock().nanos());
@@ -107,7 +112,8 @@ final class Effects {
     /** From the thread of the DC; so is {@link #transfer}. */
     void propose(DcEffect.Propose propose, Consumer<DcEvent> answered) {
         var number = propose.proposal();
-        parts.membership().log().submit(CommandCodec.encode(propose.command()), limit(propose.command()))
+        parts.membership().log()
+                .submit(CommandCodec.encode(propose.command(), asDc), limit(propose.command()))
                 .whenComplete((submission, _) -> answered
                         .accept(new DcEvent.ProposalEnded(number, answer(submission))));
     }
@@ -255,20 +261,23 @@ final class Effects {
             return;
         }
         tickets.remove(running.action());
-        running.call().ifPresent(call -> tell(call, AgentWords.of(call, result.outcome())));
+        running.call().ifPresent(
+                call -> tell(EntryNotes.key(running.action()), call, AgentWords.of(call, result.outcome())));
         parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), result.outcome(),
                 result.endedAt().minus(result.startedAt()), result.reloadable()));
     }
 
-    /** What a failure needs to be understood stands in the log of the node where it happened. */
-    private static void tell(AgentCall call, List<String> output) {
+    /** Keeps a failed agent's output for the history, and writes it to this node's log file. */
+    private void tell(String key, AgentCall call, List<String> output) {
+        outputs.put(key, output);
         output.forEach(line -> LOG.warn("{} of {} said: {}", call.action().word(), call.resource(), line));
     }
 
     void monitorEnded(AgentResult result) {
         var monitor = monitors.get(result.ticket());
         if (monitor != null) {
-            tell(monitor, AgentWords.ofRecurring(monitor, result.outcome()));
+            tell(EntryNotes.key(monitor.resource()), monitor,
+                    AgentWords.ofRecurring(monitor, result.outcome()));
         }
         parts.inbox()
                 .accept(new NodeEvent.MonitorReported(result.ticket(), result.outcome(),
@@ -281,6 +290,8 @@ final class Effects {
             return;
         }
         tickets.remove(running.action());
+        outputs.put(EntryNotes.key(running.action()),
+                AgentWords.ofFencing(replicated.current().configuration(), outcome.asOfAgent()));
         var took = Duration.ofNanos(parts.membership().clock().nanos() - running.startedNanos());
         parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), outcome.asOfAgent(), took));
     }
@@ -308,7 +319,8 @@ final class Effects {
     }
 
     private void offer(NodeEffect.Submit submit) {
-        parts.membership().log().submit(CommandCodec.encode(submit.command()), limit(submit.command()))
+        var entry = CommandCodec.encode(submit.command(), outputs.notes(submit.command()));
+        parts.membership().log().submit(entry, limit(submit.command()))
                 .whenComplete((submission, _) -> parts.inbox()
                         .accept(answered(submit, submission)));
     }

@@ -2,23 +2,22 @@ package org.quorate.daemon;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.quorate.state.Applied;
-import org.quorate.state.ClusterState;
-import org.quorate.state.Command;
+import org.quorate.history.AppliedEntry;
+import org.quorate.history.Chronicle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the {@link Chronicle} to the log. What the log of the cluster repeats to a daemon that has just
- * started was told when it happened, so it is not told again: all until the first command that is newer than
- * the daemon. For clocks that are apart that may be some commands late.
+ * Writes the {@link Chronicle} to the daemon's log file. It skips the entries that the log replays at the
+ * start, up to the first command that is newer than the daemon.
  */
-final class Narrator implements ReplicatedState.Story {
+final class Narrator {
 
     private static final Logger LOG = LoggerFactory.getLogger("Cluster");
-
-    /** The clocks of two nodes may be apart by this much without anything being left out. */
+    /** The clocks of two nodes may differ by this much without a line being skipped. */
     private static final Duration APART = Duration.ofSeconds(2);
+    /** How many actions of one transition are logged. */
+    private static final int MOST_ACTIONS = 30;
 
     private final Instant since;
     private boolean isNews;
@@ -27,17 +26,17 @@ final class Narrator implements ReplicatedState.Story {
         since = started.minus(APART);
     }
 
-    @Override
-    public void applied(ClusterState before, Command command, Applied applied) {
-        isNews = isNews || command.at().isAfter(since);
+    void applied(AppliedEntry entry) {
+        isNews = isNews || entry.command().at().isAfter(since);
         if (!isNews) {
             return;
         }
-        for (var line : Chronicle.of(before, command, applied)) {
-            switch (line.weight()) {
-                case WRONG -> LOG.warn("{}", line.text());
-                case TOLD -> LOG.info("{}", line.text());
-                case USUAL -> LOG.debug("{}", line.text());
+        for (var event : Chronicle.of(entry, MOST_ACTIONS)) {
+            switch (event.kind()) {
+                case FAILURE, DEGRADED, NODE_LOST, QUORUM_LOST, GAP -> LOG.warn("{}", event.text());
+                case CONFIGURATION, REQUEST, NODE, TRANSITION, PLANNED, RESULT ->
+                    LOG.info("{}", event.text());
+                case ROUTINE, DOWN, UP, DELETED, QUORUM_HELD -> LOG.debug("{}", event.text());
             }
         }
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.quorate.api.DecisionView;
+import org.quorate.api.Judgements;
 import org.quorate.decision.Scheduler;
 import org.quorate.state.ClusterState;
 import org.quorate.transition.Readiness;

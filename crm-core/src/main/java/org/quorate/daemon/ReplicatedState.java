@@ -4,11 +4,13 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.codec.CommandCodec;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
 import org.quorate.codec.OutcomeCodec;
 import org.quorate.codec.StateCodec;
+import org.quorate.history.AppliedEntry;
 import org.quorate.membership.AgreedState;
 import org.quorate.model.Problem;
-import org.quorate.state.Applied;
 import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -29,7 +31,7 @@ final class ReplicatedState implements AgreedState {
     /** Who is told what each entry did; by the log's thread, must not block. */
     interface Story {
 
-        void applied(ClusterState before, Command command, Applied applied);
+        void applied(AppliedEntry entry, int encodedBytes);
     }
 
     /** @param changed told after each entry, by the log's thread; must not block */
@@ -39,7 +41,7 @@ final class ReplicatedState implements AgreedState {
     }
 
     ReplicatedState(Runnable changed) {
-        this(changed, (_, _, _) -> {});
+        this(changed, (_, _) -> {});
     }
 
     ClusterState current() {
@@ -49,9 +51,10 @@ final class ReplicatedState implements AgreedState {
     @Override
     public byte[] apply(long index, byte[] command) {
         var before = current.state();
-        var decoded = CommandCodec.decode(command);
+        var json = JsonAt.root(Json.read(command));
+        var decoded = CommandCodec.command(json);
         var applied = Apply.apply(before, index, decoded);
-        story.applied(before, decoded, applied);
+        story.applied(new AppliedEntry(before, decoded, applied, CommandCodec.notes(json)), command.length);
         current = current.with(limit.within(applied.state()));
         bytesAtMost.addAndGet(command.length);
         changed.run();

@@ -65,11 +65,6 @@ public final class Forecast {
         state = before;
     }
 
-    /** The effects of the command; none if it would be refused. */
-    public static List<Effect> of(ClusterState state, Command command) {
-        return of(state, command, _ -> Optional.empty());
-    }
-
     /**
      * The effects of the command; none if it would be refused.
      *

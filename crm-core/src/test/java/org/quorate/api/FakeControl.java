@@ -3,6 +3,7 @@ package org.quorate.api;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
+import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.executor.PlainVault;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
@@ -43,6 +45,8 @@ import org.quorate.state.Voter;
 
 /** A daemon of one process: the real apply, and no log. */
 final class FakeControl implements ClusterControl {
+
+    ClusterHistory history = HistoryStore.open(Path.of("no-history"), InstantSource.system());
 
     static final NodeName N1 = new NodeName("n1");
     static final NodeName N2 = new NodeName("n2");
@@ -122,6 +126,11 @@ final class FakeControl implements ClusterControl {
 
     /** What would keep every resource from every node. */
     List<String> obstacles = List.of();
+
+    @Override
+    public ClusterHistory history() {
+        return history;
+    }
 
     @Override
     public synchronized LocalView view() {

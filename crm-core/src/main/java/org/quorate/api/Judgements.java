@@ -1,5 +1,7 @@
-package org.quorate.daemon;
+package org.quorate.api;
 
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -8,22 +10,24 @@ import org.quorate.api.DecisionView.Judgement;
 import org.quorate.api.DecisionView.NodeScore;
 import org.quorate.api.DecisionView.Part;
 import org.quorate.api.DecisionView.Place;
+import org.quorate.decision.Decision;
+import org.quorate.decision.Explain;
+import org.quorate.decision.placement.Placement;
+import org.quorate.decision.placement.Placement.Choice;
 import org.quorate.membership.NodeName;
+import org.quorate.model.Printable;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
-import org.quorate.decision.Decision;
-import org.quorate.decision.placement.Placement;
-import org.quorate.decision.placement.Placement.Choice;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Reason;
 
 /** The scheduler's decision in the words of the API. A group is judged by its first member. */
-final class Judgements {
+public final class Judgements {
 
     private Judgements() {}
 
-    static org.quorate.api.DecisionView of(ClusterState state, Decision decision) {
+    public static DecisionView of(ClusterState state, Decision decision) {
         var resources = new TreeMap<ResourceId, Judgement>();
         var ids = new TreeSet<ResourceId>();
         state.configuration().resources().forEach(resource -> ids.add(resource.id()));
@@ -39,7 +43,15 @@ final class Judgements {
                 ? (int) decision.transition().actions().stream()
                         .filter(action -> !known.contains(action.id())).count()
                 : 0;
-        return new org.quorate.api.DecisionView(state.position().index(), toCome, resources, List.of());
+        return new DecisionView(state.position().index(), toCome, resources, List.of());
+    }
+
+    /** See {@link ClusterView#explain}. */
+    public static List<String> explain(ClusterState state, Instant at, ResourceId resource,
+            Collection<NodeName> nodes) {
+        return Explain.why(state, at, resource)
+                .map(explanation -> nodes.isEmpty() ? explanation.lines() : explanation.about(nodes))
+                .orElse(List.of()).stream().map(Printable::line).toList();
     }
 
     private static List<Reason> blocked(Decision decision, List<ResourceId> ids) {

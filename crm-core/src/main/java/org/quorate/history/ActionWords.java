@@ -1,4 +1,4 @@
-package org.quorate.api;
+package org.quorate.history;
 
 import org.quorate.state.Work;
 
@@ -8,7 +8,7 @@ public final class ActionWords {
     private ActionWords() {}
 
     /** One word: start, probe, fence, ... */
-    static String verb(Work work) {
+    public static String verb(Work work) {
         return switch (work) {
             case Work.Run run when run.isProbe() -> "probe";
             case Work.Run run -> run.task().word();
@@ -32,7 +32,7 @@ public final class ActionWords {
     }
 
     /** {@code starting on n2}. */
-    static String ongoing(Work.Run run) {
+    public static String ongoing(Work.Run run) {
         return (run.isProbe() ? "probing on " : switch (run.task()) {
             case START -> "starting on ";
             case STOP -> "stopping on ";

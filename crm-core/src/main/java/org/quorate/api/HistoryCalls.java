@@ -1,0 +1,195 @@
+package org.quorate.api;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.quorate.codec.CodecException;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.EventQuery;
+import org.quorate.codec.HistoryJson;
+import org.quorate.codec.Json;
+import org.quorate.history.ActionWords;
+import org.quorate.history.ConfigurationVersion;
+import org.quorate.history.HistoryEvent.Kind;
+import org.quorate.history.PastState;
+import org.quorate.model.Configuration;
+
+/** The calls about the past. They need no quorum. */
+final class HistoryCalls {
+
+    /** How long a call waits for the one before it. They take turns, because each may hold a whole state. */
+    private static final Duration TURN = Duration.ofSeconds(20);
+
+    private final ClusterView present;
+    private final ClusterHistory history;
+    private final InstantSource clock;
+    private final Semaphore turn = new Semaphore(1, true);
+
+    @FunctionalInterface
+    private interface Reading {
+
+        Reply answer(Call call) throws IOException;
+    }
+
+    HistoryCalls(ClusterView present, ClusterHistory history, InstantSource clock) {
+        this.present = present;
+        this.history = history;
+        this.clock = clock;
+    }
+
+    void addTo(Routes routes) {
+        Map.<String, Reading>of("changes", this::changes, "version", this::version, "events", this::events,
+                "incidents", this::incidents, "status", this::status, "cib", this::cib, "why", this::why,
+                "graph", this::graph)
+                .forEach(
+                        (name, read) -> routes.put("GET", "/v1/history/" + name, call -> inTurn(read, call)));
+    }
+
+    /** On a platform thread: a long read must not hold up the virtual threads that run agents. */
+    private Reply inTurn(Reading reading, Call call) throws InterruptedException {
+        if (!turn.tryAcquire(TURN.toMillis(), TimeUnit.MILLISECONDS)) {
+            return Reply.problem(Reply.UNAVAILABLE, "history", "other queries are running; try again");
+        }
+        try {
+            var task = new FutureTask<>(() -> reading.answer(call));
+            Thread.ofPlatform().name("history-query").daemon().start(task);
+            return task.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException cause && !(cause instanceof UncheckedIOException)) {
+                throw cause;
+            }
+            return Reply.problem(Reply.FAULT, "history", "cannot be read: " + e.getMessage());
+        } finally {
+            turn.release();
+        }
+    }
+
+    private EventQuery query(Call call) {
+        return new EventQuery((since, reader) -> {
+            try {
+                history.events(since, reader);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }, call.request().query());
+    }
+
+    private Reply changes(Call call) throws IOException {
+        call.onlyQuery();
+        var all = new TreeMap<Long, ConfigurationVersion>();
+        present.state().cib().history()
+                .forEach(change -> all.put(change.version(), ConfigurationVersion.withoutContent(change)));
+        history.versions().forEach(version -> all.put(version.version(), version));
+        return Reply.ok(Reply.fields().put("changes", Json.list(all.reversed().values(), HistoryJson::json)));
+    }
+
+    private Reply version(Call call) throws IOException {
+        call.onlyQuery("number");
+        if (call.query("number").isEmpty()) {
+            throw new CodecException("the query names no version: ?number=12", "number");
+        }
+        long number = query(call).number("number");
+        var cib = present.state().cib();
+        if (number > cib.version()) {
+            throw missing("there is no version " + number + "; the newest is " + cib.version());
+        }
+        var content = number == cib.version()
+                ? Optional.of(cib.current())
+                : number == 0 ? Optional.of(Configuration.EMPTY) : history.configuration(number);
+        return configuration(number, content.orElseThrow(() -> missing("version " + number
+                + " has no content on this node: it was committed under a release that kept none, or while"
+                + " this node was away, or it is too old")));
+    }
+
+    private static Reply configuration(long version, Configuration content) {
+        return Reply.ok(Reply.fields().put("version", version)
+                .putAll(ConfigurationJson.reply(content)));
+    }
+
+    private Reply events(Call call) {
+        call.onlyQuery("since", "until", "resource", "node", "kind", "transition", "detail");
+        return Reply.ok(Reply.fields().putAll(query(call).events()));
+    }
+
+    private Reply incidents(Call call) {
+        call.onlyQuery("since", "until", "number");
+        return Reply.ok(Reply.fields().putAll(query(call).incidents()));
+    }
+
+    private Reply status(Call call) throws IOException {
+        call.onlyQuery("at", "index");
+        var past = past(call);
+        return Reply.ok(StatusJson.of(past, past.at()));
+    }
+
+    private Reply cib(Call call) throws IOException {
+        call.onlyQuery("at", "index");
+        var cib = past(call).state().cib();
+        return configuration(cib.version(), cib.current());
+    }
+
+    private Reply why(Call call) throws IOException {
+        call.onlyQuery("at", "index", "resource", "node");
+        return new WhyCall(past(call)).answer(call);
+    }
+
+    private Reply graph(Call call) throws IOException {
+        call.onlyQuery("at", "index");
+        var transition = past(call).state().progress().transition();
+        return Reply.ok(Reply.fields().put("transition", transition.id()).put("actions",
+                Json.list(transition.actions(), action -> Json.object().put("action", action.id().toString())
+                        .put("text", ActionWords.line(action.work()))
+                        .put("why", present.words(action.reason()))
+                        .put("after", Json.texts(action.after())).done())));
+    }
+
+    private PastView past(Call call) throws IOException {
+        if (call.query("at").isPresent() == call.query("index").isPresent()) {
+            throw new CodecException("the query needs either ?at=TIME or ?index=NUMBER", "at");
+        }
+        if (call.query("index").isPresent()) {
+            long index = query(call).number("index");
+            var past = history.stateAfter(index)
+                    .orElseThrow(() -> missing("this node does not keep the state of log entry " + index));
+            return new PastView(present, past, past.since(), List.of());
+        }
+        var at = query(call).time("at", Instant.MIN);
+        if (at.isAfter(clock.instant())) {
+            throw missing(at + " is in the future");
+        }
+        var past = history.stateAt(at).orElseThrow(() -> missing("this node has no record of " + at
+                + ": that is before its history begins, or in a gap; another node may have it"));
+        return new PastView(present, past, at, quorumNotes(past, at));
+    }
+
+    /** The log cannot record that no majority was left, but this node's own events do. */
+    private List<String> quorumNotes(PastState past, Instant at) throws IOException {
+        var notes = new ArrayList<String>();
+        history.events(past.since(), event -> {
+            if (!event.at().isAfter(at)
+                    && (event.kind() == Kind.QUORUM_LOST || event.kind() == Kind.QUORUM_HELD)) {
+                notes.clear();
+                if (event.kind() == Kind.QUORUM_LOST) {
+                    notes.add(event.node() + " had NO QUORUM at that time. This is the state that a majority"
+                            + " had last agreed on, at " + past.since());
+                }
+            }
+        });
+        return notes;
+    }
+
+    private static Refusal missing(String message) {
+        return new Refusal(Reply.NOT_FOUND, "", message);
+    }
+}

@@ -1,0 +1,93 @@
+package org.quorate.codec;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.history.EventFilter;
+import org.quorate.history.EventSource;
+import org.quorate.history.HistoryEvent;
+import org.quorate.history.HistoryEvent.Kind;
+import org.quorate.history.Incidents;
+
+/**
+ * Answers the API's queries for events and incidents, from a node's history or from a report. A bad value in
+ * the query is a {@link CodecException}.
+ */
+public record EventQuery(EventSource source, Map<String, List<String>> query) {
+
+    /** A reply holds the newest events or incidents, and at most so many. */
+    private static final int MOST_EVENTS = 20_000;
+    private static final int MOST_INCIDENTS = 1000;
+
+    public Json.Obj events() {
+        var filter = new EventFilter(time("since", Instant.MIN), time("until", Instant.MAX),
+                Set.copyOf(all("resource")), Set.copyOf(all("node")), kinds(), number("transition"));
+        var newest = new ArrayDeque<HistoryEvent>();
+        var omitted = new AtomicLong();
+        source.read(filter.since(), event -> {
+            if (filter.takes(event)) {
+                newest.add(event);
+            }
+            if (newest.size() > MOST_EVENTS) {
+                newest.remove();
+                omitted.incrementAndGet();
+            }
+        });
+        return Json.object().put("omitted", omitted.get())
+                .put("events", Json.list(newest, HistoryJson::json)).done();
+    }
+
+    private Set<Kind> kinds() {
+        if (all("kind").isEmpty()) {
+            boolean hasDetail = number("detail") > 0;
+            return Stream.of(Kind.values()).filter(kind -> hasDetail || !kind.isDetail())
+                    .collect(Collectors.toSet());
+        }
+        return all("kind").stream().map(word -> JsonAt.at("kind", Json.text(word)).word(Kind.class))
+                .collect(Collectors.toSet());
+    }
+
+    /** The summaries of the incidents in a time frame, or the whole of the one that has {@code number}. */
+    public Json.Obj incidents() {
+        var since = time("since", Instant.MIN);
+        var until = time("until", Instant.MAX);
+        long number = number("number");
+        var newest = new TreeMap<Integer, Json>();
+        Incidents.read(source, incident -> {
+            var at = incident.cause().at();
+            if (incident.number() == number) {
+                newest.put(incident.number(), HistoryJson.page(incident).done());
+            } else if (number == 0 && !at.isBefore(since) && !at.isAfter(until)) {
+                newest.put(incident.number(), HistoryJson.summary(incident).done());
+            }
+            if (newest.size() > MOST_INCIDENTS) {
+                newest.pollFirstEntry();
+            }
+        });
+        return Json.object().put("incidents", new Json.Arr(List.copyOf(newest.values()))).done();
+    }
+
+    private List<String> all(String name) {
+        return query.getOrDefault(name, List.of());
+    }
+
+    /** The time that the query gives for this name. */
+    public Instant time(String name, Instant otherwise) {
+        return all(name).isEmpty() ? otherwise : JsonAt.at(name, Json.text(all(name).getFirst())).instant();
+    }
+
+    /** The number that the query gives for this name; 0 if it gives none. */
+    public long number(String name) {
+        var text = all(name).isEmpty() ? "0" : all(name).getFirst();
+        if (!text.matches("\\d{1,18}")) {
+            throw new CodecException("should be a number such as 12", name);
+        }
+        return Long.parseLong(text);
+    }
+}

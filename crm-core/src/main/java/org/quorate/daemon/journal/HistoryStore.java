@@ -1,0 +1,195 @@
+package org.quorate.daemon.journal;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.quorate.api.ClusterHistory;
+import org.quorate.history.AppliedEntry;
+import org.quorate.history.ConfigurationVersion;
+import org.quorate.history.HistoryEvent;
+import org.quorate.history.PastState;
+import org.quorate.model.Configuration;
+import org.quorate.state.Applied;
+import org.quorate.state.Work;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the history of this node. Callers never wait for the disk: they queue their entries, and the writer
+ * does the rest. An entry that does not fit in the queue, or cannot be written, becomes a recorded gap.
+ */
+public final class HistoryStore implements ClusterHistory, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryStore.class);
+    /** How long a query, and the end of the daemon, wait for the queue to be written. */
+    private static final Duration CATCH_UP = Duration.ofSeconds(3);
+    /** Estimates of the memory that a queued entry holds. */
+    private static final int BYTES_PER_ENTRY = 4096;
+    private static final int BYTES_PER_RESOURCE = 200;
+    private static final int BYTES_PER_ENCODED_BYTE = 8;
+
+    private final HistoryFolder folder;
+    private final HistoryLimits limits;
+    private final InstantSource clock;
+    private final Executor writer;
+    private final AtomicLong queuedBytes = new AtomicLong();
+    private volatile @Nullable AppliedEntry newest;
+    /** Why the last write failed; empty if it did not. */
+    private volatile String trouble = "";
+
+    @FunctionalInterface
+    private interface Writing {
+
+        void run() throws IOException;
+    }
+
+    /** @param writer runs one task at a time, in order */
+    HistoryStore(Path path, HistoryLimits limits, InstantSource clock, Executor writer) {
+        this.limits = limits;
+        this.clock = clock;
+        this.writer = writer;
+        folder = new HistoryFolder(path, limits);
+        write(folder::load);
+        submit(0, () -> write(folder.events::recallDurations));
+    }
+
+    /** Never fails. The folder is made with the first entry. */
+    public static HistoryStore open(Path folder, InstantSource clock) {
+        return new HistoryStore(folder, HistoryLimits.USUAL, clock, Executors
+                .newSingleThreadExecutor(Thread.ofPlatform().name("quorate-history").daemon().factory()));
+    }
+
+    /** Queues an entry, unless it is recorded already. For the log's thread. */
+    public void record(AppliedEntry entry, int encodedBytes) {
+        if (!folder.has(entry)) {
+            long resources = entry.applied().weight() == Applied.Weight.RELEVANT
+                    ? entry.after().configuration().resources().size()
+                    : 0;
+            queue((long) BYTES_PER_ENCODED_BYTE * encodedBytes + BYTES_PER_RESOURCE * resources,
+                    () -> folder.record(entry, clock.instant()));
+        }
+        newest = entry;
+    }
+
+    /** Queues an entry that is certainly no replay: the one with which this run of the daemon joins. */
+    public void recordNew(AppliedEntry entry) {
+        queue(0, () -> {
+            folder.clearIfAt(entry.index());
+            folder.record(entry, clock.instant());
+        });
+        newest = entry;
+    }
+
+    /** Queues an event that only this node knows. For any thread. */
+    public void recordLocal(HistoryEvent event) {
+        queue(0, () -> folder.events.recordLocal(event));
+    }
+
+    private void queue(long bytes, Writing writing) {
+        submit(bytes, () -> write(() -> {
+            folder.prepare();
+            writing.run();
+        }));
+    }
+
+    private void submit(long bytes, Runnable task) {
+        if (queuedBytes.get() < limits.queueBytes()) {
+            queuedBytes.addAndGet(BYTES_PER_ENTRY + bytes);
+            writer.execute(() -> {
+                queuedBytes.addAndGet(-BYTES_PER_ENTRY - bytes);
+                task.run();
+            });
+        }
+    }
+
+    /** No fault in the history may end the daemon, because that would move resources. */
+    private void write(Writing writing) {
+        try {
+            if (!trouble.isEmpty()) {
+                folder.prepare();
+                folder.load();
+            }
+            writing.run();
+            trouble = "";
+        } catch (IOException | RuntimeException e) {
+            var why = e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
+            if (trouble.isEmpty()) {
+                LOG.warn("the history is not recorded: {}", why);
+            }
+            trouble = why;
+        }
+    }
+
+    /** Waits for the queue, and tries the newest entry again. Returns the index of that entry. */
+    private long catchUp() {
+        var entry = newest;
+        if (entry != null && !folder.has(entry)) {
+            queue(0, () -> folder.record(entry, clock.instant()));
+        }
+        var done = new CompletableFuture<Boolean>();
+        submit(0, () -> done.complete(true));
+        done.completeOnTimeout(false, CATCH_UP.toMillis(), TimeUnit.MILLISECONDS).join();
+        return entry == null ? 0 : entry.index();
+    }
+
+    @Override
+    public Optional<Duration> lastDuration(Work.Run run) {
+        return folder.events.durations().of(run);
+    }
+
+    @Override
+    public Optional<String> trouble() {
+        return Optional.of(trouble).filter(why -> !why.isEmpty());
+    }
+
+    @Override
+    public void events(Instant since, Consumer<HistoryEvent> reader) throws IOException {
+        long index = catchUp();
+        var journal = folder.events.journal();
+        boolean isBehind = journal.lastNumber() < index;
+        folder.events.read(since, reader);
+        if (isBehind) {
+            reader.accept(EventJournal.gap(index, journal.lastAt(), clock.instant(),
+                    trouble().orElse("they are not written yet")));
+        }
+    }
+
+    @Override
+    public List<ConfigurationVersion> versions() throws IOException {
+        catchUp();
+        return folder.versions.versions();
+    }
+
+    @Override
+    public Optional<Configuration> configuration(long version) throws IOException {
+        catchUp();
+        return folder.versions.configuration(version);
+    }
+
+    @Override
+    public Optional<PastState> stateAt(Instant time) throws IOException {
+        return folder.states.at(time, catchUp());
+    }
+
+    @Override
+    public Optional<PastState> stateAfter(long index) throws IOException {
+        catchUp();
+        return folder.states.after(index);
+    }
+
+    @Override
+    public void close() {
+        catchUp();
+    }
+}

@@ -1,0 +1,129 @@
+package org.quorate.daemon.journal;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.codec.CommandCodec;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.codec.StateCodec;
+import org.quorate.history.AppliedEntry;
+import org.quorate.history.EntryNotes;
+import org.quorate.history.PastState;
+import org.quorate.state.Apply;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.Outcome;
+import org.quorate.state.VersionedConfiguration;
+
+/**
+ * The earlier states. A segment begins with a whole state and goes on with the accepted commands, so any
+ * state is found by applying them again. Frames have the log index as their number.
+ */
+final class StateJournal {
+
+    /** A query applies at most so many commands. */
+    private static final int COMMANDS_IN_SEGMENT = 2000;
+
+    private final Journal journal;
+    /** Full at first, so that each run of the daemon begins a segment. */
+    private int commands = COMMANDS_IN_SEGMENT;
+    private String dc = "";
+
+    StateJournal(Journal journal) {
+        this.journal = journal;
+    }
+
+    Journal journal() {
+        return journal;
+    }
+
+    void record(AppliedEntry entry, Instant at) throws IOException {
+        if (entry.index() <= journal.lastNumber()) {
+            return;
+        }
+        boolean isAfterGap = entry.before().position().index() != journal.lastNumber();
+        if (isAfterGap || !entry.notes().dc().isEmpty()) {
+            dc = entry.notes().dc();
+        }
+        if (isAfterGap || commands >= COMMANDS_IN_SEGMENT || journal.needsSegment(at)) {
+            checkpoint(entry.before(), at);
+        }
+        if (entry.isAccepted()) {
+            // An inquiry changes no state, and holds the parameters of agents.
+            journal.append(entry.command() instanceof Command.Inquiry
+                    ? JournalFrame.mark(entry.index(), at)
+                    : JournalFrame.of(entry.index(), at, out -> out
+                            .write(CommandCodec.encode(entry.command(), new EntryNotes(dc, Map.of())))));
+            commands++;
+        } else {
+            journal.append(JournalFrame.mark(entry.index(), at));
+        }
+    }
+
+    private void checkpoint(ClusterState state, Instant at) throws IOException {
+        var cib = state.cib();
+        var bare = state
+                .withCib(new VersionedConfiguration(cib.version(), cib.current(), List.of(), cib.removed()));
+        var snapshot = new StateCodec.Snapshot(bare, Json.object().put("dc", dc).done());
+        journal.begin(JournalFrame.of(state.position().index(), at, out -> StateCodec.write(snapshot, out)));
+        commands = 0;
+    }
+
+    /**
+     * The state at a time; empty if the time is before the first segment or in a gap.
+     *
+     * @param newest the index up to which the journal should be complete
+     */
+    Optional<PastState> at(Instant time, long newest) throws IOException {
+        long complete = newest;
+        for (var segment : journal.segments().reversed()) {
+            if (!segment.at().isAfter(time)) {
+                var frames = segment.frames();
+                var until = frames.stream().takeWhile(frame -> !frame.at().isAfter(time)).toList();
+                return until.isEmpty()
+                        || (until.size() == frames.size() && until.getLast().number() < complete)
+                                ? Optional.empty()
+                                : replayed(until);
+            }
+            complete = segment.number();
+        }
+        return Optional.empty();
+    }
+
+    /** The state after all entries up to an index; empty if it is not kept. */
+    Optional<PastState> after(long index) throws IOException {
+        for (var segment : journal.segments().reversed()) {
+            if (segment.number() <= index) {
+                var frames = segment.frames();
+                var until = frames.stream().takeWhile(frame -> frame.number() <= index).toList();
+                return until.isEmpty() || frames.getLast().number() < index
+                        ? Optional.empty()
+                        : replayed(until);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Empty if a command is not accepted again: the result would be a state that never was. */
+    private static Optional<PastState> replayed(List<JournalFrame> frames) throws IOException {
+        PastState past;
+        try (var in = frames.getFirst().payload()) {
+            var snapshot = StateCodec.read(in);
+            past = new PastState(snapshot.state(), frames.getFirst().at(),
+                    JsonAt.root(snapshot.extras()).text("dc", ""));
+        }
+        for (var frame : frames.subList(1, frames.size())) {
+            for (var line : frame.lines(1)) {
+                var applied = Apply.apply(past.state(), frame.number(), CommandCodec.command(line));
+                if (!(applied.outcome() instanceof Outcome.Accepted)) {
+                    return Optional.empty();
+                }
+                past = new PastState(applied.state(), frame.at(), CommandCodec.notes(line).dc());
+            }
+        }
+        return Optional.of(past);
+    }
+}

@@ -1,0 +1,35 @@
+package org.quorate.history;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import org.quorate.state.ActionId;
+
+/**
+ * What a log entry carries for the history alone. Notes never change the state, and older versions ignore
+ * them.
+ *
+ * @param dc the DC, if it proposed the entry; else empty
+ * @param outputs the last lines of the agents that failed, by {@link #key}
+ */
+public record EntryNotes(String dc, Map<String, String> outputs) {
+
+    public static final EntryNotes NONE = new EntryNotes("", Map.of());
+
+    public EntryNotes {
+        outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
+    }
+
+    public static String key(ActionId action) {
+        return action.toString();
+    }
+
+    /** The key for a recurring monitor of this resource. */
+    public static String key(String resource) {
+        return "monitor " + resource;
+    }
+
+    String output(String key) {
+        return outputs.getOrDefault(key, "");
+    }
+}

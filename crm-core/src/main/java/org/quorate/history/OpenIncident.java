@@ -1,0 +1,153 @@
+package org.quorate.history;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.history.HistoryEvent.Fact;
+import org.quorate.history.HistoryEvent.Kind;
+import org.quorate.history.Incident.End;
+import org.quorate.history.Incident.Outage;
+
+/**
+ * An incident while its events are read. It covers the resources that failed, and those that the DC acted on
+ * in its answer to a failure. It stays open while one of them does not serve.
+ */
+final class OpenIncident {
+
+    /** The DC answers a failure within this time. A later transition has another cause. */
+    private static final Duration ANSWER = Duration.ofSeconds(10);
+    /** An incident without an outage closes after this time without an event. */
+    private static final Duration QUIET = Duration.ofMinutes(10);
+    /** The timeline keeps the first and the last half of so many events. */
+    private static final int MOST_EVENTS = 200;
+    private static final int MOST_OUTAGES = 10_000;
+
+    private final int number;
+    private final HistoryEvent cause;
+    private final List<HistoryEvent> timeline = new ArrayList<>();
+    private final List<Outage> outages = new ArrayList<>();
+    /** The resources whose recovery is under way. */
+    private final Set<String> recovering = new HashSet<>();
+    private final Map<String, Instant> downSince = new LinkedHashMap<>();
+    /** The node that is lost or could not be fenced, until it is back or confirmed dead. */
+    private String absent;
+    private boolean awaitsAnswer = true;
+    private long answer = -1;
+    private int omitted;
+    private boolean isCutOff;
+
+    OpenIncident(int number, HistoryEvent cause) {
+        this.number = number;
+        this.cause = cause;
+        timeline.add(cause);
+        absent = cause.resource().isEmpty() ? cause.node() : "";
+        if (absent.isEmpty()) {
+            recovering.add(cause.resource());
+        }
+    }
+
+    boolean isOverAt(HistoryEvent event) {
+        return isCutOff || (downSince.isEmpty() && event.index() != timeline.getLast().index()
+                && ((recovering.isEmpty() && absent.isEmpty()) || isLaterThan(QUIET, event)));
+    }
+
+    private boolean isLaterThan(Duration time, HistoryEvent event) {
+        return event.at().isAfter(timeline.getLast().at().plus(time));
+    }
+
+    /** Adds the event to the timeline if it belongs there, and says whether it did. */
+    boolean takes(HistoryEvent event) {
+        boolean belongs = switch (event.kind()) {
+            case TRANSITION -> isAnswer(event);
+            case PLANNED -> event.transition() == answer || concerns(event);
+            case RESULT, DEGRADED, FAILURE, CONFIGURATION, REQUEST -> concerns(event);
+            case NODE -> event.node().equals(absent);
+            case GAP, NODE_LOST, QUORUM_LOST -> !downSince.isEmpty();
+            case DOWN, UP, DELETED, ROUTINE, QUORUM_HELD -> false;
+        };
+        follow(event);
+        if (belongs) {
+            add(event);
+        }
+        return belongs;
+    }
+
+    private boolean isAnswer(HistoryEvent transition) {
+        return awaitsAnswer && !isLaterThan(ANSWER, transition);
+    }
+
+    private boolean concerns(HistoryEvent event) {
+        if (event.fact(Fact.OPERATION).equals("fence")) {
+            return event.node().equals(cause.node());
+        }
+        return event.resources().isEmpty()
+                ? event.kind() == Kind.REQUEST && !downSince.isEmpty()
+                : event.resources().stream().anyMatch(recovering::contains);
+    }
+
+    private void follow(HistoryEvent event) {
+        var resource = event.resource();
+        switch (event.kind()) {
+            case TRANSITION -> {
+                answer = isAnswer(event) ? event.transition() : answer;
+                awaitsAnswer = false;
+            }
+            case PLANNED -> {
+                if (event.transition() == answer && !resource.isEmpty()) {
+                    recovering.add(resource);
+                }
+            }
+            case DOWN -> {
+                if (recovering.contains(resource)
+                        || (cause.kind() == Kind.NODE_LOST && event.index() == cause.index())) {
+                    recovering.add(resource);
+                    downSince.putIfAbsent(resource, event.at());
+                }
+            }
+            case RESULT -> {
+                if (!downSince.containsKey(resource) && event.fact(Fact.OPERATION).equals("start")) {
+                    recovering.remove(resource);
+                }
+            }
+            case UP -> end(event, End.RECOVERED);
+            case DELETED -> end(event, End.DELETED);
+            case FAILURE -> awaitsAnswer |= concerns(event);
+            case CONFIGURATION, REQUEST -> awaitsAnswer = false;
+            case NODE -> absent = event.node().equals(absent) ? "" : absent;
+            case GAP -> isCutOff = true;
+            case NODE_LOST, DEGRADED, ROUTINE, QUORUM_LOST, QUORUM_HELD -> {
+                // These change nothing about the recovery.
+            }
+        }
+    }
+
+    private void end(HistoryEvent event, End end) {
+        recovering.remove(event.resource());
+        var from = downSince.remove(event.resource());
+        if (from != null && outages.size() < MOST_OUTAGES) {
+            // The two times may come from different clocks.
+            var length = event.at().isBefore(from) ? Duration.ZERO : Duration.between(from, event.at());
+            outages.add(new Outage(event.resource(), from, length, end, event.node()));
+        }
+    }
+
+    private void add(HistoryEvent event) {
+        if (timeline.size() == MOST_EVENTS) {
+            timeline.remove(MOST_EVENTS / 2);
+            omitted++;
+        }
+        timeline.add(event);
+    }
+
+    Incident incident() {
+        var all = new ArrayList<>(outages);
+        downSince.forEach((resource, from) -> all
+                .add(new Outage(resource, from, Duration.ZERO, isCutOff ? End.UNKNOWN : End.NOT_YET, "")));
+        return new Incident(number, timeline, omitted, all);
+    }
+}

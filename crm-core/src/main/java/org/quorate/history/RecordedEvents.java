@@ -1,0 +1,117 @@
+package org.quorate.history;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.quorate.history.HistoryEvent.Fact;
+import org.quorate.history.HistoryEvent.Kind;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Durations;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.state.Activity;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.NodeStatus;
+
+/**
+ * The events that the history keeps for a log entry: those of the {@link Chronicle}, and when each resource
+ * stopped or began to serve. A resource serves while it is active on some node. A promotable one must be
+ * promoted.
+ */
+public final class RecordedEvents {
+
+    /** How many actions of one transition get an event. */
+    private static final int MOST_ACTIONS = 20_000;
+
+    private final AppliedEntry entry;
+    private final List<HistoryEvent> events = new ArrayList<>();
+
+    private RecordedEvents(AppliedEntry entry) {
+        this.entry = entry;
+    }
+
+    public static List<HistoryEvent> of(AppliedEntry entry) {
+        var recorded = new RecordedEvents(entry);
+        Chronicle.of(entry, MOST_ACTIONS).forEach(recorded::add);
+        return recorded.events;
+    }
+
+    private void add(HistoryEvent event) {
+        if (event.kind() == Kind.CONFIGURATION) {
+            committed(event);
+            return;
+        }
+        if (entry.command() instanceof Command.NodeJoined joined && isStillMember(joined.node())) {
+            add(HistoryEvent.of(event.index(), event.at(), Kind.NODE_LOST, "node " + joined.node()
+                    + " was away without leaving: its daemon ended, or its lease ran out").on(joined.node()),
+                    entry.before().resources().keySet());
+        }
+        if (event.kind() == Kind.NODE_LOST) {
+            add(event, entry.before().resources().keySet());
+        } else if (event.fact(Fact.EXIT).isEmpty() || event.resource().isEmpty()) {
+            events.add(event);
+        } else {
+            events.add(event);
+            operated(event, new ResourceId(event.resource()));
+        }
+    }
+
+    private void add(HistoryEvent loss, Collection<ResourceId> resources) {
+        events.add(loss);
+        resources.stream().filter(id -> serves(entry.before(), id) && !serves(entry.after(), id))
+                .forEach(id -> note(loss, Kind.DOWN, id, "does not serve"));
+    }
+
+    private boolean isStillMember(NodeName node) {
+        var status = entry.before().nodes().get(node);
+        return status != null && status.presence() == NodeStatus.Presence.MEMBER;
+    }
+
+    private void committed(HistoryEvent event) {
+        var before = entry.before().configuration();
+        var after = entry.after().configuration();
+        events.add(event.about(ChangedObjects.between(before, after))
+                .with(Fact.VERSION, Long.toString(entry.after().cib().version())));
+        before.instances().stream().map(Resource::id).filter(id -> after.primitive(id).isEmpty())
+                .forEach(id -> note(event, Kind.DELETED, id, "is deleted"));
+    }
+
+    private void operated(HistoryEvent event, ResourceId id) {
+        var operation = event.fact(Fact.OPERATION);
+        boolean served = serves(entry.before(), id);
+        boolean serves = serves(entry.after(), id);
+        boolean ends = operation.equals("stop") || operation.equals("demote");
+        boolean begins = operation.equals("start") || operation.equals("promote");
+        // One entry can hold the stop and the start of a restart. Then it serves both before and after.
+        boolean isSingle = entry.after().configuration().cloneOf(id).isEmpty();
+        if (serves && !ends && (!served || (begins && isSingle)) && event.kind() != Kind.ROUTINE) {
+            note(event, Kind.UP, id, "serves");
+        } else if (!serves && (served || (begins && event.kind() == Kind.FAILURE))) {
+            note(event, Kind.DOWN, id, "does not serve");
+        } else if (served && ends && isSingle && isActiveOn(id, event.node())) {
+            note(event, Kind.DOWN, id, "does not serve");
+        }
+    }
+
+    private boolean isActiveOn(ResourceId id, String node) {
+        return entry.after().resource(id).on(new NodeName(node)).activity() instanceof Activity.Active;
+    }
+
+    private static boolean serves(ClusterState state, ResourceId id) {
+        return state.resource(id).nodes().values().stream().anyMatch(
+                known -> known.activity() instanceof Activity.Active(var role) && role != Role.UNPROMOTED);
+    }
+
+    private void note(HistoryEvent cause, Kind kind, ResourceId id, String text) {
+        // Service ends when a stop begins, and there is none during a start that fails.
+        var at = kind == Kind.DOWN && !cause.fact(Fact.OPERATION).equals("monitor")
+                ? cause.at().minus(Durations.parse(cause.fact(Fact.TOOK)).orElse(Duration.ZERO))
+                : cause.at();
+        events.add(new HistoryEvent(cause.index(), at, kind, cause.node(), entry.family(id),
+                cause.transition(), id + " " + text, Map.of()));
+    }
+}

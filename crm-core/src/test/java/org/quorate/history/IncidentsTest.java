@@ -1,0 +1,110 @@
+package org.quorate.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.state.Story.start;
+import static org.quorate.state.Story.stop;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.state.Command;
+import org.quorate.state.Story;
+
+class IncidentsTest {
+
+    private final RecordedStory past = new RecordedStory();
+
+    private static List<Incident> incidents(List<HistoryEvent> events) {
+        var all = new ArrayList<Incident>();
+        Incidents.read((_, reader) -> events.forEach(reader), all::add);
+        return all;
+    }
+
+    private Incident only() {
+        var all = incidents(past.events());
+        assertThat(all).hasSize(1);
+        return all.getFirst();
+    }
+
+    private static List<String> outages(Incident incident) {
+        return incident.outages().stream().map(outage -> (outage.resource() + " " + outage.length().toMillis()
+                + " " + outage.end() + " " + outage.node()).strip()).toList();
+    }
+
+    @Test
+    void aPlannedRestartIsNoIncident() {
+        past.restart();
+
+        assertThat(incidents(past.events())).isEmpty();
+    }
+
+    @Test
+    void aFailedMonitorLastsUntilTheStartAndNoLonger() {
+        past.crash("no such process");
+        past.restart();
+        past.restart();
+
+        assertThat(outages(only())).containsExactly("db 200 RECOVERED n1");
+        assertThat(only().timeline()).hasSize(6);
+        assertThat(only().cause().fact(HistoryEvent.Fact.OUTPUT)).isEqualTo("no such process");
+        assertThat(IncidentAdvice.of(only())).anyMatch(line -> line.contains("monitor interval of db"))
+                .anyMatch(line -> line.endsWith("crm changes show 1"));
+    }
+
+    @Test
+    void aFailureAfterTheRecoveryIsAnotherIncident() {
+        past.crash("");
+        past.restart();
+        past.crash("");
+
+        assertThat(incidents(past.events())).flatMap(IncidentsTest::outages)
+                .containsExactly("db 200 RECOVERED n1", "db 0 NOT_YET");
+    }
+
+    @Test
+    void aFailedAttemptBelongsToTheSameIncident() {
+        past.crash("");
+        past.adopt(stop("n1", 1, "db"), start("n1", 1, "db"));
+        past.apply(past.result(1, 0));
+        past.apply(past.result(2, 5));
+        past.run(stop("n1", 1, "db"), start("n2", 1, "db"));
+
+        assertThat(outages(only())).containsExactly("db 400 RECOVERED n2");
+        assertThat(IncidentAdvice.of(only())).anyMatch(line -> line.contains("software of db on n1"));
+    }
+
+    @Test
+    void aDependentHasItsOwnOutageEvenWhenAllResultsComeInOneEntry() {
+        past.commit("", new ConfigurationEdit.PutResource(Story.primitive("web")));
+        past.run(start("n1", 1, "web"));
+        past.crash("");
+        past.adopt(stop("n1", 1, "web"), stop("n1", 1, "db"), start("n1", 1, "db"), start("n1", 1, "web"));
+        past.apply(new Command.ActionResults(
+                IntStream.rangeClosed(1, 4).mapToObj(number -> past.result(number, 0)).toList(), past.now));
+
+        assertThat(outages(only())).containsExactly("db 300 RECOVERED n1", "web 340 RECOVERED n1");
+    }
+
+    @Test
+    void aLostNodeTakesItsResourcesDownUntilTheyStartElsewhere() {
+        past.apply(new Command.NodeLost(Story.n("n1"), Story.i(1), "silent", past.tick()));
+        past.apply(new Command.ConfirmDead("dead", Story.n("n1"), Story.i(1), Story.ORIGIN, past.tick()));
+        past.run(start("n2", 1, "db"));
+
+        assertThat(outages(only())).containsExactly("db 200 RECOVERED n2");
+        assertThat(only().timeline()).anyMatch(event -> event.text().contains("confirmed"));
+    }
+
+    @Test
+    void anOutageThatRunsIntoAGapHasNoKnownEnd() {
+        past.crash("");
+        int gap = past.events().size();
+        past.restart();
+        var events = new ArrayList<>(past.events());
+        events.add(gap, HistoryEvent.of(9, past.now, HistoryEvent.Kind.GAP, ""));
+
+        assertThat(incidents(events)).flatMap(IncidentsTest::outages).containsExactly("db 0 UNKNOWN");
+    }
+}
