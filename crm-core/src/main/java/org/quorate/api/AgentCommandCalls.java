@@ -23,8 +23,8 @@ import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
 
 /**
- * Carries out the commands of Pacemaker that agents call. What they mean is {@link Tools}' to say; here they
- * get what they work on, and their changes are agreed on before they end.
+ * Runs the Pacemaker commands that agents call. {@link Tools} interprets them. This class supplies the state
+ * and commits their changes before it replies.
  */
 final class AgentCommandCalls {
 
@@ -34,7 +34,7 @@ final class AgentCommandCalls {
     private final InstantSource clock;
     private final Means means;
 
-    /** By which changes are made. */
+    /** The calls that commit changes. */
     record Means(EditCalls edits, Waiting waiting) {}
 
     AgentCommandCalls(ClusterControl control, InstantSource clock, Means means) {
@@ -78,7 +78,7 @@ final class AgentCommandCalls {
                 Unclean.nodes(state, clock.instant()), clock.instant());
     }
 
-    /** The step with its change made. */
+    /** Commits the step's change and returns the step. */
     private Step done(Step step) throws InterruptedException {
         switch (step) {
             case Step.Says _,Step.Reads _,Step.Writes _,Step.Edits _ -> {
@@ -91,7 +91,7 @@ final class AgentCommandCalls {
         return step;
     }
 
-    /** The DC has a node fenced that is marked so, and the mark ends with the life of the node. */
+    /** Marks the node so that the DC fences it. The mark ends with the node's incarnation. */
     private void fence(Step.Fences fences) throws InterruptedException {
         var target = fences.target();
         submit(attributes(

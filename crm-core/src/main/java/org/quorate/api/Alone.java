@@ -8,12 +8,12 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 
 /**
- * What a node knows while no majority of voters agrees with it: the others may have changed everything since.
+ * What a node knows while it has no quorum. The other nodes may have changed everything since.
  *
- * @param since when the cluster was last known to be so
- * @param state the last agreed state, with what this node has let go since
- * @param itself how well it knows what it runs itself
- * @param letGo how it has let resources go, in words
+ * @param since when this state was last known to be current
+ * @param state the last agreed state, without the resources that this node has released since
+ * @param itself whether the node knows what it runs
+ * @param letGo how it released each resource, in words
  */
 public record Alone(Instant since, ClusterState state, Itself itself, Map<ResourceId, String> letGo) {
 
@@ -28,7 +28,7 @@ public record Alone(Instant since, ClusterState state, Itself itself, Map<Resour
     /** Whether a node can tell what it runs. */
     public enum Itself {
         KNOWN,
-        /** Its daemon was started anew, and an earlier life may have left something. */
+        /** The daemon was restarted, and its predecessor may have left resources running. */
         AS_LAST_KNOWN
     }
 

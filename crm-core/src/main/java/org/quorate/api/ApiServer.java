@@ -109,8 +109,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /**
-     * Who is still writing a request when the connection closes may never read the answer: it stays a
-     * while.
+     * Keeps the connection open for a while. A client that is still writing would otherwise miss the reply.
      */
     private void refuse(HttpConnection connection, Reply reply) {
         connection.refuse(reply);

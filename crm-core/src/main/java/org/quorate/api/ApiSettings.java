@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Where and for whom the API is there.
+ * The API's socket and its limits.
  *
  * @param group members of this group of the system may call, besides root and the daemon's own user
  * @param connections how many may be open at once; one more is answered with 503 and closed

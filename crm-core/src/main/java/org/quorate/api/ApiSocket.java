@@ -17,7 +17,7 @@ import java.nio.file.attribute.UserPrincipalNotFoundException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The file of the socket: its folder, its rights, and what an earlier daemon left of it. */
+/** Creates the socket file with its folder and permissions, and removes a stale one. */
 final class ApiSocket {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiSocket.class);
@@ -28,7 +28,7 @@ final class ApiSocket {
 
     private ApiSocket() {}
 
-    /** Binds under another name first: the socket has its rights from the moment it can be found. */
+    /** Binds under a temporary name first, so the socket never appears with the wrong permissions. */
     static ServerSocketChannel bind(Path socket, String group) throws IOException {
         var fresh = socket.resolveSibling(socket.getFileName() + ".new");
         if (fresh.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length > LONGEST_PATH) {

@@ -3,7 +3,7 @@ package org.quorate.api;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** What cannot be asked of a resource as it is, said at once: it must not happen later, unasked. */
+/** Refuses a request that a resource cannot follow now. It must not take effect later by surprise. */
 final class Askable {
 
     private Askable() {}

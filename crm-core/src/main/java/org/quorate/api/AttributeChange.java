@@ -14,10 +14,10 @@ public final class AttributeChange {
     private AttributeChange() {}
 
     /**
-     * Until the last node of an older version has gone, attributes can say neither whose they are nor wait.
+     * While a node of an older version remains, the command carries no incarnation and no delay.
      *
      * @param values empty ones are removed
-     * @param delay  how long they must have changed on no node before decisions heed them
+     * @param delay how long they must have changed on no node before decisions heed them
      */
     public static Command of(ClusterState state, NodeName node, SortedMap<String, String> values,
             Duration delay, Instant now) {

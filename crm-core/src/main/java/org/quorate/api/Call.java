@@ -10,7 +10,7 @@ import org.quorate.codec.JsonAt;
 import org.quorate.model.Durations;
 import org.quorate.model.Suggestion;
 
-/** A request by somebody who may. */
+/** A request from an authorised caller. */
 record Call(Caller caller, HttpRequest request) {
 
     /** The longest that a call may wait. */

@@ -35,23 +35,23 @@ public interface ClusterControl extends ClusterView {
         return notes;
     }
 
-    /** The voters of this node's settings: what counts while the state says nothing of voters. */
+    /** The voters in this node's settings. They count until the state has a voter list. */
     List<Voter> votersAtSetUp();
 
-    /** What would keep a resource from a node even when it is asked to move there; empty: nothing. */
+    /** The reasons that would keep a resource off a node despite a move. */
     List<String> whyNotThere(Command.MoveResource move);
 
     /** The agents of this node. */
     AgentCatalog agents();
 
     /**
-    * What the agents of a member object to; empty where it does not answer within 24 s.
-    *
-    * @param life names the run of its daemon
-    */
+     * Asks a member's agents to validate the calls. Empty if it does not answer within 24 s.
+     *
+     * @param life names the run of its daemon
+     */
     CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls);
 
-    /** Seals what only the nodes of this cluster are to read. */
+    /** Seals values so that only this cluster's nodes can read them. */
     Vault vault();
 
     /** Whether a node is known to have applied the log up to this entry. */
@@ -87,13 +87,13 @@ public interface ClusterControl extends ClusterView {
     /** What became of a command. */
     sealed interface Answer {
 
-        /** It is in the log, and this is what it came to. */
+        /** The command is in the log, with this outcome. */
         record Said(Outcome outcome) implements Answer {}
 
         /** It certainly is not in the log and will not come into it. */
         record NotAgreed(String why) implements Answer {}
 
-        /** Nobody can say: it may be in the log, or may yet come into it. The same key may be tried again. */
+        /** The command may be in the log, or may still get there. Retry with the same key. */
         record Unsure(String why) implements Answer {}
     }
 
@@ -103,7 +103,7 @@ public interface ClusterControl extends ClusterView {
         /** Nothing runs here any more; the daemon ends now. */
         record Left() implements Departure {}
 
-        /** It goes on; these are the things still in the way, in words. */
+        /** The node is still leaving, and waits for these things. */
         record Leaving(List<String> waitingFor) implements Departure {
 
             public Leaving {

@@ -29,7 +29,7 @@ import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Serving;
 import org.quorate.transition.Readiness;
 
-/** One look at the cluster: the state, and what follows from it for people who ask. */
+/** The state, the local view and the decision, read together for one API call. */
 record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision, Optional<Alone> alone) {
 
     /** The view first: its revision must not be newer than the state that is shown with it. */
@@ -40,7 +40,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
         return new ClusterSnapshot(view, state, control.decision(state), alone);
     }
 
-    /** Whether what is said of a node is only what was last known of it. */
+    /** Whether the information about a node may be out of date. */
     boolean isLastKnown(NodeName node) {
         return alone.isPresent()
                 && (!node.equals(view.node()) || alone.get().itself() == Alone.Itself.AS_LAST_KNOWN);
@@ -75,7 +75,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
         return running;
     }
 
-    /** What a monitor found that runs there, and is to be looked at all the same. */
+    /** A problem of a resource that is still running. */
     record Warning(NodeName node, String why) {}
 
     List<Warning> warnings(ResourceId primitive) {
@@ -106,17 +106,17 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
                 .anyMatch(node -> isActive(primitive, node));
     }
 
-    /** All that it consists of, or the primitive itself. */
+    /** The primitives of a resource. */
     List<ResourceId> primitives(ResourceId id) {
         return state.configuration().primitivesOf(id);
     }
 
-    /** What it is a part of, or the resource itself. */
+    /** The outermost resource that contains it, or the resource itself. */
     ResourceId top(ResourceId id) {
         return state.configuration().topOf(id);
     }
 
-    /** Whether all of it serves there; of a promotable clone the promoted instance does. */
+    /** Whether the whole resource serves on the node. A promotable clone must be promoted there. */
     boolean isAt(ResourceId id, NodeName node) {
         return Serving.isOn(state, id, node);
     }
@@ -143,7 +143,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
 
     // ----- nodes
 
-    /** Those that are configured or were ever members; not one that left and votes no more. */
+    /** All configured nodes and former members, except those that left and no longer vote. */
     SortedMap<NodeName, List<NodeStatus>> nodes() {
         var all = new TreeMap<NodeName, List<NodeStatus>>();
         state.configuration().nodes().forEach(node -> all.put(node.name(), List.of()));
@@ -173,7 +173,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
 
     // ----- progress
 
-    /** The actions of the transition that can still run, or do; none that anybody knows of without quorum. */
+    /** The transition's running and pending actions. Without quorum none are known. */
     List<Action> open() {
         if (alone.isPresent() || Readiness.isComplete(state.progress())) {
             return List.of();
@@ -213,7 +213,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
         return new NodeName(name);
     }
 
-    /** The last that this node knows of. */
+    /** The newest known incarnation of a node. */
     Incarnation incarnation(NodeName node) {
         var status = state.nodes().get(node);
         return status == null ? Incarnation.NONE : status.incarnation();

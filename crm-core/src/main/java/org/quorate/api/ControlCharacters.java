@@ -10,8 +10,8 @@ import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 
 /**
- * Control characters in a configuration. They would steer the terminal of whoever looks at it, and XML cannot
- * hold them. A value may have tabs and line feeds, a name may not.
+ * Finds control characters in a configuration. They could control a reader's terminal, and XML cannot hold
+ * them. A value may have tabs and line feeds, but a name may not.
  */
 final class ControlCharacters {
 
@@ -27,8 +27,8 @@ final class ControlCharacters {
     }
 
     /**
-     * Names of attributes that agents and people set. Their values may have any character: they are shown
-     * harmless, and given back whole.
+     * Checks attribute names. Values may have any character: they are escaped for display and returned
+     * unchanged.
      */
     static void refuseInNames(Collection<String> names) {
         for (var name : names) {

@@ -11,12 +11,11 @@ import org.quorate.model.Score;
 import org.quorate.state.Reason;
 
 /**
- * What the scheduler makes of one state.
+ * The decision for one state.
  *
  * @param basedOn the index of that state
- * @param actionsToCome how many actions the next transition would hold that the adopted one does not; 0
- *        when all is
- *        as it should be
+ * @param actionsToCome how many actions the next transition would hold that the adopted one does not; 0 when
+ *        all is as it should be
  * @param resources the judgement of each primitive and group of the configuration
  * @param notes what holds for the whole cluster
  */
@@ -29,7 +28,7 @@ public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId
     }
 
     /**
-     * What the scheduler makes of one resource.
+     * The decision for one resource.
      *
      * @param wanted where it should be; empty when it should run nowhere
      * @param why why just there, or why nowhere; never empty

@@ -19,10 +19,10 @@ import org.quorate.state.Outcome;
 import org.quorate.state.SameParameters;
 import org.quorate.state.VersionedConfiguration;
 
-/** The calls that change or judge the configuration. */
+/** The calls that change or validate the configuration. */
 final class EditCalls {
 
-    /** How often a change is made anew because another one came first. */
+    /** How often a change is retried because another one came first. */
     static final int ATTEMPTS = 5;
 
     /** How long this node's state may take to show the change that another edit made. */
@@ -85,14 +85,14 @@ final class EditCalls {
     }
 
     /**
-     * Commits edits that were made for just this configuration. Not taken where another change came first:
-     * then they are to be made anew.
+     * Commits edits against exactly this version. If another change came first, the caller must compute them
+     * again.
      */
     Effect commit(VersionedConfiguration cib, Change change) throws InterruptedException {
         return rewrite(cib, change, _ -> List.of());
     }
 
-    /** The same where the edits only write parameters another way; {@code same} tells which. */
+    /** Commits edits that only change how parameters are written. {@code same} lists them. */
     Effect rewrite(VersionedConfiguration cib, Change change,
             Function<Configuration, List<SameParameters>> same) throws InterruptedException {
         examine(cib, cib.version(), change.edits(), Risks.REFUSED);
@@ -111,12 +111,12 @@ final class EditCalls {
         return Effect.TAKEN;
     }
 
-    /** What became of edits that were agreed on or came late. */
+    /** Whether the edits were committed. */
     enum Effect {
         TAKEN, NOT_TAKEN
     }
 
-    /** Whether this node has seen, or will see at once, another version than the one judged. */
+    /** Whether the configuration version has changed, or changes within {@link #CATCH_UP}. */
     private boolean hasMovedOn(long version) throws InterruptedException {
         return new Watch(control).until(() -> control.state().cib().version() != version, CATCH_UP);
     }

@@ -19,7 +19,7 @@ import org.quorate.model.Validation;
 import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus.Kind;
 
-/** Judges a configuration by its own rules and by what the agents of this node say. */
+/** Validates a configuration by its own rules and by the metadata of this node's agents. */
 final class Examination {
 
     private final ClusterControl control;
@@ -43,8 +43,8 @@ final class Examination {
     }
 
     /**
-     * Agents are asked about the primitives that are new or have changed. What is risky or idle is refused
-     * once: where it stands already it is not in the way of other changes.
+     * Checks new and changed primitives against their agents. A risky or ineffective setting is refused only
+     * when it is added, so it does not block later changes.
      */
     Findings of(Configuration before, Configuration after, Risks risks) {
         var problems = new ArrayList<>(Validation.problems(after));
@@ -88,7 +88,7 @@ final class Examination {
         return found.stream().filter(problem -> !known.contains(problem)).toList();
     }
 
-    /** Sealed values that no node of this cluster could tell an agent, or that the cluster has to read. */
+    /** Finds sealed values that this cluster cannot unseal, or that it must read itself. */
     private List<Problem> closed(Configuration configuration) {
         return SealedValues.of(configuration).stream()
                 .filter(place -> !Secrets.isForAgentAlone(place.name())
@@ -100,7 +100,7 @@ final class Examination {
                 .toList();
     }
 
-    /** Nodes of an older version would read it otherwise. */
+    /** Finds what nodes of an older version would misread. */
     private Optional<Problem> unreadable(Configuration after) {
         var old = FeatureLevel.below(control.state(), FeatureLevel.neededFor(after));
         return old.isEmpty()
@@ -121,7 +121,7 @@ final class Examination {
         return configuration.cloneOf(primitive.id()).filter(Clone::isPromotable).isPresent();
     }
 
-    /** Wherever the agent is installed, also on an arbiter. */
+    /** Checked wherever the agent is installed, even on an arbiter. */
     private Optional<Problem> unpromotable(Configuration after, Primitive primitive) {
         boolean isProblem = isPromoted(after, primitive)
                 && control.agents().metadata(primitive.agent()) instanceof Lookup.Found(var metadata)

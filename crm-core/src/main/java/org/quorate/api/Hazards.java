@@ -19,8 +19,8 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 
 /**
- * Resources that killing does not end, where nothing else would end them either: when their node is lost
- * nobody can know that they do not run there any more.
+ * Finds resources that neither a kill nor anything else would end. After their node is lost, the cluster
+ * cannot know that they have stopped.
  */
 final class Hazards {
 
@@ -34,7 +34,7 @@ final class Hazards {
         attributes = new EffectiveAttributes(configuration, state.progress().transition().computedAt());
     }
 
-    /** Those that write to data that another node has too: taken only from who insists. */
+    /** The resources that write to shared data. They are accepted only with force. */
     static List<Problem> grave(ClusterState state, Configuration configuration) {
         var hazards = new Hazards(state, configuration);
         var force = "; or take the risk with: crm --force configure ...";
@@ -53,7 +53,7 @@ final class Hazards {
                                 + " set 'watchdog = auto' in quorated.conf on every node" + andElse));
     }
 
-    /** The others. They stay down until somebody says that the node is off. */
+    /** The other resources. They stay down until an operator confirms that the node is off. */
     static List<Problem> others(ClusterState state, Configuration configuration) {
         return new Hazards(state, configuration).of(Claim.START,
                 "; or say isolation=kill, if killing its processes is enough");

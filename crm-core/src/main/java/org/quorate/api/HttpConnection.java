@@ -223,7 +223,7 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    /** Answers without having read, and says nothing more. */
+    /** Replies without reading the request, and sends nothing more. */
     void refuse(Reply reply) {
         try {
             write(reply, After.CLOSE);
@@ -233,7 +233,7 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    /** Throws away what the peer still sends until it ends; no more than a body that is too long may have. */
+    /** Discards the peer's input until it ends, up to {@link #LONGEST_WASTE}. */
     void awaitEnd() {
         try {
             waste(LONGEST_WASTE);

@@ -78,7 +78,7 @@ final class NodeCalls {
         };
     }
 
-    /** What the cluster may not stop would run on after this node has left, watched by nobody. */
+    /** Refuses to leave while unmanaged resources run here. They would run on unmonitored. */
     private static void refuseUnmanaged(ClusterSnapshot snapshot) {
         var unmanaged = snapshot.state().resources().keySet().stream()
                 .filter(id -> snapshot.state().configuration().resource(id).isPresent()

@@ -19,7 +19,7 @@ import org.quorate.decision.Inquiries;
 import org.quorate.state.Activity;
 import org.quorate.state.FeatureLevel;
 
-/** Judges a configuration by what the agents say on every node that could run them. */
+/** Validates a configuration with the agents of every node that could run each resource. */
 final class NodeExamination {
 
     /** So many calls fit one entry of the log, with their answer. */
@@ -30,7 +30,9 @@ final class NodeExamination {
     private final Set<Problem> problems = new LinkedHashSet<>();
     private final Set<Problem> warnings = new LinkedHashSet<>();
 
-    /** Their agents object where they run well as they are: what they say elsewhere proves nothing. */
+    /**
+     * Resources whose agent objects on a node where they run well. Its objections elsewhere prove nothing.
+     */
     private final Set<String> doubted = new HashSet<>();
 
     private record Asked(NodeName node, CompletionStage<Optional<List<Objection>>> answer) {}
@@ -40,7 +42,7 @@ final class NodeExamination {
         this.inquiries = inquiries;
     }
 
-    /** What is known already, and what the nodes find in primitives that are new or have changed. */
+    /** Adds the nodes' findings about new and changed primitives to the known findings. */
     static Examination.Findings of(ClusterControl control, Configuration before, Configuration after,
             Examination.Findings known, Instant now) {
         var examination = new NodeExamination(control, new Inquiries(control.state(), after, now));

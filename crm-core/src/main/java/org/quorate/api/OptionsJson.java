@@ -4,7 +4,7 @@ import org.quorate.codec.Json;
 import org.quorate.model.Option;
 import org.quorate.model.OptionCatalog;
 
-/** The options that there are, for those who complete and explain them. */
+/** Lists the known options, for completion and help. */
 final class OptionsJson {
 
     private OptionsJson() {}

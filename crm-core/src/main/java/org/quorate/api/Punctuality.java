@@ -6,14 +6,12 @@ import org.quorate.membership.Urgency;
 import org.quorate.membership.Vitals;
 
 /**
- * How well this daemon keeps time. What is worst is worst of the last minute.
+ * How well this daemon meets its deadlines. Each figure is the worst of the last minute.
  *
- * @param loop what priority the event loop has
+ * @param loop the event loop's priority
  * @param loopDelay how long an event waited for the loop
- * @param guardLeft what was left until the guardian's deadline when that was extended, at the least; zero
- *        when
- *        it was not extended
- * @param raft the times with which Raft was started
+ * @param guardLeft the time left until the guardian's deadline when it was extended; zero if it was not
+ * @param raft the timings with which Raft was started
  */
 public record Punctuality(Vitals heartbeats, Urgency loop, Duration loopDelay, Duration guardLeft,
         Timings raft) {}

@@ -13,10 +13,10 @@ import org.quorate.membership.Urgency;
 import org.quorate.model.Durations;
 import org.quorate.model.EnumWords;
 
-/** How well the daemon keeps time: the figures, and the lines for an operator who could mend it. */
+/** The daemon's timing figures as JSON, and advice on how to improve them. */
 final class PunctualityJson {
 
-    /** Of RLIMIT_RTPRIO: the priority of the heartbeats (docs/design/daemon.md). */
+    /** The RLIMIT_RTPRIO that heartbeats need (docs/design/daemon.md). */
     private static final int NEEDED = 2;
 
     private PunctualityJson() {}

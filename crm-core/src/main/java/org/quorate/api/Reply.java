@@ -20,7 +20,7 @@ record Reply(int status, Json.Obj body) {
     static final int UNAVAILABLE = 503;
     static final int UNSURE = 504;
 
-    /** A body to which the rest is put. */
+    /** A new reply body that has the API version. */
     static Json.Fields fields() {
         return Json.object().put("v", 1);
     }

@@ -14,7 +14,7 @@ final class ResetTimes {
 
     private ResetTimes() {}
 
-    /** Where it takes longer the machine would be reset though it holds its lease. */
+    /** With a slower watchdog the machine would be reset while it holds its lease. */
     static Optional<Problem> problem(ClusterState state, Configuration after) {
         var times = Owners.timings(after);
         return state.nodes().entrySet().stream()

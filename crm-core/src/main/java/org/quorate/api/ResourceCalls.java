@@ -16,7 +16,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.Request;
 
-/** The calls that ask something of a resource once: it has an end, and can be waited for. */
+/** One-time requests on a resource, such as a move. A caller can wait for their end. */
 final class ResourceCalls {
 
     private static final Duration MOVE_LIMIT = Duration.ofMinutes(10);
@@ -75,7 +75,7 @@ final class ResourceCalls {
                 Durations.text(took));
     }
 
-    /** The node with the best score among those where it is not, that may run it. */
+    /** The allowed node with the best score, among those where the resource does not run. */
     private static NodeName best(ClusterSnapshot snapshot, ResourceId id) {
         var judged = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE);
         var best = new ArrayList<NodeName>();
@@ -98,7 +98,7 @@ final class ResourceCalls {
         return best.getFirst();
     }
 
-    /** Waits until this node has applied the request and it is in force no more. */
+    /** Waits until this node has applied the request and the request has ended. */
     private boolean isOver(Effect effect, ResourceId id, Class<? extends Request> kind, Duration wait)
             throws InterruptedException {
         long index = switch (effect) {

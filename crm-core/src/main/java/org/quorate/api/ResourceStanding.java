@@ -11,10 +11,10 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.Failures;
 import org.quorate.state.Reason;
 
-/** How a resource stands, before it is explained: where it runs, whether that is right, and what failed. */
+/** Summarises a resource: where it runs, whether it should, and what failed. */
 record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason, String> words) {
 
-    /** One sentence. Nothing is as it should be that is wanted and does not run, or that has failed. */
+    /** One sentence. It never calls a resource fine that has failed, or that should run and does not. */
     String headline(List<ClusterSnapshot.Running> running, DecisionView.Judgement judged) {
         var places = running.stream().map(place -> place.node().value()).distinct().toList();
         var wanted = judged.wanted().stream().map(place -> place.node().value()).distinct().toList();
@@ -52,7 +52,7 @@ record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason
         return lines;
     }
 
-    /** What monitors found that runs, and that an operator should mend; once where nodes say the same. */
+    /** The warnings of running instances. Equal warnings of several nodes appear once. */
     List<String> warnings(Collection<NodeName> nodes) {
         var lines = new ArrayList<String>();
         for (var primitive : snapshot.primitives(id)) {

@@ -82,7 +82,7 @@ final class ResourceStatusLines {
         return fact(fields, id).done();
     }
 
-    /** What it is a member of; empty where it is by itself. */
+    /** The resource's group or clone; empty if it has none. */
     private String container(Resource member) {
         return snapshot.state().configuration().containerOf(member.id()).map(found -> found.id().value())
                 .orElse("");

@@ -109,7 +109,7 @@ public final class RoleServer implements AutoCloseable {
                 name + (serves ? " serves on " : " does not serve on ") + view.node());
     }
 
-    /** Whether it is about to be stopped or demoted there, or is being. */
+    /** Whether a stop or demotion is pending or running there. */
     private static boolean isEnding(ClusterState state, ResourceId id, NodeName node) {
         var progress = state.progress();
         return state.configuration().primitivesOf(id).stream()

@@ -21,7 +21,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
 
-/** The calls on parameters whose values only the nodes of the cluster are to read. */
+/** The calls that seal, unseal and show parameters. */
 final class SecretCalls {
 
     /** How long the nodes may take to say that they have the log up to a change. */
@@ -115,7 +115,7 @@ final class SecretCalls {
         };
     }
 
-    /** Whether the value is that of the configuration, so that setting it is no more than sealing it. */
+    /** Whether the configuration has this value in clear, so that setting it only seals it. */
     private static boolean isInClear(Parameter parameter, String value) {
         return !parameter.values().isEmpty() && parameter.values().stream().allMatch(value::equals);
     }
@@ -140,7 +140,7 @@ final class SecretCalls {
         return vault.seal(value);
     }
 
-    /** What the checks of a new value would say, which see only sealed ones. */
+    /** Checks the clear value. The usual checks see only the sealed one. */
     private static String unfit(Resource resource, String value) {
         if (!Printable.isText(value)) {
             return "the value has a control character; only tabs and line feeds may be in values";
@@ -177,7 +177,7 @@ final class SecretCalls {
         return Reply.fields();
     }
 
-    /** Says which nodes have the log up to now, once all members have or the limit is over. */
+    /** Waits for the members to apply the change, up to the limit, and lists those that have. */
     private Reply reply(Json.Fields fields, Duration limit) throws InterruptedException {
         long index = control.state().position().index();
         long deadline = System.nanoTime() + limit.toNanos();

@@ -8,10 +8,10 @@ import org.quorate.api.ClusterControl.Answer;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 
-/** Offers commands to the log and waits for what they come to. */
+/** Submits commands to the log and waits for their outcome. */
 final class Submitting {
 
-    /** How long agreement may take before nobody can say. */
+    /** After this time the outcome is reported as unknown. */
     static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static final Duration SLACK = Duration.ofSeconds(2);
@@ -30,11 +30,11 @@ final class Submitting {
         /** At this index. */
         record At(long index) implements Effect {}
 
-        /** Before; this was a repetition. */
+        /** The command was a duplicate. */
         record Before() implements Effect {}
     }
 
-    /** Throws {@link Refusal} when the command did not take effect, or nobody can say. */
+    /** Throws {@link Refusal} if the command had no effect or its outcome is unknown. */
     Effect submit(Command command) throws InterruptedException {
         return switch (said(command)) {
             case Outcome.Accepted(var index) -> new Effect.At(index);
@@ -44,8 +44,8 @@ final class Submitting {
     }
 
     /**
-     * What the command came to; throws {@link Refusal} when it was not agreed or nobody can say. Who asks
-     * this node next what he has just changed, or waits for what comes of it, is told of the state after it.
+     * Returns the outcome after this node has applied the command, so the caller's next query sees it.
+     * Throws {@link Refusal} if the command was not agreed or its outcome is unknown.
      */
     Outcome said(Command command) throws InterruptedException {
         var outcome = agreed(command);

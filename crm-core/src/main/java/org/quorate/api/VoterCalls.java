@@ -17,7 +17,7 @@ import org.quorate.state.VoterChange;
 /** The calls about who votes. */
 final class VoterCalls {
 
-    /** For this node to apply what the DC has. */
+    /** How long this node may take to catch up with the DC. */
     private static final Duration APPLY_LIMIT = Duration.ofSeconds(2);
 
     private final ClusterControl control;
@@ -33,8 +33,8 @@ final class VoterCalls {
     }
 
     /**
-     * Changes who votes by one. It is in the log when this returns; that a voter that comes has come, or that
-     * the change has settled, is told by the status.
+     * Changes one voter and returns when that is in the log. The status shows when a new voter has arrived
+     * and when the change has settled.
      */
     Reply change(Call call) throws InterruptedException {
         var body = call.body("v", "key", "client", "how", "node", "kind", "log", "heartbeats", "baseVersion");

@@ -11,7 +11,7 @@ final class Watch {
 
     private static final Duration SLACK = Duration.ofSeconds(2);
 
-    /** However quiet it is, a condition is looked at again after this long: time alone may fulfil it. */
+    /** A condition is checked at least this often, because time alone may fulfil it. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
     private final ClusterControl control;

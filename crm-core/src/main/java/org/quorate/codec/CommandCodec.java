@@ -11,10 +11,9 @@ import org.quorate.state.Command;
 import org.quorate.state.SameParameters;
 
 /**
- * Commands as they stand in the log. Equal commands have equal bytes. Unknown fields at the top level are
- * not read; the log keeps the bytes, so nothing is lost of them. An unknown command is refused: no node may
- * read an entry as something else than its writer meant, and the feature level keeps it from being written
- * too early.
+ * Encodes commands for the log. Equal commands have equal bytes. Unknown top-level fields are ignored, and
+ * stay in the log. An unknown command is refused, so that no node misreads an entry. The feature level
+ * prevents it from being written too early.
  */
 public final class CommandCodec {
 

@@ -95,7 +95,7 @@ public sealed interface Json {
         }
     }
 
-    /** A value that is made when it is written, so that a large whole is never there as JSON. */
+    /** A value that is built only when it is written, so that a large document is never in memory. */
     record Later(Supplier<? extends Json> value) implements Json {
 
         @Override
@@ -189,7 +189,7 @@ public sealed interface Json {
         return bytes.toByteArray();
     }
 
-    /** As text without blanks in which nothing steers a terminal. */
+    /** One line of compact JSON, with control characters escaped. */
     default String line() {
         var text = new String(bytes(), StandardCharsets.UTF_8);
         return text.chars().anyMatch(each -> Printable.isControl((char) each))

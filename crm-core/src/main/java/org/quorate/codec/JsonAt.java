@@ -37,7 +37,7 @@ public final class JsonAt {
         return new JsonAt(null, "", -1, value);
     }
 
-    /** A part of a whole that is not there as JSON. */
+    /** A value with a given path, for error messages. */
     static JsonAt at(String place, Json value) {
         return new JsonAt(null, place, -1, value);
     }
@@ -178,9 +178,7 @@ public final class JsonAt {
         return maybe(field).map(JsonAt::flag).orElse(otherwise);
     }
 
-    /**
-     * No switch over patterns here: the first one of a program takes longer than all else of a short command.
-     */
+    /** Avoids a pattern switch: the first one in a JVM takes longer than the rest of a short command. */
     private boolean flag() {
         if (value != Json.Word.TRUE && value != Json.Word.FALSE) {
             throw wrong("should be true or false");

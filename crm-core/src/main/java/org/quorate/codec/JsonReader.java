@@ -46,8 +46,8 @@ final class JsonReader {
     }
 
     /**
-     * Reads a large whole so that it is never there as JSON: what stands at one of these paths, such as
-     * {@code cib.history}, is handed out piece by piece as it is read, and is empty in the result.
+     * Streams a large document. The values at these paths, such as {@code cib.history}, are handed out piece
+     * by piece and are empty in the result.
      */
     static Json read(InputStream utf8, Map<String, Pieces> pieces) {
         return read(JsonWriter.FACTORY.createParser(ObjectReadContext.empty(), utf8), pieces);
@@ -123,7 +123,7 @@ final class JsonReader {
         return name;
     }
 
-    /** Asked one by one: a switch over the tokens costs each short command more than all of these. */
+    /** Tests the tokens one by one, because a switch over them would slow the start of each short command. */
     private Json value(JsonToken token) {
         if (token == JsonToken.VALUE_STRING) {
             return new Json.Text(whole(in.getString()));
@@ -177,7 +177,7 @@ final class JsonReader {
         }
     }
 
-    /** What cannot be written again is not read. */
+    /** Refuses text that could not be written again. */
     private String whole(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

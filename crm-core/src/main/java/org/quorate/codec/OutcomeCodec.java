@@ -4,7 +4,7 @@ import static org.quorate.codec.Json.object;
 
 import org.quorate.state.Outcome;
 
-/** What a command came to, as the log carries it back to the node that offered the command. */
+/** Encodes a command's outcome for the reply to the node that submitted it. */
 public final class OutcomeCodec {
 
     private OutcomeCodec() {}

@@ -3,18 +3,17 @@ package org.quorate.codec;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Makes strings of parts of a text in ASCII. Most of what a status says is said a thousand times in the same
- * words, such as names of nodes and operations: one string then serves for all, which is made faster, takes
- * less memory, and is nearer to the processor when it is looked at.
+ * Interns the ASCII strings of a document. A status repeats node and operation names thousands of times.
+ * Sharing them saves time and memory, and improves cache locality.
  */
 final class RepeatedTexts {
 
-    /** Powers of two; of two texts that fall on one place the later stays. */
+    /** Table sizes are powers of two. On a collision the later text stays. */
     private static final int LEAST_PLACES = 4096;
     private static final int MOST_PLACES = 1 << 18;
-    /** What is said again in a big status is far behind: each node says it in the words of the one before. */
+    /** The table grows with the document, because a large status repeats texts far apart, once per node. */
     private static final int BYTES_PER_PLACE = 128;
-    /** What is longer is hardly ever said twice. */
+    /** Longer texts are rarely repeated. */
     private static final int LONGEST = 40;
 
     private final byte[] bytes;

@@ -39,7 +39,7 @@ public final class SimulationJson {
                 .done();
     }
 
-    /** The same with how much each resource wants to be on each node, and where that comes from. */
+    /** The same, with each resource's score on each node and its sources. */
     public static Json.Obj withScores(String name, Simulation simulation) {
         var scores = new ArrayList<Json>();
         for (var primitive : simulation.decided().primitives()) {

@@ -44,7 +44,7 @@ public final class StateCodec {
 
     private StateCodec() {}
 
-    /** A state, and what else stood in its snapshot. */
+    /** A state and the unknown fields of its snapshot. */
     public record Snapshot(ClusterState state, Json.Obj extras) {
 
         public static Snapshot of(ClusterState state) {

@@ -77,7 +77,7 @@ final class TransitionJson {
                 in.list("after", Values::actionId), reason(in.field("reason")));
     }
 
-    /** A reboot, as it always was, says no more than it always did. */
+    /** A reboot is the default and is not written, so its encoding is that of older versions. */
     private static Json.Obj json(Work.Fence fence) {
         var fields = object().put("do", "fence").put("target", fence.target().value())
                 .put("incarnation", fence.incarnation().value()).put("by", fence.by().value())

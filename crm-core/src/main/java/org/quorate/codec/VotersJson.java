@@ -13,7 +13,7 @@ import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
 
-/** Who votes, and what is wanted of it. Nothing at all while the log says nothing of voters. */
+/** Encodes the voter list and its changes. Writes nothing while the log has no voter list. */
 public final class VotersJson {
 
     private VotersJson() {}

@@ -10,7 +10,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Printable;
 import org.quorate.model.Secrets;
 
-/** What an agent wrote before it failed, for the log of the node where it ran. */
+/** Extracts the last output of a failed agent, for the log file and the history. */
 final class AgentWords {
 
     private static final int MOST_LINES = 20;
@@ -18,13 +18,16 @@ final class AgentWords {
 
     private AgentWords() {}
 
-    /** Its last lines, without the secrets it was told; none when it did not fail, as a probe does not. */
+    /**
+     * The last lines, with secrets masked. None if the agent did not fail; "not running" is no failure of a
+     * probe.
+     */
     static List<String> of(AgentCall call, AgentOutcome outcome) {
         boolean isProbe = call.action() == AgentAction.MONITOR;
         return isProbe && outcome.code() == ExitCode.NOT_RUNNING ? List.of() : ofRecurring(call, outcome);
     }
 
-    /** The same of a monitor that expects the resource to run. */
+    /** The same for a monitor that expects the resource to run. */
     static List<String> ofRecurring(AgentCall call, AgentOutcome outcome) {
         return lastLines(outcome, output -> Secrets.masked(output, call.parameters()));
     }

@@ -17,8 +17,8 @@ import org.quorate.state.OpRecord;
 import org.quorate.state.Work;
 
 /**
- * What an agreed command means to the alert agents of one node, in their variables without the prefix
- * {@code CRM_alert_}. Every node tells of nodes and fencing; of resources and attributes each tells its own.
+ * Turns an agreed command into alerts, as variables without the prefix {@code CRM_alert_}. Every node
+ * reports node and fencing events. Each reports only its own resources and attributes.
  */
 record AlertEvents(NodeName self, ClusterState before, ClusterState after) {
 

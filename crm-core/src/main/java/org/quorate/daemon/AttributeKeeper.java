@@ -22,30 +22,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps transient attributes of this node as they were said last: compares them with the agreed state, and
- * offers what differs to the log, one change at a time. So what was said holds in the next incarnation too.
+ * Keeps this node's transient attributes at their last reported values, also across incarnations. It
+ * compares them with the agreed state and submits the differences, one change at a time.
  */
 final class AttributeKeeper implements Bulletin, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AttributeKeeper.class);
-    /**
-     * An offer can be lost while the leader changes. Made again it changes nothing, so it is better made soon
-     * than waited for.
-     */
+    /** A submission can be lost in a leader change. A repeat is harmless, so the wait is short. */
     private static final Duration SUBMIT_LIMIT = Duration.ofMillis(500);
-    /** After a change that was not agreed. */
+    /** The pause after a change that was not agreed. */
     private static final Duration AGAIN = Duration.ofMillis(50);
-    /** After one that came to nothing. */
+    /** The pause after a change that was refused. */
     private static final Duration REFUSED = Duration.ofSeconds(1);
 
     private final NodeName node;
     private final Supplier<ClusterState> state;
     private final BiFunction<byte[], Duration, CompletionStage<Submission>> log;
-    /** Empty ones until they are gone. */
+    /** An empty value stays here until the attribute is gone from the state. */
     private final SortedMap<String, String> said = new TreeMap<>();
     private boolean isBusy;
     private boolean isClosed;
-    /** What was agreed last shows in the state from this index on. */
+    /** The log index of the last agreed change. */
     private long agreedAt;
 
     /** @param log as {@link org.quorate.membership.AgreedLog#submit} */
@@ -79,7 +76,7 @@ final class AttributeKeeper implements Bulletin, AutoCloseable {
         }
     }
 
-    /** What the state does not say yet; nothing while the node is no member. */
+    /** The values that the state lacks. None while the node is not a member. */
     static SortedMap<String, String> open(ClusterState state, NodeName node, SortedMap<String, String> said) {
         var status = state.nodes().get(node);
         if (status == null || !status.isMember()) {

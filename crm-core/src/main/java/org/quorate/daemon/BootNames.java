@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What Linux calls this machine, and this start of it (machine-id(5); random(4), "boot_id"). In a container
- * the second is the host's, which goes on when the container ends: then a boot proves nothing, as it should.
+ * Reads the machine id and the boot id (machine-id(5), random(4)). A container has its host's boot id, so a
+ * container restart rightly does not count as a reboot.
  */
 final class BootNames {
 

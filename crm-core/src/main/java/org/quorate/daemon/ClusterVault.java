@@ -16,13 +16,13 @@ import org.quorate.agent.Vault;
 import org.quorate.model.Secrets;
 
 /**
- * Seals with a key made of the cluster's: AES-256 in GCM, the 12 bytes of the nonce before the rest, as
- * base64url. Values are filled up to whole blocks, so that their length tells little.
+ * Seals values with AES-256-GCM and a key derived from the cluster key. The format is base64url of a 12-byte
+ * nonce and the ciphertext. Values are padded to whole blocks to hide their length.
  */
 final class ClusterVault implements Vault {
 
     private static final String CIPHER = "AES/GCM/NoPadding";
-    /** Another use of the cluster key, or another way of sealing, has another one. */
+    /** The label for key derivation. Any other use of the cluster key needs its own. */
     private static final byte[] PURPOSE = "quorate sealed values 1".getBytes(StandardCharsets.US_ASCII);
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;

@@ -65,7 +65,7 @@ final class Control implements ClusterControl {
             CompletionStage<String> ended, Places places, Supplier<Punctuality> punctuality,
             Solitude.Self self) {}
 
-    /** The agents of this node, what opens the secrets that they are told, and who asks those of others. */
+    /** This node's agents, the vault for their secrets, and the way to ask other nodes' agents. */
     record Agents(AgentCatalog installed, Vault vault, InquiryDesk inquiries) {}
 
     private record Waiting(long known, CompletableFuture<Long> change) {}
@@ -103,7 +103,7 @@ final class Control implements ClusterControl {
         touch();
     }
 
-    /** This node has let a resource go by itself. */
+    /** Notes that this node has released a resource during isolation. */
     void letGo(ResourceId resource, String how) {
         var status = state().nodes().get(settings.node());
         var mine = status == null ? Incarnation.NONE : status.incarnation();

@@ -4,11 +4,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The end of a daemon that met its own error: its supervisor starts it again, the guardian ends what it ran.
+ * Ends the daemon after an internal error. The supervisor restarts it, and the guardian ends its resources.
  */
 final class Crash {
 
-    /** Exit status of a daemon that found itself in error. */
+    /** The exit status after an internal error. */
     static final int EXIT_STATUS = 70;
 
     private static final Logger LOG = LoggerFactory.getLogger(Crash.class);

@@ -43,7 +43,7 @@ import org.quorate.state.Voters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One quorated, wired: the only place where the pure side, its ports and their adapters meet. */
+/** Wires one quorated. This is the only place where the pure code, its ports and their adapters meet. */
 final class Daemon implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
@@ -73,12 +73,12 @@ final class Daemon implements AutoCloseable {
     /** Set once everything is wired; the log may replay entries before. */
     private final AtomicReference<Listener> listener = new AtomicReference<>(new Listener() {});
 
-    /** Who is told of new states and of membership. */
+    /** Receives state changes and membership events. */
     private interface Listener {
 
         default void changed() {}
 
-        /** What concerns the operator is said also while the rest is not there yet to be told. */
+        /** Notices are logged even before the wiring is complete. */
         default void told(MembershipEvent event) {
             if (event instanceof MembershipEvent.Notice(var text)) {
                 LOG.warn("{}", text);
@@ -205,7 +205,7 @@ final class Daemon implements AutoCloseable {
                 settings.tracking(), openFiles());
     }
 
-    /** What bin/quorated was started with: the virtual machine raises its own limit as far as it may. */
+    /** The open-file limit with which bin/quorated was started. The JVM raises its own. */
     private static String openFiles() {
         var told = System.getenv("QUORATE_OPEN_FILES");
         return told == null ? "" : told;
@@ -223,7 +223,7 @@ final class Daemon implements AutoCloseable {
                 guardian.deadline().map(java.time.Duration::toNanos).orElse(Long.MIN_VALUE));
     }
 
-    /** A watchdog that takes too long ends nothing before the others take over. */
+    /** A watchdog counts only if it resets the machine before other nodes take over. */
     private NodeStatus.Isolation isolation() {
         var takes = watchdog.notice();
         if (takes.isPresent() && detection.atStart().suitsReset(takes.get())) {
@@ -280,18 +280,18 @@ final class Daemon implements AutoCloseable {
         lock.release();
     }
 
-    /** Everything is there: news go to the loop. */
+    /** The listener after the wiring is complete. It passes events to the loops. */
     private final class Wired implements Listener {
 
-        /** The voters whose places were told last; guarded by this. */
+        /** The voters whose addresses were last given to membership; guarded by this. */
         private Voters placed = Voters.NONE;
 
-        /** Whether the lease is held, as it was told last; all that is told comes from one thread. */
+        /** Whether the lease was held at the last event. All events come from one thread. */
         private boolean isQuorate;
 
         /**
-         * Called by the log's thread, and once by the one that starts the daemon, which may be overtaken: so
-         * what is told is always the newest state, whoever tells it last.
+         * Called by the log's thread, and once by the starting thread. The two may race, so each call reads
+         * the newest state.
          */
         @Override
         public synchronized void changed() {

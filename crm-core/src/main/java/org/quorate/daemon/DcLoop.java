@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread in which the DC decides what the cluster does. A decision on many resources takes long; what
- * this node does, and its lease, do not wait for it.
+ * The thread in which the DC decides. A large decision takes long, and must not delay this node's actions or
+ * its lease.
  */
 final class DcLoop implements AutoCloseable {
 
@@ -46,7 +46,7 @@ final class DcLoop implements AutoCloseable {
         thread.offer(() -> step(event));
     }
 
-    /** It looks at the newest state when its turn comes; from any thread. */
+    /** Makes the thread read the newest state. For any thread. */
     void stateChanged() {
         if (stateWaits.compareAndSet(false, true)) {
             thread.offer(() -> {

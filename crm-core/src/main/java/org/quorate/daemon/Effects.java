@@ -39,20 +39,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does what the pure side wants done, and reports back to the loop. Called by the loop's thread, but for what
- * says otherwise.
+ * Performs the effects of the pure code and reports the results to the loop. Methods run on the loop's
+ * thread unless they say otherwise.
  */
 final class Effects {
 
     private static final Logger LOG = LoggerFactory.getLogger(Effects.class);
 
     /**
-     * How long a command may take to be agreed. Until then it is taken to whoever leads, and applied once; to
-     * offer it anew while the log is busy would only make that busier.
+     * How long a command may take to be agreed. Until then it is forwarded to each new leader and applied
+     * once. An earlier retry would only add load.
      */
     private static final Duration SUBMIT_LIMIT = Duration.ofSeconds(30);
 
-    /** The same for what is true for a moment only. */
+    /** The limit for commands that are soon out of date. */
     private static final Duration BRIEF_LIMIT = Duration.ofSeconds(3);
 
     /** No deadline is further away: the longest lease and the longest budget. */
@@ -94,7 +94,7 @@ final class Effects {
         return ended;
     }
 
-    /** This node cannot go on: give up its resources first, for a moment, then end as a failure. */
+    /** Ends the daemon as failed, after a short time to release its resources. */
     void fail(String why) {
         failure.compareAndSet("", why);
         endSoon(why);
@@ -109,7 +109,7 @@ final class Effects {
         ended.completeOnTimeout(why, 5, java.util.concurrent.TimeUnit.SECONDS);
     }
 
-    /** From the thread of the DC; so is {@link #transfer}. */
+    /** Runs on the DC's thread, as {@link #transfer} does. */
     void propose(DcEffect.Propose propose, Consumer<DcEvent> answered) {
         var number = propose.proposal();
         parts.membership().log()
@@ -183,7 +183,7 @@ final class Effects {
         }
     }
 
-    /** What makes something active is not begun when this process stood still until it was too late. */
+    /** Refuses to start or promote if this process has stalled beyond its deadline. */
     private void run(ActionId action, AgentCall call) {
         boolean activates = switch (call.action()) {
             case START, PROMOTE, MIGRATE_FROM -> true;
@@ -207,8 +207,8 @@ final class Effects {
     }
 
     /**
-     * What was left until the guardian's deadline when it was extended, at the least of the last minute; zero
-     * when it was not. From any thread.
+     * The least time left until the guardian's deadline at an extension in the last minute; zero if there
+     * was none. For any thread.
      */
     Duration guardLeft() {
         long used = guardUsed.of(parts.membership().clock().nanos());

@@ -13,10 +13,7 @@ import org.quorate.membership.Urgency;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A thread that takes events as they come, all that wait at once, and wakes by itself when it is asked to. An
- * error in it ends the process.
- */
+/** A thread that handles waiting events in batches and has one timer. An error in it ends the process. */
 final class EventThread<E> implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventThread.class);
@@ -39,11 +36,11 @@ final class EventThread<E> implements AutoCloseable {
     private long wake = NEVER;
 
     /**
-     * What is done in the thread; none of it may block.
+     * The thread's callbacks. None may block.
      *
-     * @param priority asks for the calling thread's priority; what it got
-     * @param events   takes them, in order
-     * @param woken    the time has come that {@link #wakeAt} named
+     * @param priority raises the calling thread's priority and returns what it got
+     * @param events handles a batch, in order
+     * @param woken runs at the time given to {@link #wakeAt}
      */
     record Work<E>(Supplier<Urgency> priority, Consumer<List<E>> events, Runnable woken) {}
 
@@ -68,12 +65,12 @@ final class EventThread<E> implements AutoCloseable {
         }
     }
 
-    /** Replaces an earlier wish; from this thread alone. */
+    /** Sets or replaces the timer. For this thread only. */
     void wakeAt(long bootNanos) {
         wake = bootNanos;
     }
 
-    /** Takes back the wish; from this thread alone. */
+    /** Cancels the timer. For this thread only. */
     void sleepOn() {
         wake = NEVER;
     }
@@ -83,7 +80,7 @@ final class EventThread<E> implements AutoCloseable {
         return urgency;
     }
 
-    /** How long an event had to wait, at the longest of the last minute; from any thread. */
+    /** The longest wait of an event in the last minute. For any thread. */
     Duration delay() {
         return Duration.ofNanos(delay.of(clock.nanos()));
     }

@@ -10,7 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import org.quorate.membership.setup.Security;
 
-/** With what of a node's settings and files others could join in, or read secrets. */
+/** Finds settings and file permissions that let others join the cluster or read its secrets. */
 final class Exposure {
 
     private Exposure() {}
@@ -50,7 +50,7 @@ final class Exposure {
         }
     }
 
-    /** The log of the cluster has every password of its resources. */
+    /** Makes the data folder private, because the log holds the resources' passwords. */
     static void close(Path data) throws IOException {
         if (Files.isDirectory(data) && isOpen(data)) {
             Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));

@@ -5,9 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * SIGHUP, which ends a Java program that does not say what else it is to do. The class for it, {@code
- * sun.misc.Signal}, is supported but not part of the language's API: the compiler warns of each use, and no
- * annotation silences it. Hence by name.
+ * Handles SIGHUP, which would otherwise end the JVM. It uses {@code sun.misc.Signal} by reflection, because
+ * a direct use causes a compiler warning that cannot be suppressed.
  */
 final class HangUp {
 

@@ -30,7 +30,7 @@ final class InquiryDesk {
     private final Supplier<AgreedLog> log;
     private final Map<String, CompletableFuture<Optional<List<Objection>>>> awaited;
 
-    /** @param life names this run of the daemon: what the log repeats to a later one is not for that */
+    /** @param life names this run of the daemon, so that a later run ignores replayed inquiries */
     InquiryDesk(String life, Validations validations, Supplier<AgreedLog> log) {
         this.life = life;
         this.validations = validations;
@@ -38,7 +38,7 @@ final class InquiryDesk {
         awaited = new ConcurrentHashMap<>();
     }
 
-    /** What the daemon of that life objects to; empty where no answer comes within 24 s. */
+    /** The objections of that run of a daemon. Empty if it does not answer within 24 s. */
     CompletionStage<Optional<List<Objection>>> ask(String whom, List<AgentCall> calls) {
         var id = UUID.randomUUID().toString();
         var answer = new CompletableFuture<Optional<List<Objection>>>();

@@ -22,10 +22,7 @@ import org.quorate.node.NodeEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Makes resources harmless without asking anybody: stops them, and kills what has not stopped by the
- * deadline.
- */
+/** Isolates resources without the cluster: stops them, and kills what has not stopped by the deadline. */
 final class Isolator {
 
     private static final Logger LOG = LoggerFactory.getLogger(Isolator.class);
@@ -73,7 +70,7 @@ final class Isolator {
         }
     }
 
-    /** Others take over soon, however long the stop would take; what that came to an operator has to know. */
+    /** Kills because other nodes take over soon, however long a stop would take. Reports the result. */
     private String kill(AgentCall call, Duration waited) {
         int processes = executor.processes().kill(call.resource());
         int addresses = executor.removeAddresses(call.resource());

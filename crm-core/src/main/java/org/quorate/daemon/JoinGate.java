@@ -11,7 +11,7 @@ import org.quorate.node.AskingToJoin;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds this node's wish to become a member back until it may ask ({@link AskingToJoin}), for a while. */
+/** Delays this node's request to join until {@link AskingToJoin} allows it, up to a limit. */
 final class JoinGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
@@ -35,7 +35,10 @@ final class JoinGate {
         this.membership = membership;
     }
 
-    /** Tells as soon as it may ask, unless that is now on another thread; at the latest after the limit. */
+    /**
+     * Calls back when the node may join, or at the limit. If it must wait, the call comes from another
+     * thread.
+     */
     void await(Consumer<Verdict> then) {
         if (isReady()) {
             then.accept(Verdict.READY);

@@ -15,8 +15,8 @@ import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.model.Suggestion;
 
 /**
- * {@code quorated setup --join}: makes the keys, the certificate, the voter's identity and the settings of
- * one more node of a cluster that runs, where the cluster was set up.
+ * {@code quorated setup --join}: makes the keys, certificate, voter identity and settings for one more node
+ * of a running cluster. It runs where the cluster was set up.
  */
 final class JoinSetUp {
 
@@ -138,7 +138,7 @@ final class JoinSetUp {
         }
     }
 
-    /** As those of another node, but for what is this node's own. */
+    /** Copies another node's settings and replaces the node-specific ones. */
     private List<String> settings(NodeName node, List<String> ofOther) {
         var lines = new ArrayList<String>();
         for (var line : ofOther) {

@@ -13,10 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The failure detection that was in force last, in a file beside the log. What is set up before the log is
- * read
- * goes by it: Raft's timeouts, until the next start, and those of the heartbeats, until the log is there. It
- * decides nothing: with a wrong one, or none, a cluster elects too soon or too late.
+ * Keeps the last failure-detection in a file, for use before the log is read. Raft's timeouts use it until
+ * the next start, and heartbeats until the log is open. A wrong or missing value only makes elections early
+ * or late.
  */
 final class KeptDetection {
 
@@ -29,7 +28,7 @@ final class KeptDetection {
     private final Timings atStart;
     private Duration kept;
 
-    /** Reads it; the default where there is none, or none that makes sense. */
+    /** Reads the file. Uses the default if it is missing or invalid. */
     KeptDetection(Path dataFolder) {
         file = dataFolder.resolve(FILE);
         atStart = read(file);

@@ -14,13 +14,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.model.Printable;
 
 /**
- * The daemon's log: whoever writes to it never waits for a disk. A thread of its own writes the file, and the
- * standard output that the daemon was started with, unless that is the log itself or what {@code crm cluster
- * start} keeps beside it. While the file cannot be written its lines go to standard output.
+ * The daemon's log file. Writers never wait for the disk, because a separate thread writes it. Lines also go
+ * to standard output, unless that is the log itself or the output file of {@code crm cluster start}. While
+ * the file cannot be written, they go to standard output in any case.
  */
 final class LogFile extends OutputStream {
 
-    /** Lines that wait for a slow disk, at the most; further ones are counted and lost. */
+    /** How many lines may wait for a slow disk. Further lines are counted and dropped. */
     private static final int MOST_WAITING = 10_000;
 
     /** Where {@code crm cluster start} keeps what a daemon says before its log is open. */
@@ -97,7 +97,7 @@ final class LogFile extends OutputStream {
         }
     }
 
-    /** Goes on in the file that has the log's name by now. */
+    /** Reopens the file by its name, as after rotation. */
     void reopen() {
         queue.offer(new Item.Reopen());
     }
@@ -135,7 +135,7 @@ final class LogFile extends OutputStream {
         }
     }
 
-    /** What would steer the terminal of a reader is written out, whoever gave it to the log. */
+    /** Escapes control characters. */
     private static byte[] shown(byte[] lines) {
         for (int i = 0; i < lines.length; i++) {
             boolean isOfTwo = lines[i] == FIRST_OF_TWO && i + 1 < lines.length;

@@ -17,9 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread in which this node decides what it does: it takes the events that wait, reads the clocks once,
- * asks the pure side what follows, and hands the effects on. Nothing in it blocks or computes for long: it
- * extends the guardian's deadline.
+ * This node's event loop. It takes the waiting events, reads the clocks once, calls the pure step and hands
+ * on the effects. It extends the guardian's deadline, so it must never block or compute for long.
  */
 final class Loop implements AutoCloseable {
 
@@ -32,7 +31,7 @@ final class Loop implements AutoCloseable {
     private final EventThread<News> thread;
     private LocalState hands;
 
-    /** What is taken in. */
+    /** An input of the loop. */
     private sealed interface News {
 
         record Heard(NodeEvent event) implements News {}
@@ -63,7 +62,7 @@ final class Loop implements AutoCloseable {
         thread.offer(new News.Heard(event));
     }
 
-    /** It looks at the newest state when its turn comes; from any thread. */
+    /** Makes the loop read the newest state. For any thread. */
     void stateChanged() {
         if (stateWaits.compareAndSet(false, true)) {
             thread.offer(new News.StateChanged());
@@ -71,8 +70,8 @@ final class Loop implements AutoCloseable {
     }
 
     /**
-     * This node cannot go on, as without its log or its guardian: it gives up its resources, then ends; from
-     * any thread.
+     * Releases this node's resources and ends the daemon, as when the log or guardian has failed. For any
+     * thread.
      */
     void mustEnd(String why) {
         thread.offer(new News.MustEnd(why));
@@ -107,7 +106,7 @@ final class Loop implements AutoCloseable {
         return thread.urgency();
     }
 
-    /** How long an event had to wait, at the longest of the last minute; from any thread. */
+    /** The longest wait of an event in the last minute. For any thread. */
     Duration delay() {
         return thread.delay();
     }

@@ -11,9 +11,9 @@ import org.quorate.state.ClusterState;
 import org.quorate.transition.Readiness;
 
 /**
- * What the scheduler thinks of the state, for those who ask. While a transition goes on the state changes
- * with each result, and watching it must not cost more than carrying it out: then an answer is given again
- * for {@value #SHARE} times as long as it took to find. Once all has ended each answer is of that very state.
+ * Caches the decision for API calls. During a transition every result changes the state, so a decision is
+ * reused for {@value #SHARE} times as long as it took to compute. Otherwise it is always that of the current
+ * state.
  */
 final class Outlook {
 

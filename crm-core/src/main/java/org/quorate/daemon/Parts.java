@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.function.Consumer;
 
-/** A state as the log takes and gives it, in parts, as the streams that the codec knows. Both count. */
+/** Adapts the log's snapshot parts to the codec's streams, and counts the bytes. */
 final class Parts {
 
     private Parts() {}

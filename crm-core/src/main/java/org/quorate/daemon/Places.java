@@ -13,10 +13,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Voter;
 
-/**
- * Who votes and where each voter is: as the log says, and before the log says anything of it, as the settings
- * of this node do.
- */
+/** The voters and their addresses. They come from the log, or from the settings until the log has them. */
 final class Places {
 
     private final SortedMap<NodeName, PeerSettings> atSetUp;

@@ -131,7 +131,7 @@ public final class Quorated {
         return REFUSED;
     }
 
-    /** Whoever started it reads it at once, and who comes later in the log. */
+    /** Reports the reason both on the console and in the log file. */
     private int refusedToServe(Problem problem) {
         log().error("quorated ends: {}", problem);
         return refused(List.of(problem));
@@ -158,8 +158,8 @@ public final class Quorated {
     }
 
     /**
-     * After SIGTERM. The virtual machine ends with a status of its own as soon as this returns; {@link #main}
-     * ends it before, with that of the daemon.
+     * Runs after SIGTERM. When this returns, the JVM exits with its own status, so {@link #main} exits first
+     * with the daemon's.
      */
     private static void leave(Daemon daemon) {
         daemon.leave();

@@ -16,8 +16,8 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
 /**
- * The cluster state behind the agreed log, with what a newer version wrote beside it. Applied by the log's
- * thread, read by any.
+ * The cluster state behind the log, with any fields that a newer version wrote. The log's thread changes it,
+ * and any thread may read it.
  */
 final class ReplicatedState implements AgreedState {
 
@@ -25,10 +25,10 @@ final class ReplicatedState implements AgreedState {
     private final Story story;
     private volatile StateCodec.Snapshot current = StateCodec.Snapshot.of(ClusterState.EMPTY);
     private StateLimit limit = new StateLimit();
-    /** What the state takes as a snapshot, or more: the last one, and each command since then. */
+    /** An upper bound of the snapshot size: the last snapshot plus each command since. */
     private final AtomicLong bytesAtMost = new AtomicLong();
 
-    /** Who is told what each entry did; by the log's thread, must not block. */
+    /** Receives each applied entry on the log's thread. It must not block. */
     interface Story {
 
         void applied(AppliedEntry entry, int encodedBytes);

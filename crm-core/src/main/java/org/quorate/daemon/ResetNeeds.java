@@ -16,8 +16,8 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Isolation;
 
 /**
- * Which resources the other nodes take over from this one, when it is lost, because its watchdog has reset it
- * by then: those that must not run twice and that no guardian ends.
+ * Finds the resources whose takeover relies on this node's watchdog: those that must not run twice and that
+ * the guardian cannot end.
  */
 final class ResetNeeds {
 

@@ -15,9 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of lines that puts itself aside when it grows too long, as {@code FILE.1}, {@code FILE.2}, ... Where
- * something else moves it, deletes it or cuts it, it goes on in the file of its name. Only its owner can read
- * it. Used by one thread.
+ * A log file of mode 0600 that rotates to {@code FILE.1}, {@code FILE.2} and so on. If another program
+ * moves, deletes or truncates it, writing continues under the original name. For one thread.
  */
 final class RotatingFile implements AutoCloseable {
 

@@ -18,7 +18,7 @@ final class RunLock {
 
     private RunLock() {}
 
-    /** It is held until its channel is closed; empty when a daemon holds it, and goes on to. */
+    /** Takes the lock until its channel is closed. Empty if another daemon keeps holding it. */
     static Optional<FileLock> take(Path run) throws IOException {
         var channel = FileChannel.open(run.resolve("quorated.lock"), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);

@@ -16,8 +16,8 @@ import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.state.Voters;
 
 /**
- * Whether the nodes of a set-up can be a cluster: what could never work is a problem, and what may surprise
- * is a note. Looks no name up: that may be possible on the nodes alone.
+ * Checks the nodes of a set-up. What cannot work is a problem, and what may surprise is a note. Host names
+ * are not resolved, because that may work only on the nodes.
  */
 final class SetUpCheck {
 
@@ -135,7 +135,7 @@ final class SetUpCheck {
         }
     }
 
-    /** The same for each way to write an address. */
+    /** The canonical form of an address. */
     private static String text(HostPort place) {
         return literal(place.host()).map(InetAddress::getHostAddress)
                 .orElse(place.host().toLowerCase(Locale.ROOT)) + " " + place.port();
@@ -147,7 +147,7 @@ final class SetUpCheck {
                 || literal(place.host()).map(InetAddress::isLoopbackAddress).orElse(false);
     }
 
-    /** What so many voters mean. */
+    /** Says how many failures this number of voters tolerates. */
     static Optional<String> note(int voters) {
         if (voters == 1) {
             return Optional.of("one node alone: nothing takes over from it");

@@ -14,8 +14,8 @@ import org.quorate.state.Boot;
 import org.quorate.state.ClusterState;
 
 /**
- * What this node knows by itself when no majority agrees with it: since when, and what it has let go, which
- * the log learns only later. An immutable value.
+ * What this node knows without quorum: since when, and which resources it has released. The log learns of
+ * those only later. Immutable.
  *
  * @param lostAt when its lease ended; empty while it holds one, and before the first
  * @param was the incarnation that let go
@@ -39,7 +39,7 @@ record Solitude(Optional<Instant> lostAt, Incarnation was, Map<ResourceId, Strin
         return new Solitude(Optional.of(at), was, letGo);
     }
 
-    /** What was let go the log knows by then: the node joined anew. */
+    /** The lease is held again. The node has rejoined, so the log knows what it released. */
     Solitude held() {
         return lostAt.isEmpty() ? this : new Solitude(Optional.empty(), was, letGo);
     }
@@ -77,7 +77,7 @@ record Solitude(Optional<Instant> lostAt, Incarnation was, Map<ResourceId, Strin
         return state;
     }
 
-    /** Nothing that ran before this start of the machine runs now. */
+    /** Marks everything as stopped that ran here before the last reboot. */
     private static ClusterState emptied(ClusterState agreed, NodeName node) {
         var state = agreed;
         for (var each : agreed.resources().entrySet()) {

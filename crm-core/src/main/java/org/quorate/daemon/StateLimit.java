@@ -12,15 +12,15 @@ import org.quorate.state.ConfigurationChange;
 import org.quorate.state.VersionedConfiguration;
 
 /**
- * How large the state may be as a snapshot, so that each node can hold it and a node that returns gets it:
- * the daemon's heap is made for it (bin/quorated). Of the history the oldest changes go; what would be too
- * large without them is refused. {@link #within} is for one thread, and for states in the order of the log.
+ * Limits the snapshot size to what the daemon's heap is sized for (bin/quorated). The oldest changes in the
+ * state are dropped first, and a command that would still exceed the limit is refused. Call {@link #within}
+ * from one thread, in the order of the log.
  */
 final class StateLimit {
 
-    /** Of the whole state. */
+    /** The limit of the whole state. */
     static final long BYTES = 64L << 20;
-    /** Of the history in it: sixteen changes as large as one command may be, or a hundred usual ones. */
+    /** The limit of the changes in the state: sixteen of the largest size, or a hundred usual ones. */
     static final long HISTORY_BYTES = 16L << 20;
 
     private final long bytes;
@@ -38,8 +38,8 @@ final class StateLimit {
     }
 
     /**
-     * The state without the oldest changes that are too much, but always with the newest: the same on every
-     * node, for it goes by the history alone.
+     * Drops the oldest changes that exceed the limit, but never the newest. The result is the same on every
+     * node.
      */
     ClusterState within(ClusterState state) {
         var cib = state.cib();

@@ -41,9 +41,9 @@ import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 
 /**
- * A run of a cluster of three on loopback, in this one process: it starts, agrees, runs a resource, loses the
- * node that runs it and ends. What the ahead-of-time cache of the daemon is made from ({@code quorated
- * --train FOLDER}); a class that no part of it needs is loaded from its jar, slowly, on each node.
+ * The training run for the daemon's ahead-of-time cache ({@code quorated --train FOLDER}). Three nodes on
+ * loopback, in one process, run a resource and lose its node. A class that this run does not use is later
+ * loaded slowly from its jar.
  */
 final class Training {
 
@@ -175,8 +175,8 @@ final class Training {
     }
 
     /**
-     * At least one, so that no guardian is armed: on a busy machine one would end this process for a lease
-     * that was lost.
+     * An at-least-one resource, so that no guardian is armed. On a busy machine a guardian would kill this
+     * process for a lost lease.
      */
     private static Primitive dummy() {
         var meta = new TreeMap<String, String>();

@@ -13,18 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries a change of voters through while this node leads the log: one step at a time, each with a limit,
- * until there is nothing left to do. Works on a thread of its own only as long as there is.
+ * Carries out a change of voters while this node leads the log, one limited step at a time. Its thread
+ * exists only while there is work.
  */
 final class VoterKeeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoterKeeper.class);
 
-    /** A replica that does not run is given up for this time's try after so long. */
+    /** How long one attempt waits for a replica that is not running. */
     private static final Duration CHANGE_LIMIT = Duration.ofSeconds(30);
     private static final Duration SUBMIT_LIMIT = Duration.ofSeconds(3);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
-    /** After a step that came to nothing. */
+    /** The pause after a failed step. */
     private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration SAY_EVERY = Duration.ofSeconds(30);
 

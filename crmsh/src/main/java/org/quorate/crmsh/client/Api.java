@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.quorate.codec.Json;
 
-/** Who answers the shell: the daemon of this node, or a file in its place. Not for use by several threads. */
+/** The shell's backend: this node's daemon, or a file in its place. For one thread. */
 public interface Api extends AutoCloseable {
 
     static Api at(DaemonPlace place) {

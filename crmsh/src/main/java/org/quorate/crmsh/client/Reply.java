@@ -4,7 +4,7 @@ import java.util.List;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Problem;
 
-/** What came of a call to the API. */
+/** The result of an API call. */
 public sealed interface Reply {
 
     /** Done. */
