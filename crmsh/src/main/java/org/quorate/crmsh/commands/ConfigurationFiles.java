@@ -57,11 +57,12 @@ final class ConfigurationFiles {
         }
         boolean isUpdate = method.equals("update");
         var saved = session.readFile(file);
-        var parsed = isXml || saved.kind() == SavedFile.Kind.XML
+        var read = isXml || saved.kind() == SavedFile.Kind.XML
                 ? xml(file, saved)
                 : CrmLanguage.parse(saved.text(), session.agents(), () -> isUpdate
                         ? staging.now()
                         : Configuration.EMPTY.withNodes(staging.now().nodes()));
+        var parsed = staging.forTarget(read);
         var edits = isUpdate
                 ? parsed.edits()
                 : staging.workspace().difference(staging.now(),

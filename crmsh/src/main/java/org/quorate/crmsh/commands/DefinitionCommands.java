@@ -56,7 +56,8 @@ final class DefinitionCommands {
     private void define(String statement, Arguments arguments) {
         var edits = parse(statement, arguments);
         if (!statement.equals("monitor")) {
-            refuseExisting(staging.now(), edits);
+            // Edits after the first only keep the ids that the new object refers to.
+            refuseExisting(staging.now(), statement.equals("xml") ? edits : edits.stream().limit(1).toList());
         }
         staging.stage(edits);
         for (var edit : edits) {
@@ -72,7 +73,7 @@ final class DefinitionCommands {
         words.addFirst(new Token(statement, arguments.command().line(), arguments.command().column()));
         var parsed = CrmLanguage.parseTyped(words, AdvisingAgents.of(session), staging::now);
         if (parsed.problems().isEmpty()) {
-            return parsed.edits();
+            return staging.forTarget(parsed).edits();
         }
         // A mistyped agent is reported together with a syntax error.
         var all = new ArrayList<>(parsed.problems());

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.quorate.crmsh.language.Parsed;
 import org.quorate.crmsh.language.Places;
 import org.quorate.crmsh.lint.Lint;
 import org.quorate.model.Configuration;
@@ -155,5 +156,10 @@ final class Staging {
             }
             discard();
         }
+    }
+
+    /** Only a CIB file lists all of its nodes. A cluster and its shadows may have more. */
+    Parsed forTarget(Parsed parsed) {
+        return session.place().cib().isPresent() ? parsed.onFile(now()) : parsed;
     }
 }

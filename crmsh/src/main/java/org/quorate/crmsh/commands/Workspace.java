@@ -49,7 +49,7 @@ final class Workspace {
     static Versioned read(Session session) {
         var cib = session.get("/v1/cib");
         return new Versioned(cib.whole("version"),
-                ConfigurationJson.configuration(cib.field("configuration")));
+                ConfigurationJson.ofReply(cib));
     }
 
     static Workspace open(Session session) {
