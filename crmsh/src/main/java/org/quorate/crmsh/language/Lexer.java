@@ -33,6 +33,7 @@ public final class Lexer {
     private int at;
     private int line = 1;
     private int lineStart;
+    private boolean isAfterPrompt;
 
     private Lexer(String text) {
         this.text = text;
@@ -85,6 +86,10 @@ public final class Lexer {
                 at++;
             } else if (words.isEmpty() && prompt.region(at, text.length()).lookingAt()) {
                 at = prompt.end();
+                isAfterPrompt = true;
+            } else if (isAfterPrompt && c == '>' && text.substring(lineStart, at).isBlank()) {
+                // The prompt of a continuation line.
+                at++;
             } else if (c == '#' && (words.isEmpty() || beginsComment())) {
                 skipComment();
             } else if (c == '<' && words.size() == 1 && words.getFirst().is("xml")) {
@@ -130,6 +135,7 @@ public final class Lexer {
     }
 
     private void endLogicalLine() {
+        isAfterPrompt = false;
 
         if (!words.isEmpty()) {
             lines.add(List.copyOf(words));

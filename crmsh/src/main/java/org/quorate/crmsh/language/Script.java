@@ -22,7 +22,7 @@ final class Script {
             int from = line.getFirst().is("crm") && line.size() > 1 ? 1 : 0;
             from += line.get(from).is("configure") ? 1 : 0;
             var words = line.subList(from, line.size());
-            if (!words.isEmpty() && !isEnd(words)) {
+            if (!words.isEmpty() && !isEnd(words) && !words.getFirst().is("show")) {
                 definitions.add(words);
             }
         }

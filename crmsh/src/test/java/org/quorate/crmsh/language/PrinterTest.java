@@ -95,4 +95,17 @@ class PrinterTest {
         assertThat(printed("# one\nproperty b=1\n# two\nproperty a=2\n", Arrangement.SORTED))
                 .isEqualTo("# one\n# two\nproperty cib-bootstrap-options: \\\n\tb=1 \\\n\ta=2\n");
     }
+
+    @Test
+    void readsATerminalSessionThatWasPasted() {
+        var pasted = """
+    crm(live/n1)configure# show a
+    primitive a Dummy
+    crm(@tmp@/n1)configure#primitive b Dummy \\
+       > params x=1
+    """;
+
+        assertThat(printed(pasted, Arrangement.SORTED))
+                .isEqualTo("primitive a Dummy\nprimitive b Dummy \\\n\tparams x=1\n");
+    }
 }
