@@ -9,7 +9,7 @@ import org.quorate.codec.CodecException;
 import org.quorate.pacemaker.Xml;
 
 /** XML for the commands that agents call, by the codec. */
-final class AgentXml implements Xml {
+public final class AgentXml implements Xml {
 
     @Override
     public Element read(String text) {

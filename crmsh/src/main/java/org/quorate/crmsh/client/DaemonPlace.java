@@ -54,7 +54,7 @@ public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> c
     }
 
     /** The lines {@code key = value}; none where the file cannot be read, which is the daemon's to report. */
-    private static Map<String, String> values(Path settings) {
+    public static Map<String, String> values(Path settings) {
         var values = new HashMap<String, String>();
         try {
             if (!Files.isReadable(settings) || Files.size(settings) > LONGEST) {

@@ -55,7 +55,7 @@ final class Aftermath {
         return problems;
     }
 
-    private static boolean isSound(JsonAt resource) {
+    static boolean isSound(JsonAt resource) {
         List<JsonAt> running = resource.list("running", place -> place);
         return running.isEmpty()
                 ? resource.text("targetRole", "Started").equals("Stopped")

@@ -8,11 +8,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.agent.AgentMetadata;
+import org.quorate.codec.AgentMetadataJson;
+import org.quorate.codec.Json;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.commands.Command.Arity;
 import org.quorate.crmsh.language.AgentResolver;
 import org.quorate.crmsh.language.AgentResolver.Resolution;
 import org.quorate.model.AgentName;
+import org.quorate.model.OptionCatalog;
 import org.quorate.model.Suggestion;
 
 /** {@code crm ra}: the agents of this machine, with or without a cluster. */
@@ -31,10 +34,11 @@ final class AgentLevel implements Level {
         this.agents = session::localAgents;
         var trials = new AgentTrials(session, this::metadata);
         commands = List.of(
-                Command.of("classes", "", Arity.NONE, _ -> classes()),
-                Command.of("list", "<class> [<provider>]", Arity.of(1, 2), this::list),
-                Command.of("info", "[<class>:[<provider>:]]<type>", Arity.of(1, 3), this::info).alias("meta"),
-                Command.of("providers", "<type> [<class>]", Arity.of(1, 2), this::providers),
+                Command.of("classes", "", Arity.NONE, this::classes).withJson(),
+                Command.of("list", "<class> [<provider>]", Arity.of(1, 2), this::list).withJson(),
+                Command.of("info", "[<class>:[<provider>:]]<type>", Arity.of(1, 3), this::info).alias("meta")
+                        .withJson(),
+                Command.of("providers", "<type> [<class>]", Arity.of(1, 2), this::providers).withJson(),
                 Command.of("validate", "<agent> [<param>=<value> ...]", Arity.atLeast(1), trials::validate),
                 Command.of("test", "<agent> [<param>=<value> ...] [meta <name>=<value> ...]",
                         Arity.atLeast(1), trials::test),
@@ -75,7 +79,18 @@ final class AgentLevel implements Level {
         return List.copyOf(types);
     }
 
-    private void classes() {
+    private void classes(Arguments arguments) {
+        if (arguments.wantsJson()) {
+            session.say("classes",
+                    Json.list(installed().entrySet(),
+                            entry -> Json
+                                    .object().put("class",
+                                            entry.getKey())
+                                    .put("providers", Json.texts(entry.getValue().keySet().stream()
+                                            .filter(name -> !name.isEmpty()).toList()))
+                                    .done()));
+            return;
+        }
         installed().forEach((standard, providers) -> session.say(standard.equals("ocf")
                 ? standard + " / " + String.join(" ", providers.keySet())
                 : standard));
@@ -99,6 +114,10 @@ final class AgentLevel implements Level {
         var types = providers.entrySet().stream()
                 .filter(entry -> provider.isEmpty() || entry.getKey().equals(provider.get()))
                 .flatMap(entry -> entry.getValue().stream()).collect(Collectors.toCollection(TreeSet::new));
+        if (arguments.wantsJson()) {
+            session.say("agents", Json.texts(types));
+            return;
+        }
         var traits = session.screen().traits();
         (traits.isTerminal() ? Wrapping.columns(types, traits.width()) : types).forEach(session::say);
     }
@@ -115,7 +134,11 @@ final class AgentLevel implements Level {
                     + Suggestion.hint(type, known.stream().filter(agent -> agent.standard().equals(standard))
                             .map(AgentName::type).toList()));
         }
-        session.say(String.join(" ", found));
+        if (arguments.wantsJson()) {
+            session.say("providers", Json.texts(found));
+        } else {
+            session.say(String.join(" ", found));
+        }
     }
 
     /** Also in crmsh's older order: type, class, provider. */
@@ -124,7 +147,34 @@ final class AgentLevel implements Level {
         var name = words.size() == 1
                 ? words.getFirst()
                 : words.get(1) + ":" + (words.size() == 3 ? words.get(2) + ":" : "") + words.getFirst();
-        AgentText.lines(metadata(name)).forEach(session::say);
+        switch (name) {
+            case "cluster", "pengine", "crmd", "cib", "pacemaker-schedulerd", "pacemaker-controld" ->
+                describe(OptionCatalog.PROPERTIES, arguments);
+            case "stonithd", "pacemaker-fenced" -> describe(OptionCatalog.FENCE_DEVICE, arguments);
+            default -> {
+                if (arguments.wantsJson()) {
+                    session.say(AgentMetadataJson.json(metadata(name)));
+                } else {
+                    AgentText.lines(metadata(name)).forEach(session::say);
+                }
+            }
+        }
+    }
+
+    /** crmsh shows the cluster's own options as if Pacemaker's daemons were agents. */
+    private void describe(OptionCatalog catalog, Arguments arguments) {
+        if (arguments.wantsJson()) {
+            session.say("parameters",
+                    Json.list(catalog.options(),
+                            option -> Json.object().put("name", option.name())
+                                    .put("type", option.kind().word()).put("default", option.defaultValue())
+                                    .put("short", option.meaning()).done()));
+            return;
+        }
+        for (var option : catalog.options()) {
+            session.say(option.name() + " (" + option.kind().word() + ", [" + option.defaultValue() + "])");
+            Wrapping.wrap("    ", option.meaning(), session.screen().traits().width()).forEach(session::say);
+        }
     }
 
     /** What the agent of that name says of itself; refuses where there is none that does. */

@@ -4,9 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -15,9 +13,8 @@ import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.Reply;
 import org.quorate.crmsh.commands.Command.Arity;
 import org.quorate.model.Durations;
-import org.quorate.model.Suggestion;
 
-/** {@code crm cluster}: this node's part in the cluster, and who votes in it. */
+/** {@code crm cluster}: starts and stops daemons, and lists the level's other commands. */
 final class ClusterLevel implements Level {
 
     /** How long leaving may take: everything that runs here is moved or stopped first. */
@@ -25,6 +22,7 @@ final class ClusterLevel implements Level {
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
+    private static final String ALL = "--all";
     private static final String TIMEOUT = "--timeout";
     private static final String SETTINGS = "--settings";
 
@@ -34,13 +32,28 @@ final class ClusterLevel implements Level {
     ClusterLevel(Session session) {
         this.session = session;
         var all = new ArrayList<>(List.of(
-                Command.of("start", "[--settings <file>]", Arity.of(0, 2), this::start),
-                Command.of("stop", "[--timeout <time>] [--settings <file>]", Arity.of(0, 4), this::stop),
-                Command.of("restart", "[--timeout <time>] [--settings <file>]", Arity.of(0, 4),
+                Command.of("start", "[--all|<node> ...] [--settings <file>]", Arity.ANY, this::start),
+                Command.of("stop", "[--all|<node> ...] [--timeout <time>] [--settings <file>]", Arity.ANY,
+                        this::stop),
+                Command.of("restart", "[--all|<node> ...] [--timeout <time>] [--settings <file>]", Arity.ANY,
                         this::restart),
-                Command.of("status", "[--settings <file>]", Arity.of(0, 2), this::status),
+                Command.of("status", "[--settings <file>]", Arity.of(0, 2), this::status).withJson(),
+                Command.of("health", "[sbd]", Arity.of(0, 2), new ClusterHealth(session)::run).withJson(),
                 Command.of("wait", "[--timeout <time>] [--settings <file>]", Arity.of(0, 4), this::waitIdle)
-                        .alias("wait_for_startup")));
+                        .alias("wait_for_startup"),
+                Command.of("init", "[<option> ...]", Arity.ANY,
+                        words -> new ClusterBootstrap(session).init(words)),
+                Command.of("join", "-c <host> [<option> ...]", Arity.ANY,
+                        words -> new ClusterBootstrap(session).join(words)),
+                Command.replaced("rename", "stop the cluster, change 'cluster =' in quorated.conf on each"
+                        + " node, and start it again"),
+                Command.replaced("crash_test", "see a failover with: crm demo; predict one with: crm simulate"
+                        + " --live --node-down NODE; cause one with: crm node fence NODE")));
+        for (var name : List.of("geo_init", "geo_join", "geo_init_arbitrator")) {
+            all.add(Command.replaced(name, "booth is not set up here. Stretch one cluster over the sites with"
+                    + " an arbiter (crm cluster add), or grant tickets by hand (crm site ticket)"));
+        }
+        all.addAll(new RemoteCommands(session).commands());
         all.addAll(new VoterCommands(session).commands());
         commands = List.copyOf(all);
     }
@@ -56,12 +69,22 @@ final class ClusterLevel implements Level {
     }
 
     private void start(Arguments arguments) {
-        new DaemonStarter(session).start(settings(options(arguments, List.of(SETTINGS))));
+        var options = new CommandOptions(arguments, ALL, SETTINGS + "=");
+        if (ClusterServices.namesNodes(options)) {
+            at(options,
+                    there -> new ClusterServices(there, session.options().limit()).start(options.words()));
+        } else {
+            new DaemonStarter(session).start(settings(options));
+        }
     }
 
     private void stop(Arguments arguments) {
-        var options = options(arguments, List.of(TIMEOUT, SETTINGS));
+        var options = new CommandOptions(arguments, ALL, TIMEOUT + "=", SETTINGS + "=");
         var limit = limit(options, STOP_LIMIT);
+        if (ClusterServices.namesNodes(options)) {
+            at(options, there -> new ClusterServices(there, limit).stop(options.words()));
+            return;
+        }
         at(options, there -> {
             QuorumForecast.tell(there, forecast(there));
             end(there, "/v1/cluster/stop", Json.object().put("message", session.message()), limit);
@@ -69,7 +92,7 @@ final class ClusterLevel implements Level {
         });
     }
 
-    /** Over a connection of its own: one that the daemon ends together with itself tells that it has gone. */
+    /** Uses its own connection, so that a broken session connection later means the daemon has ended. */
     private static Optional<String> forecast(Session session) {
         try (var client = new ApiClient(session.place().socket())) {
             return client.get("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status)
@@ -78,20 +101,24 @@ final class ClusterLevel implements Level {
         }
     }
 
-    /** The daemon alone: what runs here runs on. */
+    /** Restarts only the daemon. Resources keep running. */
     private void restart(Arguments arguments) {
-        var options = options(arguments, List.of(TIMEOUT, SETTINGS));
+        var options = new CommandOptions(arguments, ALL, TIMEOUT + "=", SETTINGS + "=");
         var limit = limit(options, STOP_LIMIT);
+        if (ClusterServices.namesNodes(options)) {
+            at(options, there -> new ClusterServices(there, limit).restart(options.words()));
+            return;
+        }
         at(options, there -> end(there, "/v1/cluster/restart", Json.object(), limit));
         new DaemonStarter(session).start(settings(options));
     }
 
-    private static Optional<Path> settings(Map<String, String> options) {
-        return Optional.ofNullable(options.get(SETTINGS)).map(Path::of);
+    private static Optional<Path> settings(CommandOptions options) {
+        return options.value(SETTINGS).map(Path::of);
     }
 
     /** With the daemon of the settings that were named, else with this session's. */
-    private void at(Map<String, String> options, Consumer<Session> work) {
+    private void at(CommandOptions options, Consumer<Session> work) {
         var settings = settings(options);
         if (settings.isEmpty()) {
             work.accept(session);
@@ -122,60 +149,51 @@ final class ClusterLevel implements Level {
     }
 
     private void waitIdle(Arguments arguments) {
-        var options = options(arguments, List.of(TIMEOUT, SETTINGS));
+        var options = onlyOptions(arguments, TIMEOUT + "=", SETTINGS + "=");
         var limit = limit(options, session.options().limit());
         at(options, there -> there.waitUntil("settled", limit));
     }
 
     private void status(Arguments arguments) {
-        at(options(arguments, List.of(SETTINGS)), ClusterLevel::status);
+        at(onlyOptions(arguments, SETTINGS + "="),
+                arguments.wantsJson()
+                        ? there -> there.say(there.clusterStatus().value())
+                        : ClusterLevel::status);
     }
 
     private static void status(Session session) {
-        var status = session.get("/v1/status");
+        var status = session.clusterStatus();
         var quorum = status.field("quorum");
         session.say(
                 "quorated " + status.text("version", "") + " runs on " + status.text("node") + ", cluster "
                         + status.text("cluster", ""));
         session.say("quorum: " + (quorum.flag("quorate", false) ? "yes" : "NO") + ", lease: "
                 + quorum.text("leaseRemaining", "0s") + " left, DC: " + status.text("dc", "none"));
-        for (var voter : quorum.list("voters", item -> item)) {
-            var words = new ArrayList<String>();
-            if (voter.flag("self", false)) {
-                words.add("this node");
-            } else {
-                words.add(voter.maybe("heardAgo").map(ago -> "heard " + ago.text() + " ago")
-                        .orElse("never heard"));
-            }
-            var hears = voter.list("hears", JsonAt::text);
-            if (!hears.isEmpty()) {
-                words.add("hears " + String.join(" ", hears));
-            }
-            session.say("  " + voter.text("node") + ": " + String.join(", ", words));
-        }
+        quorum.list("voters", ClusterLevel::voterLine).forEach(line -> session.say("  " + line));
         VoterCommands.underWay(quorum).forEach(session::say);
         session.say("socket: " + session.place().socket());
         session.say("log: " + status.text("logFile", session.place().log().toString()));
     }
 
-    /** Values by the names of options; each is {@code --name value} or {@code --name=value}. */
-    private static Map<String, String> options(Arguments arguments, List<String> names) {
-        var values = new TreeMap<String, String>();
-        for (int i = 0; i < arguments.size(); i++) {
-            var word = arguments.text(i);
-            int equals = word.indexOf('=');
-            var name = equals < 0 ? word : word.substring(0, equals);
-            if (!names.contains(name) || (equals < 0 && i + 1 == arguments.size())) {
-                throw Refusal.usage(arguments.command() + ": expected " + names.getFirst()
-                        + " and its value, got '" + word + "'" + Suggestion.hint(word, names));
-            }
-            values.put(name, equals < 0 ? arguments.text(++i) : word.substring(equals + 1));
-        }
-        return values;
+    /** When a voter was last heard, and whom it hears. */
+    static String voterLine(JsonAt voter) {
+        var heard = voter.maybe("heardAgo").map(ago -> "heard " + ago.text() + " ago").orElse("never heard");
+        var hears = voter.list("hears", JsonAt::text);
+        return voter.text("node") + ": " + (voter.flag("self", false) ? "this node" : heard)
+                + (hears.isEmpty() ? "" : ", hears " + String.join(" ", hears));
     }
 
-    private static Duration limit(Map<String, String> options, Duration otherwise) {
-        var word = Optional.ofNullable(options.get(TIMEOUT));
+    private static CommandOptions onlyOptions(Arguments arguments, String... known) {
+        var options = new CommandOptions(arguments, known);
+        if (!options.words().isEmpty()) {
+            throw Refusal.usage(
+                    arguments.command() + ": expected an option, got '" + options.words().getFirst() + "'");
+        }
+        return options;
+    }
+
+    private static Duration limit(CommandOptions options, Duration otherwise) {
+        var word = options.value(TIMEOUT);
         if (word.isEmpty()) {
             return otherwise;
         }

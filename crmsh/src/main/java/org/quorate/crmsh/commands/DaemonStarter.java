@@ -106,8 +106,7 @@ final class DaemonStarter {
 
     /** The launcher beside ours. */
     private static Path program() {
-        var home = System.getProperty("quorate.home", "");
-        var beside = Path.of(home.isEmpty() ? "/usr/lib/quorate" : home, "bin", "quorated");
+        var beside = Hosts.home().resolve("bin/quorated");
         if (!Files.isExecutable(beside)) {
             throw Refusal
                     .because("there is no program " + beside + "; is quorate installed on this machine?");

@@ -1,13 +1,15 @@
 package org.quorate.crmsh.commands;
 
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Configuration;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
-/** Finds what a command names; refuses what is not there, with the name that may be meant. */
+/** Looks up what a command names. Refuses an unknown name and suggests the nearest one. */
 final class Known {
 
     private Known() {}
@@ -27,6 +29,16 @@ final class Known {
         check("resource", id,
                 configuration.resources().stream().map(resource -> resource.id().value()).toList());
         return configuration.resource(new ResourceId(id)).orElseThrow();
+    }
+
+    /** The named resources. A tag stands for the resources in it. */
+    static List<ResourceId> resources(Configuration configuration, List<String> ids) {
+        return ids.stream().map(id -> resource(configuration, id))
+                .flatMap(resource -> resource instanceof Resource.Tag tag
+                        ? configuration.resources().stream().map(Resource::id)
+                                .filter(id -> tag.objects().contains(id.value()))
+                        : Stream.of(resource.id()))
+                .distinct().toList();
     }
 
     static Resource.Primitive primitive(Configuration configuration, String id) {

@@ -45,7 +45,11 @@ final class LintCommand {
         var findings = arguments.size() == 0
                 ? Lint.findings(Workspace.read(session).configuration(), MACHINE)
                 : ofFile(arguments.text(0));
-        findings.forEach(finding -> session.say(finding.toString()));
+        if (arguments.wantsJson()) {
+            session.say("problems", ConfigurationJson.problems(findings));
+        } else {
+            findings.forEach(finding -> session.say(finding.toString()));
+        }
         if (!findings.isEmpty()) {
             throw Refusal.alreadySaid(ExitStatus.REFUSED);
         }

@@ -32,7 +32,11 @@ final class Names {
 
     /** The names that begin with the word's first letter and hold its other letters in order. */
     static List<String> withSubsequence(String word, Collection<String> names) {
-        return names.stream().filter(name -> isSubsequence(word, name)).sorted().toList();
+        var found = names.stream().filter(name -> isSubsequence(word, name)).sorted().toList();
+        // "shw" is show, although it is a subsequence of show-property too.
+        return !found.isEmpty() && found.getLast().startsWith(found.getFirst())
+                ? List.of(found.getFirst())
+                : found;
     }
 
     private static boolean isSubsequence(String word, String name) {

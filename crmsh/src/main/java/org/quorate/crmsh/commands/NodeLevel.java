@@ -2,43 +2,43 @@ package org.quorate.crmsh.commands;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.Command.Arity;
-import org.quorate.membership.NodeName;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Resource;
 import org.quorate.model.Printable;
-import org.quorate.model.Suggestion;
+import org.quorate.model.Resource;
 
-/** {@code crm node}: what nodes are for, and whether. */
+/** {@code crm node}: shows nodes, and takes them out of service and back. */
 final class NodeLevel implements Level {
 
-    private static final List<String> DOINGS = List.of("show", "set", "delete");
-
     private final Session session;
+    private final NodeAttributes attributes;
     private final List<Command> commands;
 
     NodeLevel(Session session) {
         this.session = session;
+        this.attributes = new NodeAttributes(session);
         commands = List.of(
-                Command.of("list", "", Arity.NONE, _ -> list()),
-                Command.of("show", "[<node>]", Arity.of(0, 1), this::show),
-                Command.of("standby", "[<node> ...] [reboot|forever]", Arity.ANY, this::standby),
-                Command.of("online", "[<node> ...]", Arity.ANY, this::online),
-                Command.of("maintenance", "[<node>]", Arity.of(0, 1),
-                        arguments -> setFlag(arguments, "maintenance", true)),
-                Command.of("ready", "[<node>]", Arity.of(0, 1),
-                        arguments -> setFlag(arguments, "maintenance", false)),
+                Command.of("list", "[<node>]", Arity.of(0, 1), arguments -> print(arguments, this::headline))
+                        .withJson(),
+                Command.of("show", "[<node>]", Arity.of(0, 1), arguments -> print(arguments, this::details))
+                        .withJson(),
+                Command.of("standby", "[--all|<node> ...] [reboot|forever]", Arity.ANY, this::standby),
+                Command.of("online", "[--all|<node> ...]", Arity.ANY, this::online),
+                Command.of("maintenance", "[<node>] [on|off]", Arity.of(0, 2), this::maintenance),
+                Command.of("ready", "[<node>]", Arity.of(0, 1), arguments -> ready(arguments.texts())),
                 Command.of("fence", "<node>", Arity.of(1, 1), this::fence),
-                Command.of("confirm-dead", "<node>", Arity.of(1, 1), this::confirmDead),
+                Command.of("confirm-dead", "<node>", Arity.of(1, 1), this::confirmDead).alias("clearstate"),
+                Command.of("delete", "<node>", Arity.of(1, 1), new VoterCommands(session)::remove),
+                Command.of("server", "[<node> ...]", Arity.ANY, this::server),
                 Command.of("attribute", "<node> show|set|delete [<name> [<value>]]", Arity.of(2, 4),
-                        this::attribute),
+                        attributes::permanent).withJson(),
                 Command.of("utilization", "<node> show|set|delete [<name> [<number>]]", Arity.of(2, 4),
-                        new Utilization(session)::ofNode),
+                        attributes::utilization).withJson(),
                 Command.of("status-attr", "<node> show|set|delete [<name> [<value>]]", Arity.of(2, 4),
-                        this::statusAttribute));
+                        attributes::ofStatus).withJson());
     }
 
     @Override
@@ -51,13 +51,42 @@ final class NodeLevel implements Level {
         return commands;
     }
 
-    private void list() {
-        for (var node : session.get("/v1/status").list("nodes", item -> item)) {
-            session.say(node.text("node") + ": " + state(node));
+    private void print(Arguments arguments, Consumer<JsonAt> printer) {
+        var status = arguments.wantsJson() ? session.clusterStatus() : session.get("/v1/status");
+        arguments.texts().forEach(name -> Known.node(status, name));
+        var nodes = status.list("nodes", node -> node).stream()
+                .filter(node -> arguments.size() == 0 || arguments.has(node.text("node"))).toList();
+        if (arguments.wantsJson()) {
+            session.say("nodes", Json.list(nodes, JsonAt::value));
+        } else if (session.isOnFile()) {
+            printFromFile(nodes.stream().map(node -> node.text("node")).toList());
+        } else {
+            nodes.forEach(printer);
         }
     }
 
-    private static String state(JsonAt node) {
+    /** In crmsh's form: {@code n1(1): member(offline)}. */
+    private void printFromFile(List<String> names) {
+        var online = new PacemakerTools(session).nodeStates().stream()
+                .filter(state -> !Set.of("offline", "0").contains(state.attribute("crmd", "0")))
+                .map(state -> state.attribute("uname", "")).toList();
+        for (var node : Workspace.read(session).configuration().nodes()) {
+            var name = node.name().value();
+            if (names.contains(name)) {
+                session.say(name
+                        + node.extras().attribute("id").filter(id -> !id.equals(name))
+                                .map(id -> "(" + id + ")").orElse("")
+                        + ": " + node.type() + (online.contains(name) ? "" : "(offline)"));
+                node.attributes().values().forEach((key, value) -> session.say("\t" + key + "=" + value));
+            }
+        }
+    }
+
+    private void headline(JsonAt node) {
+        session.say(node.text("node") + ": " + state(node));
+    }
+
+    static String state(JsonAt node) {
         var words = new ArrayList<String>();
         var presence = node.text("presence");
         words.add(presence.equals("member") ? "online" : presence);
@@ -73,33 +102,31 @@ final class NodeLevel implements Level {
         return String.join(", ", words);
     }
 
-    private void show(Arguments arguments) {
-        var status = session.get("/v1/status");
-        var nodes = status.list("nodes", item -> item);
-        if (arguments.size() > 0) {
-            Known.node(status, arguments.text(0));
-        }
-        for (var node : nodes) {
-            if (arguments.maybe(0).filter(name -> !name.equals(node.text("node"))).isPresent()) {
-                continue;
-            }
-            session.say(node.text("node") + ": " + state(node));
-            node.maybe("since").ifPresent(since -> session.say("\tsince " + since.text() + ", incarnation "
-                    + node.whole("incarnation", 0)));
-            node.maybe("isolation").ifPresent(kind -> session.say("\tisolation: " + kind.text()));
-            node.texts("attributes")
-                    .forEach((name, value) -> session.say("\t" + Printable.line(name + "=" + value)));
-            node.texts("transient")
-                    .forEach((name, value) -> session.say("\t" + Printable.line(name + "=" + value)
-                            + " (until it leaves)"));
+    private void details(JsonAt node) {
+        headline(node);
+        node.maybe("since").ifPresent(since -> session.say("\tsince " + since.text() + ", incarnation "
+                + node.whole("incarnation", 0)));
+        node.maybe("isolation").ifPresent(kind -> session.say("\tisolation: " + kind.text()));
+        node.texts("attributes")
+                .forEach((name, value) -> session.say("\t" + Printable.line(name + "=" + value)));
+        node.texts("transient")
+                .forEach((name, value) -> session.say("\t" + Printable.line(name + "=" + value)
+                        + " (until it leaves)"));
+    }
+
+    private void server(Arguments arguments) {
+        var settings = NodeSettings.read(session.place().settings());
+        for (var node : nodes(arguments.size() == 0 ? List.of("--all") : arguments.texts())) {
+            session.say(settings.host(node).orElse(node));
         }
     }
 
-    /** The nodes that were named, else the one of this daemon; with the lifetime word taken off. */
+    /** The named nodes, all for {@code --all}, or else this node. */
     private List<String> nodes(List<String> words) {
         var status = session.get("/v1/status");
         if (words.isEmpty()) {
-            return List.of(status.text("node"));
+            return List.of(status.maybe("node")
+                    .orElseThrow(() -> Refusal.usage("name the node: a CIB file has no local node")).text());
         }
         if (words.equals(List.of("--all"))) {
             return status.list("nodes", node -> node.text("node"));
@@ -114,11 +141,9 @@ final class NodeLevel implements Level {
         words.remove("forever");
         var nodes = nodes(words);
         if (isUntilReboot) {
-            nodes.forEach(node -> setTransient(node, "standby", "on"));
+            nodes.forEach(node -> attributes.setTransient(node, "standby", "on"));
         } else {
-            session.edit(
-                    nodes.stream().map(node -> (ConfigurationEdit) new ConfigurationEdit.SetNodeAttribute(
-                            new NodeName(node), "standby", "on")).toList());
+            attributes.set(nodes, "standby", "on");
         }
         session.waitIfAsked();
     }
@@ -126,27 +151,29 @@ final class NodeLevel implements Level {
     private void online(Arguments arguments) {
         var nodes = nodes(arguments.texts());
         var status = session.get("/v1/status");
-        session.edit(nodes.stream().map(node -> (ConfigurationEdit) new ConfigurationEdit.UnsetNodeAttribute(
-                new NodeName(node), "standby")).toList());
+        attributes.switchOff(nodes, "standby");
         for (var node : status.list("nodes", item -> item)) {
             if (nodes.contains(node.text("node")) && node.texts("transient").containsKey("standby")) {
-                setTransient(node.text("node"), "standby", "");
+                attributes.setTransient(node.text("node"), "standby", "");
             }
         }
         session.waitIfAsked();
     }
 
-    private void setFlag(Arguments arguments, String name, boolean isSet) {
-        var node = new NodeName(nodes(arguments.texts()).getFirst());
-        session.edit(List.of(isSet
-                ? new ConfigurationEdit.SetNodeAttribute(node, name, "true")
-                : new ConfigurationEdit.UnsetNodeAttribute(node, name)));
+    private void maintenance(Arguments arguments) {
+        var named = arguments.maybe(0).stream().toList();
+        if (arguments.size() == 2
+                && List.of("off", "false").contains(arguments.choice(1, "on", "off", "true", "false"))) {
+            ready(named);
+            return;
+        }
+        attributes.set(nodes(named), "maintenance", "true");
         session.waitIfAsked();
     }
 
-    private void setTransient(String node, String name, String value) {
-        session.post("/v1/node/attributes", Json.object().put("node", node)
-                .put("values", Json.texts(Map.of(name, value))));
+    private void ready(List<String> named) {
+        attributes.switchOff(nodes(named), "maintenance");
+        session.waitIfAsked();
     }
 
     private void fence(Arguments arguments) {
@@ -161,7 +188,7 @@ final class NodeLevel implements Level {
                 "Reset " + node + " now? Whatever runs there dies, and starts elsewhere.")) {
             throw Refusal.because("nothing done");
         }
-        setTransient(node, "terminate", "true");
+        attributes.setTransient(node, "terminate", "true");
         session.say(node + " is to be fenced; see: crm status");
         session.waitIfAsked();
     }
@@ -181,64 +208,5 @@ final class NodeLevel implements Level {
         session.post("/v1/node/confirm-dead", request);
         session.say(node + " is taken for dead; its resources are recovered now");
         session.waitIfAsked();
-    }
-
-    private void attribute(Arguments arguments) {
-        var node = new NodeName(nodes(List.of(arguments.text(0))).getFirst());
-        switch (doing(arguments)) {
-            case "show" -> showAttributes(arguments, "attributes");
-            case "set" -> {
-                var wanted = NewValue.of(arguments, 2);
-                session.edit(List.of(
-                        new ConfigurationEdit.SetNodeAttribute(node, wanted.name(), wanted.value())));
-            }
-            default -> session.edit(List.of(new ConfigurationEdit.UnsetNodeAttribute(node,
-                    named(arguments))));
-        }
-    }
-
-    private void statusAttribute(Arguments arguments) {
-        var node = nodes(List.of(arguments.text(0))).getFirst();
-        switch (doing(arguments)) {
-            case "show" -> showAttributes(arguments, "transient");
-            case "set" -> {
-                var wanted = NewValue.of(arguments, 2);
-                setTransient(node, wanted.name(), wanted.value());
-            }
-            default -> setTransient(node, named(arguments), "");
-        }
-    }
-
-    private static String doing(Arguments arguments) {
-        var word = arguments.text(1);
-        if (!DOINGS.contains(word)) {
-            throw Refusal.usage(arguments.command() + ": expected show, set or delete, got '" + word + "'"
-                    + Suggestion.hint(word, DOINGS));
-        }
-        return word;
-    }
-
-    private static String named(Arguments arguments) {
-        return arguments.maybe(2).orElseThrow(
-                () -> Refusal.usage(arguments.command() + ": the name of the attribute is missing"));
-    }
-
-    private void showAttributes(Arguments arguments, String field) {
-        for (var node : session.get("/v1/status").list("nodes", item -> item)) {
-            if (!node.text("node").equals(arguments.text(0))) {
-                continue;
-            }
-            var values = node.texts(field);
-            if (arguments.size() < 3) {
-                values.forEach((name, value) -> session.say(name + "=" + value));
-                return;
-            }
-            var name = arguments.text(2);
-            if (!values.containsKey(name)) {
-                throw Refusal.because(arguments.text(0) + " has no attribute '" + name + "'"
-                        + Suggestion.hint(name, values.keySet()));
-            }
-            session.say(values.getOrDefault(name, ""));
-        }
     }
 }

@@ -1,129 +1,179 @@
 package org.quorate.crmsh.commands;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import org.quorate.codec.Json;
+import java.util.stream.Stream;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.language.CrmLanguage;
-import org.quorate.crmsh.language.Printer;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
-import org.quorate.model.Durations;
+import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** {@code resource ban}, {@code clear} and {@code constraints}. */
+/**
+ * {@code resource move}, {@code ban} and {@code clear}. A plain move is a request to the cluster. A ban, a
+ * move with a time and a move in a CIB file are location constraints with the ids that crm_resource uses.
+ */
 final class ResourceConstraints {
 
     private static final String BAN = "cli-ban-";
     private static final String PREFER = "cli-prefer-";
+
     private final Session session;
+    private final ResourceRequests requests;
+    private final Arguments arguments;
+    private final Configuration configuration;
+    /** The outermost resource: a group or clone moves as a whole. */
+    private final Resource top;
 
-    ResourceConstraints(Session session) {
+    /** For one command. */
+    ResourceConstraints(Session session, Arguments arguments) {
         this.session = session;
+        this.requests = new ResourceRequests(session);
+        this.arguments = arguments;
+        this.configuration = Workspace.read(session).configuration();
+        this.top = configuration
+                .resource(configuration.topOf(Known.resource(configuration, arguments.text(0)).id()))
+                .orElseThrow();
     }
 
-    /** What a group or clone is made of is banned as a whole, as it moves. */
-    void ban(Arguments arguments) {
-        var configuration = Workspace.read(session).configuration();
-        var words = new ArrayList<>(arguments.texts().subList(1, arguments.size()));
-        // crmsh wants it where no node is named; here that is no reason to ask.
-        words.remove("force");
-        var resource = top(configuration, arguments.text(0));
-        var running = running(resource);
-        var known = session.get("/v1/status").list("nodes", each -> each.text("node"));
-        var node = words.isEmpty() || (!known.contains(words.getFirst()) && isLifetime(words.getFirst()))
-                ? running.orElseThrow(() -> Refusal.because(
-                        resource + " does not run; name the node that it is banned from: ban " + resource
-                                + " NODE"))
-                : words.removeFirst();
-        Known.check("node", node, known);
-        var until = words.isEmpty() ? Optional.<Instant>empty() : Optional.of(end(words.removeFirst()));
-        if (!words.isEmpty()) {
-            throw Refusal.usage("ban: expected <rsc> [<node>] [<lifetime>], got '"
-                    + String.join(" ", arguments.texts()) + "'");
+    private Relocation relocation(JsonAt status) {
+        return Relocation.parse(arguments, status.list("nodes", node -> node.text("node")),
+                ZonedDateTime.now(ZoneId.systemDefault()));
+    }
+
+    void move() {
+        var status = session.get("/v1/status");
+        var wanted = relocation(status);
+        if (!session.isOnFile() && wanted.from().isEmpty()) {
+            moveNow(wanted);
+        } else if (session.isOnFile() && wanted.node().isEmpty()) {
+            ban();
+        } else if (session.isOnFile()) {
+            var edits = new ArrayList<>(deleting(bans(wanted.node())));
+            edits.add(location(PREFER + top.id(), wanted.preference("inf", servingRole())));
+            session.edit(edits);
+        } else {
+            schedule(wanted, status);
         }
-        var id = BAN + resource + "-on-" + node;
-        var text = "location " + id + " " + resource + until.map(end -> " rule -inf: #uname eq " + node
-                + " and date lt " + end).orElse(" -inf: " + node);
-        session.edit(CrmLanguage.parse(text, session.agents()).configuration().constraints().stream()
-                .<ConfigurationEdit>map(ConfigurationEdit.PutConstraint::new).toList());
-        session.say(resource + " is banned from " + node
-                + until.map(end -> " until " + end).orElse("; it may return after: clear "
-                        + resource));
-        session.waitIfAsked();
     }
 
-    private static boolean isLifetime(String word) {
-        return lifetime(word).isPresent();
-    }
-
-    /** As {@code PT5M}, {@code P1D} or {@code 5min}. */
-    private static Optional<Duration> lifetime(String word) {
+    private void moveNow(Relocation wanted) {
+        // An earlier move with a time would compete with this one.
+        var earlier = configuration.constraint(new ResourceId(PREFER + top.id()))
+                .filter(each -> each instanceof Constraint.Location location
+                        && location.preference() instanceof Constraint.Preference.ByRules);
+        earlier.ifPresent(constraint -> session.edit(deleting(List.of(constraint.id()))));
+        String node;
         try {
-            return Optional.of(Duration.parse(word));
-        } catch (DateTimeParseException e) {
-            return Durations.parse(word);
+            node = requests.move(arguments.text(0), wanted.node()).text("to", wanted.node());
+        } catch (Refusal refusal) {
+            earlier.ifPresent(
+                    constraint -> session.edit(List.of(new ConfigurationEdit.PutConstraint(constraint))));
+            throw refusal;
+        }
+        earlier.ifPresent(constraint -> session.say("this replaces the earlier move " + constraint.id()));
+        if (!wanted.until().isEmpty()) {
+            prefer(wanted.to(node).preference("inf", servingRole()));
+            session.say(top.id() + " is held on " + node + wanted.times());
         }
     }
 
-    private static Instant end(String word) {
-        var lasts = lifetime(word).filter(Duration::isPositive).orElseThrow(() -> Refusal.usage("ban: '"
-                + word + "' is no lifetime, such as PT5M, P1D or 5min"));
-        return Instant.now().plus(lasts).truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    /** The node that serves it: of a promotable clone that of the promoted instance. */
-    private Optional<String> running(ResourceId top) {
-        var places = session.get("/v1/status").list("resources", each -> each).stream()
-                .filter(each -> each.has("primitive") && (each.text("primitive").equals(top.value())
-                        || each.text("in", "").equals(top.value())))
-                .flatMap(each -> each.list("running", place -> place).stream()).toList();
-        return places.stream().filter(place -> place.text("role", "").equals("Promoted")).findFirst()
-                .or(() -> places.stream().findFirst()).map(place -> place.text("node"));
-    }
-
-    private static ResourceId top(Configuration configuration, String word) {
-        return configuration.topOf(Known.resource(configuration, word).id());
-    }
-
-    /** Requests end, and what {@code ban}, or crm_resource of Pacemaker, has left is deleted. */
-    void clear(Arguments arguments) {
-        var configuration = Workspace.read(session).configuration();
-        var word = arguments.text(0);
-        if (configuration.resources().stream().anyMatch(resource -> resource.id().value().equals(word))) {
-            var top = configuration.topOf(new ResourceId(word));
-            var left = configuration.constraints().stream().map(Constraint::id)
-                    .filter(id -> id.value().startsWith(BAN + top + "-on-")
-                            || id.value().startsWith(BAN + word + "-on-")
-                            || id.value().equals(PREFER + top) || id.value().equals(PREFER + word))
-                    .toList();
-            if (!left.isEmpty()) {
-                session.edit(List.of(new ConfigurationEdit.Delete(left)));
-            }
+    private void schedule(Relocation wanted, JsonAt status) {
+        if (wanted.node().isEmpty()) {
+            throw Refusal.usage("move: --at needs the node to move to");
         }
-        session.post("/v1/resource/clear", Json.object().put("resource", word));
+        if (top instanceof Resource.Clone clone && !clone.isPromotable()) {
+            throw Refusal.because(top.id() + " is a clone and has nothing to move; use: ban");
+        }
+        if (status.list("nodes", node -> node).stream().anyMatch(
+                node -> node.text("node").equals(wanted.node()) && node.text("kind", "").equals("arbiter"))) {
+            throw Refusal.because(wanted.node() + " is an arbiter and runs no resources");
+        }
+        if (!bans(wanted.node()).isEmpty()) {
+            throw Refusal.because(top.id() + " has a ban on " + wanted.node()
+                    + "; lift it first: crm resource clear " + top.id());
+        }
+        // If an earlier move holds the resource, a second rule goes on holding it until the new move is due.
+        var states = new ResourceStates(status);
+        boolean isHeld = configuration.constraint(new ResourceId(PREFER + top.id())).isPresent()
+                || states.within(List.of(top.id().value())).stream().anyMatch(
+                        each -> each.list("requests", request -> request.has("stay")).contains(true));
+        var hold = states.servingNode(top.id().value()).filter(_ -> isHeld)
+                .map(node -> new Relocation(node, "",
+                        MoveTimes.text(ZonedDateTime.parse(wanted.from()).plusSeconds(1)))
+                        .preference("inf", servingRole()))
+                .orElse("");
+        prefer(hold + wanted.preference("inf", servingRole()));
+        session.say(top.id() + " is scheduled to run on " + wanted.node() + wanted.times()
+                + "; cancel it with: crm resource clear " + top.id());
+    }
+
+    /** The constraint takes over from the request that keeps a moved resource in place. */
+    private void prefer(String preference) {
+        session.edit(List.of(location(PREFER + top.id(), preference)));
+        requests.clear(top.id().value());
+    }
+
+    void ban() {
+        var status = session.get("/v1/status");
+        var typed = relocation(status);
+        var wanted = typed.node().isEmpty() ? typed.to(servingNode(status)) : typed;
+        session.edit(List
+                .of(location(BAN + top.id() + "-on-" + wanted.node(), wanted.preference("-inf", "Started"))));
+        session.say(top.id() + " is banned from " + wanted.node() + wanted.times()
+                + (wanted.until().isEmpty() ? "; it may return after: clear " + top.id() : ""));
         session.waitIfAsked();
     }
 
-    /** Those that name it, or what it is part of or made of. */
-    void constraints(Arguments arguments) {
-        var configuration = Workspace.read(session).configuration();
-        var top = top(configuration, arguments.text(0));
-        var related = new HashSet<ResourceId>(configuration.primitivesOf(top));
-        related.add(top);
-        related.addAll(configuration.contained().stream()
-                .filter(id -> configuration.topOf(id).equals(top)).toList());
-        var ids = new HashSet<String>();
-        configuration.constraints().stream()
-                .filter(constraint -> constraint.resources().stream().anyMatch(related::contains))
-                .forEach(constraint -> ids.add(constraint.id().value()));
-        new Printer(session.agents()).entries(configuration, Printer.Arrangement.SORTED).stream()
-                .filter(entry -> ids.contains(entry.id())).forEach(entry -> session.sayOf(entry.text()));
+    private String servingNode(JsonAt status) {
+        var id = top.id().value();
+        var node = session.isOnFile()
+                ? new PacemakerTools(session).output("crm_resource", "-W", "-Q", "-r", id).lines().findFirst()
+                : new ResourceStates(status).servingNode(id);
+        return node.orElseThrow(() -> Refusal
+                .because(id + " does not run; name the node: " + arguments.command() + " " + id + " NODE"));
+    }
+
+    private String servingRole() {
+        return top instanceof Resource.Clone clone && clone.isPromotable() ? "Promoted" : "Started";
+    }
+
+    /** Ends requests, and deletes the constraints of {@code move}, {@code ban} and crm_resource. */
+    void clear() {
+        var left = own().filter(id -> id.value().startsWith(BAN) || id.value().startsWith(PREFER)).toList();
+        if (!left.isEmpty()) {
+            session.edit(deleting(left));
+        }
+        requests.clear(arguments.text(0));
+        session.waitIfAsked();
+    }
+
+    private List<ResourceId> bans(String node) {
+        return own().filter(id -> id.value().startsWith(BAN) && id.value().endsWith("-on-" + node)).toList();
+    }
+
+    /** The location constraints of the named resource and of its outermost container. */
+    private Stream<ResourceId> own() {
+        return configuration.constraints().stream().filter(
+                each -> each instanceof Constraint.Location location && (location.resource().equals(top.id())
+                        || location.resource().value().equals(arguments.text(0))))
+                .map(Constraint::id);
+    }
+
+    private static List<ConfigurationEdit> deleting(List<ResourceId> ids) {
+        return ids.isEmpty() ? List.of() : List.of(new ConfigurationEdit.Delete(ids));
+    }
+
+    private ConfigurationEdit location(String id, String preference) {
+        var parsed = CrmLanguage.parse("location " + id + " " + top.id() + preference, AgentKnowledge.NONE);
+        if (!parsed.problems().isEmpty()) {
+            throw Refusal.of(parsed.problems());
+        }
+        return new ConfigurationEdit.PutConstraint(parsed.configuration().constraints().getFirst());
     }
 }

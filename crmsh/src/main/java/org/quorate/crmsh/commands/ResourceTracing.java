@@ -32,7 +32,7 @@ final class ResourceTracing {
 
     void trace(Arguments arguments) {
         var words = new ArrayList<>(arguments.texts().subList(1, arguments.size()));
-        var folder = !words.isEmpty() && words.getLast().startsWith("/") ? words.removeLast() : "";
+        var folder = !words.isEmpty() && words.getLast().startsWith("/") ? words.removeLast() : USUAL_FOLDER;
         var primitive = primitive(arguments.text(0));
         if (primitive.agent().isOcf() && primitive.agent().provider().equals("quorate")) {
             throw Refusal
@@ -42,19 +42,17 @@ final class ResourceTracing {
         var wanted = wanted(primitive, words);
         var operations = new ArrayList<>(primitive.operations());
         for (var key : wanted) {
-            if (operations.stream().noneMatch(operation -> operation.key().equals(key))) {
-                operations.add(added(key));
-            }
+            var operation = operations.stream().filter(each -> each.key().equals(key)).findFirst()
+                    .orElseGet(() -> added(key));
+            // A changed operation goes to the end, as in crmsh.
+            operations.remove(operation);
+            operations.add(with(operation, operation.params().with(TRACE, "1").with(FOLDER, folder)));
         }
-        operations.replaceAll(operation -> wanted.contains(operation.key())
-                ? with(operation, folder.isEmpty()
-                        ? operation.params().with(TRACE, "1")
-                        : operation.params().with(TRACE, "1").with(FOLDER, folder))
-                : operation);
         commit(primitive, operations);
-        session.say(String.join(", ", wanted) + " of " + primitive.id() + " is traced, on each node in "
-                + (folder.isEmpty() ? USUAL_FOLDER + "/" + primitive.agent().type() : folder)
-                + "; end it with: crm resource untrace " + primitive.id());
+        session.screen().errorLine(
+                String.join(", ", wanted) + " of " + primitive.id() + " is traced, on each node in "
+                        + folder + "/" + primitive.agent().type()
+                        + "; end it with: crm resource untrace " + primitive.id());
     }
 
     void untrace(Arguments arguments) {
@@ -63,12 +61,14 @@ final class ResourceTracing {
         var wanted = words.isEmpty()
                 ? Set.copyOf(primitive.operations().stream().map(Operation::key).toList())
                 : wanted(primitive, words);
-        var operations = primitive.operations().stream()
-                .map(operation -> wanted.contains(operation.key())
-                        ? with(operation, operation.params().without(TRACE).without(FOLDER))
-                        : operation)
-                .filter(operation -> !isEmpty(operation)).toList();
-        if (operations.equals(primitive.operations())) {
+        var traced = primitive.operations().stream()
+                .filter(each -> wanted.contains(each.key()) && each.params().values().containsKey(TRACE))
+                .toList();
+        var operations = new ArrayList<>(primitive.operations());
+        operations.removeAll(traced);
+        traced.stream().map(each -> with(each, each.params().without(TRACE).without(FOLDER)))
+                .filter(each -> !isEmpty(each)).forEach(operations::add);
+        if (traced.isEmpty()) {
             throw Refusal.because("nothing of " + primitive.id() + " is traced");
         }
         commit(primitive, operations);
@@ -105,7 +105,7 @@ final class ResourceTracing {
         return wanted;
     }
 
-    private static Duration interval(String word) {
+    static Duration interval(String word) {
         return Durations.parse(word)
                 .orElseThrow(() -> Refusal.usage("'" + word + "' is no interval, such as 10s"));
     }
@@ -113,7 +113,7 @@ final class ResourceTracing {
     private static Operation added(String key) {
         int end = key.lastIndexOf('_');
         var attributes = new TreeMap<String, String>();
-        attributes.put("interval", key.substring(end + 1) + "ms");
+        attributes.put("interval", key.endsWith("_0") ? "0" : key.substring(end + 1) + "ms");
         return new Operation(key.substring(0, end), attributes, NvSet.of(new TreeMap<>()));
     }
 
@@ -122,7 +122,7 @@ final class ResourceTracing {
                 operation.meta(), operation.extras());
     }
 
-    /** One that was there to be traced only. */
+    /** Whether the operation was added only to be traced. */
     private static boolean isEmpty(Operation operation) {
         return operation.equals(added(operation.key()));
     }

@@ -1,17 +1,16 @@
 package org.quorate.crmsh.commands;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NvSet;
 import org.quorate.model.Parameter;
 import org.quorate.model.Resource;
-import org.quorate.model.Suggestion;
+import org.quorate.model.Secrets;
 
-/** {@code resource meta} and {@code resource param}: one value of one resource. */
+/** {@code resource meta}, {@code param} and {@code utilization}: one value of one resource. */
 final class ResourceValues {
-
-    private static final List<String> DOINGS = List.of("show", "set", "delete");
 
     private final Session session;
 
@@ -20,35 +19,90 @@ final class ResourceValues {
     }
 
     void meta(Arguments arguments) {
+        var command = new ValueCommand(session, arguments);
         var resource = Known.resource(Workspace.read(session).configuration(), arguments.text(0));
-        switch (doing(arguments)) {
-            case "show" -> show(arguments, resource.meta());
-            case "set" -> {
-                var wanted = NewValue.of(arguments, 2);
-                edit(new ConfigurationEdit.SetMeta(resource.id(), wanted.name(), wanted.value()));
-            }
-            default -> edit(new ConfigurationEdit.UnsetMeta(resource.id(), named(arguments)));
+        switch (command.verb()) {
+            case "show" -> command.show(ValueCommand.merged(resource.meta()));
+            case "set" -> edit(new ConfigurationEdit.SetMeta(resource.id(), command.newValue().name(),
+                    command.newValue().value()));
+            // In a file the emptied set stays, as crm_resource leaves it.
+            default -> edit(session.isOnFile()
+                    ? new ConfigurationEdit.PutResource(
+                            resource.withMeta(without(resource.meta(), command.name())))
+                    : new ConfigurationEdit.UnsetMeta(resource.id(), command.name()));
         }
+        report(command, resource.meta(), "meta_attributes");
     }
 
     void param(Arguments arguments) {
+        var command = new ValueCommand(session, arguments);
         var resource = Known.resource(Workspace.read(session).configuration(), arguments.text(0));
-        if (!(resource instanceof Resource.Primitive primitive)) {
-            throw Refusal.because(resource.id() + " is a group; parameters are those of its members");
+        var sets = switch (resource) {
+            case Resource.Primitive primitive -> primitive.params();
+            case Resource.Derived derived -> derived.params();
+            case Resource.Template(var definition) -> definition.params();
+            case Resource.Group _,Resource.Clone _,Resource.Bundle _,Resource.Tag _ -> throw Refusal
+                    .because(resource.id() + " is not a primitive; parameters are those of its members");
+        };
+        switch (command.verb()) {
+            case "show" -> command.show(ValueCommand.merged(sets));
+            case "set" ->
+                change(new Parameter(resource, command.newValue().name()).set(command.newValue().value()));
+            default -> change(new Parameter(resource, command.name()).removed());
         }
-        switch (doing(arguments)) {
-            case "show" -> show(arguments, primitive.params());
-            case "set" -> {
-                var wanted = NewValue.of(arguments, 2);
-                change(new Parameter(primitive, wanted.name()).set(wanted.value()));
-            }
-            default -> change(new Parameter(primitive, named(arguments)).removed());
+        report(command, sets, "instance_attributes");
+    }
+
+    void utilization(Arguments arguments) {
+        var command = new ValueCommand(session, arguments);
+        var primitive = Known.primitive(Workspace.read(session).configuration(), arguments.text(0));
+        if (command.verb().equals("show")) {
+            command.show(ValueCommand.merged(primitive.utilization()));
+            return;
+        }
+        edit(new ConfigurationEdit.PutResource(new Resource.Primitive(primitive.id(), primitive.agent(),
+                primitive.params(), primitive.meta(), primitive.operations(),
+                changedUtilization(command, primitive.utilization()), primitive.extras())));
+    }
+
+    /** The utilization sets of a resource or node after {@code set} or {@code delete}. */
+    static List<NvSet> changedUtilization(ValueCommand command, List<NvSet> sets) {
+        if (command.verb().equals("delete")) {
+            var _ = command.valueIn(ValueCommand.merged(sets));
+            return without(sets, command.name()).stream().filter(set -> !set.saysNothing()).toList();
+        }
+        var wanted = command.newNumber();
+        var changed = new ArrayList<>(sets.isEmpty() ? List.of(NvSet.of(Map.of())) : sets);
+        changed.set(0, changed.getFirst().with(wanted.name(), wanted.value()));
+        return changed;
+    }
+
+    private static List<NvSet> without(List<NvSet> sets, String name) {
+        return sets.stream().map(set -> set.without(name)).toList();
+    }
+
+    /** On a file, confirms a change in the words of crm_resource. */
+    private void report(ValueCommand command, List<NvSet> before, String kind) {
+        if (!session.isOnFile() || command.verb().equals("show")) {
+            return;
+        }
+        var id = command.arguments().text(0);
+        var name = command.verb().equals("set") ? command.newValue().name() : command.name();
+        var holder = before.stream().filter(set -> set.values().containsKey(name)).findFirst();
+        var set = holder.or(() -> before.stream().findFirst()).map(NvSet::id).filter(own -> !own.isEmpty())
+                .orElse(id + "-" + kind);
+        var option = "'" + id + "' option: id=" + set + "-" + name;
+        if (command.verb().equals("set")) {
+            session.say("Set " + option + " set=" + set + " name=" + name + " value="
+                    + (Secrets.isSecret(name) ? Secrets.MASK : command.newValue().value()));
+        } else if (holder.isPresent()) {
+            session.say("Deleted " + option + " name=" + name);
         }
     }
 
     private void change(Resource changed) {
         if (changed instanceof Resource.Primitive primitive
-                && !session.options().has(Options.Flag.FORCE)) {
+                && !session.isOnFile() && !session.options().has(Options.Flag.FORCE)) {
             var problems = new AgentChecks(session.agents()).problems(primitive);
             if (!problems.isEmpty()) {
                 throw Refusal.of(problems);
@@ -60,36 +114,5 @@ final class ResourceValues {
     private void edit(ConfigurationEdit edit) {
         session.edit(List.of(edit));
         session.waitIfAsked();
-    }
-
-    private void show(Arguments arguments, List<NvSet> sets) {
-        var values = new TreeMap<String, String>();
-        for (var set : sets.reversed()) {
-            values.putAll(set.values());
-        }
-        if (arguments.size() < 3) {
-            values.forEach((name, value) -> session.sayOf(name + "=" + value));
-            return;
-        }
-        var name = arguments.text(2);
-        if (!values.containsKey(name)) {
-            throw Refusal.because("'" + name + "' is not set on " + arguments.text(0)
-                    + Suggestion.hint(name, values.keySet()));
-        }
-        session.say(values.getOrDefault(name, ""));
-    }
-
-    private static String doing(Arguments arguments) {
-        var word = arguments.text(1);
-        if (!DOINGS.contains(word)) {
-            throw Refusal.usage(arguments.command() + ": expected show, set or delete, got '" + word + "'"
-                    + Suggestion.hint(word, DOINGS));
-        }
-        return word;
-    }
-
-    private static String named(Arguments arguments) {
-        return arguments.maybe(2)
-                .orElseThrow(() -> Refusal.usage(arguments.command() + ": the name is missing"));
     }
 }

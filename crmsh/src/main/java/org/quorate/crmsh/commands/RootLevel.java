@@ -22,15 +22,16 @@ public final class RootLevel implements Level {
         var status = new StatusCommand(session);
         var simulate = new SimulateCommand(session, java.time.Clock.systemUTC());
         commands = List.of(
-                Command.of("status", "[--json | --watch | xml]", Arity.ANY, status::run).alias("st"),
-                Command.of("verify", "", Arity.NONE, _ -> new ConfigureLevel(session).verify()),
-                Command.of("lint", "[<file>]", Arity.of(0, 1), new LintCommand(session)::run),
+                Command.of("status", "[<form> ...] [--json|--watch]", Arity.ANY, status::run).alias("st"),
+                Command.of("verify", "[scores]", Arity.of(0, 1), this::verify),
+                Command.of("lint", "[<file>]", Arity.of(0, 1), new LintCommand(session)::run).withJson(),
                 Command.of("simulate", SimulateCommand.USAGE, Arity.ANY, simulate::run),
                 Command.of("demo", "[<option> ...]", Arity.ANY, this::demo));
     }
 
     private static Set<String> levels() {
-        var names = new TreeSet<>(List.of("cluster", "import", "node", "options", "ra", "resource"));
+        var names = new TreeSet<>(List.of("cluster", "corosync", "import", "maintenance", "node", "options",
+                "ra", "resource", "sbd", "site"));
         names.addAll(ConfigurationLevels.NAMES);
 
         return Collections.unmodifiableSet(names);
@@ -57,13 +58,25 @@ public final class RootLevel implements Level {
     Level makeLevel(String name) {
         return switch (name) {
             case "cluster" -> new ClusterLevel(session);
+            case "corosync" -> new CorosyncLevel(session);
             case "import" -> new ImportLevel(session);
+            case "maintenance" -> new MaintenanceLevel(session);
             case "node" -> new NodeLevel(session);
             case "options" -> new OptionsLevel(shell);
             case "ra" -> new AgentLevel(session);
             case "resource" -> new ResourceLevel(session);
+            case "sbd" -> new SbdLevel(session);
+            case "site" -> new SiteLevel(session);
             default -> ConfigurationLevels.make(name, shell);
         };
+    }
+
+    private void verify(Arguments arguments) {
+        if (arguments.size() > 0) {
+            var _ = arguments.choice(0, "scores");
+            new ResourceQueries(session).scores(arguments);
+        }
+        new ConfigureLevel(session).verify();
     }
 
     private void demo(Arguments arguments) {

@@ -184,6 +184,11 @@ public final class Session implements AutoCloseable {
         screen.line(value.line());
     }
 
+    /** Prints a JSON object with one field. */
+    void say(String field, Json value) {
+        say(Json.object().put(field, value).done());
+    }
+
     /** A part of the configuration: to people without secrets; a pipe gets all, for it may restore it. */
     void sayOf(String configuration) {
         var text = isForPeople ? Secrets.inText(configuration) : configuration;
@@ -228,6 +233,14 @@ public final class Session implements AutoCloseable {
      */
     boolean isAtPrompt() {
         return options.has(Options.Flag.PROMPT) && !options.has(Options.Flag.FORCE);
+    }
+
+    /** The status, for a command that makes no sense on a CIB file. */
+    JsonAt clusterStatus() {
+        if (cibFile.isPresent()) {
+            throw Refusal.because("this needs a running cluster, and the shell works on " + cibFile.get());
+        }
+        return get("/v1/status");
     }
 
     JsonAt get(String pathAndQuery) {

@@ -1,9 +1,9 @@
 package org.quorate.crmsh.commands;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Reply;
 import org.quorate.model.Durations;
@@ -15,11 +15,10 @@ final class StatusCommand {
     /** How long one call of {@code --watch} waits for a change before it asks again. */
     private static final Duration WATCH = Duration.ofSeconds(30);
 
-    private static final List<String> OPTIONS = List.of("--json", "--watch", "xml");
-
-    /** Words by which crmsh shows more, or in another order: all of that is on the page. */
-    private static final Set<String> OF_CRMSH = Set.of("bynode", "inactive", "ops", "timing", "failcounts",
-            "verbose", "quiet", "simple", "tickets", "noheaders", "detail", "brief", "full");
+    /** The page always shows inactive resources, so {@code inactive} adds nothing. */
+    private static final List<String> OPTIONS = List.of("--json", "--watch", "xml", "html", "bynode",
+            "inactive", "ops", "timing", "failcounts", "verbose", "quiet", "simple", "tickets", "noheaders",
+            "detail", "brief", "full");
 
     private final Session session;
 
@@ -29,16 +28,18 @@ final class StatusCommand {
 
     void run(Arguments arguments) {
         for (var word : arguments.texts()) {
-            if (!OPTIONS.contains(word) && !OF_CRMSH.contains(word)) {
+            if (!OPTIONS.contains(word)) {
                 throw Refusal.usage("status: unknown option '" + word + "'"
                         + Suggestion.hint(word, OPTIONS));
             }
         }
-        if (arguments.has("xml")) {
-            xml();
+        if (arguments.has("xml") || arguments.has("html")
+                || (session.isOnFile() && !arguments.has("--json"))) {
+            var format = arguments.has("xml") ? "xml" : arguments.has("html") ? "html" : "text";
+            session.say(new PacemakerTools(session).output("crm_mon", "-1", "--output-as", format));
             return;
         }
-        var status = session.get("/v1/status");
+        var status = session.clusterStatus();
         show(status, arguments);
         while (arguments.has("--watch")) {
             long revision = status.whole("revision");
@@ -59,14 +60,31 @@ final class StatusCommand {
         }
     }
 
-    /** As crm_mon of Pacemaker writes it. */
-    private void xml() {
-        var reply = session.ask("/v1/agent/command", Json.object().put("command", "crm_mon")
-                .put("arguments", Json.texts(List.of("-1", "-X"))));
-        session.say(reply.text("out").stripTrailing());
-        if (reply.whole("exit") != 0) {
-            throw Refusal.because(reply.text("error").strip());
+    private String page(JsonAt status, Set<String> forms) {
+        var traits = session.screen().traits();
+        var sections = new StatusSections(status, new Paint(traits.hasColours()));
+        if (forms.contains("simple") || forms.contains("quiet")) {
+            return sections.oneLine();
         }
+        var lines = new ArrayList<>(List.of(new StatusView(traits).render(status, forms)));
+        boolean isFull = forms.contains("full") || forms.contains("verbose");
+        if (isFull || forms.contains("detail")) {
+            lines.addAll(sections.nodeAttributes());
+        }
+        if (isFull || forms.contains("failcounts")) {
+            lines.addAll(sections.failCounts());
+        }
+        boolean hasTimes = isFull || forms.contains("timing");
+        if (hasTimes || forms.contains("ops")) {
+            lines.addAll(sections.section("Operations",
+                    RecordedOperation.of(new PacemakerTools(session).nodeStates()).stream()
+                            .map(each -> hasTimes ? each.lineWithTimes() : each.line()).toList()));
+        }
+        if (isFull || forms.contains("tickets")) {
+            lines.addAll(
+                    sections.section("Tickets", SiteLevel.lines(Workspace.read(session).configuration())));
+        }
+        return String.join("\n", lines);
     }
 
     private void show(JsonAt status, Arguments arguments) {
@@ -77,7 +95,7 @@ final class StatusCommand {
         if (arguments.has("--watch")) {
             session.screen().clear();
         }
-        session.sayPainted(new StatusView(session.screen().traits()).render(status));
+        session.sayPainted(page(status, Set.copyOf(arguments.texts())));
         if (arguments.has("--watch")) {
             session.say("\nWatching; Ctrl-C ends it.");
         }

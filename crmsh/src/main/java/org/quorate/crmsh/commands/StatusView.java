@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
@@ -39,10 +40,21 @@ final class StatusView {
     }
 
     String render(JsonAt status) {
+        return render(status, Set.of());
+    }
+
+    /** @param forms the words after {@code status} */
+    String render(JsonAt status, Set<String> forms) {
         now = status.field("at").instant();
-        head(status);
+        if (!forms.contains("noheaders")) {
+            head(status);
+        }
         nodes(status.list("nodes", node -> node));
-        resources(status.list("resources", resource -> resource));
+        if (forms.contains("bynode") || forms.contains("brief")) {
+            lines.addAll(new StatusSections(status, paint).resources(forms));
+        } else {
+            resources(status.list("resources", resource -> resource));
+        }
         warnings(status.list("resources", resource -> resource));
         failures(status.list("resources", resource -> resource));
         pending(status);
@@ -102,7 +114,7 @@ final class StatusView {
                 .orElse("working"));
     }
 
-    private static boolean isMember(JsonAt node) {
+    static boolean isMember(JsonAt node) {
         var presence = node.text("presence", "");
         return presence.equals("member") || presence.equals("leaving");
     }
@@ -256,10 +268,14 @@ final class StatusView {
     }
 
     private static String place(JsonAt place) {
-        return place.text("node")
-                + (place.flag("stopFailed", false)
-                        ? " (stop FAILED)"
-                        : place.flag("failing", false) ? " (FAILED)" : "")
+        return place.text("node") + remarks(place);
+    }
+
+    /** What is wrong or uncertain about one running instance. */
+    static String remarks(JsonAt place) {
+        return (place.flag("stopFailed", false)
+                ? " (stop FAILED)"
+                : place.flag("failing", false) ? " (FAILED)" : "")
                 + (place.flag("lastKnown", false) ? " (last known)" : "");
     }
 
@@ -320,7 +336,7 @@ final class StatusView {
     }
 
     /** {@code monitor_10000} as {@code monitor every 10s}. */
-    private static String operation(String key) {
+    static String operation(String key) {
         int underscore = key.lastIndexOf('_');
         if (underscore < 0 || key.endsWith("_0")) {
             return underscore < 0 ? key : key.substring(0, underscore);

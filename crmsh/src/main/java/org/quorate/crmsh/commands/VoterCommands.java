@@ -1,6 +1,7 @@
 package org.quorate.crmsh.commands;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.codec.Json;
@@ -25,8 +26,8 @@ final class VoterCommands {
     List<Command> commands() {
         return List.of(
                 Command.of("add", "<node> [arbiter] <log address> <heartbeat address>...", Arity.atLeast(3),
-                        this::add),
-                Command.of("remove", "<node>", Arity.of(1, 1), this::remove),
+                        this::add).withJson(),
+                Command.of("remove", "[-F] <node> ...", Arity.atLeast(1), this::remove).alias("delete"),
                 Command.of("replace", "<node> [<log address> <heartbeat address>...]", Arity.atLeast(1),
                         this::replace));
     }
@@ -42,6 +43,10 @@ final class VoterCommands {
         var said = session.post(PATH, request("add", name).put("kind", isArbiter ? ARBITER : "node")
                 .put("log", places.getFirst())
                 .put("heartbeats", Json.texts(places.subList(1, places.size()))));
+        if (arguments.wantsJson()) {
+            session.say(said.value());
+            return;
+        }
         awaited(said).ifPresent(voter -> {
             session.say("voter " + voter.number() + " of node " + name
                     + " is awaited. Where the cluster was set up, in DIR with its folder ca:");
@@ -51,8 +56,58 @@ final class VoterCommands {
         });
     }
 
-    private void remove(Arguments arguments) {
-        var name = name(arguments);
+    void remove(Arguments arguments) {
+        var options = new CommandOptions(arguments, "--cluster-node -c=", "--force -F", "--yes -y",
+                "--quiet -q", "--qdevice");
+        var names = new LinkedHashSet<>(options.words());
+        names.addAll(options.values("--cluster-node"));
+        if (options.has("--qdevice")) {
+            session.clusterStatus().list("nodes", node -> node).stream()
+                    .filter(node -> node.text("kind", "").equals(ARBITER))
+                    .forEach(node -> names.add(node.text("node")));
+        }
+        if (names.isEmpty()) {
+            throw Refusal.usage("remove: name the node to remove");
+        }
+        names.forEach(VoterCommands::checkName);
+        for (var name : names) {
+            if (!name.equals(names.getFirst())) {
+                awaitSettledVoters();
+            }
+            if (options.has("--force")) {
+                stopForRemoval(name);
+            }
+            remove(name);
+        }
+    }
+
+    private void stopForRemoval(String name) {
+        var status = session.clusterStatus();
+        if (name.equals(status.text("node"))) {
+            throw Refusal.because("a node cannot remove itself; type this on another node");
+        }
+        if (status.list("nodes", node -> node).stream()
+                .anyMatch(node -> node.text("node").equals(name) && StatusView.isMember(node))) {
+            if (ClusterHealth.votes(status)
+                    - 1 <= status.field("quorum").list("voters", voter -> voter).size() / 2) {
+                throw Refusal.because(
+                        "stopping " + name + " would end the quorum; start or add another voter first");
+            }
+            new ClusterServices(session, session.options().limit()).stop(List.of(name));
+            session.waitUntil("gone:" + name, session.options().limit());
+        }
+    }
+
+    /** Voters change one at a time. After the limit the daemon refuses the next change and says why. */
+    private void awaitSettledVoters() {
+        long deadline = System.nanoTime() + session.options().limit().toNanos();
+        var status = session.clusterStatus();
+        while (status.field("quorum").flag("settling", false) && System.nanoTime() < deadline) {
+            status = session.get("/v1/status?since=" + status.whole("revision") + "&limit=1s");
+        }
+    }
+
+    private void remove(String name) {
         QuorumForecast.tell(session, QuorumForecast.afterRemovalOf(name, session.get("/v1/status")));
         session.post(PATH, request("remove", name));
         session.say("node " + name + " votes no more; crm cluster status says when that has settled");
@@ -78,7 +133,7 @@ final class VoterCommands {
         });
     }
 
-    /** One that is to come. */
+    /** A voter that has been added and has not joined yet. */
     private record Awaited(String node, String kind, long number, String log, List<String> heartbeats) {
 
         String setUp() {
@@ -115,11 +170,14 @@ final class VoterCommands {
     }
 
     private static String name(Arguments arguments) {
-        var name = arguments.text(0);
+        checkName(arguments.text(0));
+        return arguments.text(0);
+    }
+
+    private static void checkName(String name) {
         if (!NodeName.isValid(name)) {
             throw Refusal.usage("'" + name + "' is not a node name");
         }
-        return name;
     }
 
     /** The log's address and at least one for heartbeats. */

@@ -49,6 +49,17 @@ class ManualTest {
         assertThat(new Manual().sections(level)).noneMatch(section -> section.summary().isBlank());
     }
 
+    @ParameterizedTest
+    @MethodSource("levels")
+    void givesAnExampleOfEveryCommand(String level) {
+        var withoutExample = new Manual().sections(level).stream()
+                .filter(section -> !(level.isEmpty() && RootLevel.LEVELS.contains(section.name())))
+                .filter(section -> section.lines().stream().noneMatch(line -> Manual.isVerbatim(line)
+                        && (line + " ").contains(" " + section.name() + " ")));
+
+        assertThat(withoutExample.map(Manual.Section::name)).as(level).isEmpty();
+    }
+
     @Test
     void saysOfEveryCommandWhatItsUsageSays() {
         for (var level : RootLevel.LEVELS.stream().filter(name -> !name.equals("configure")).toList()) {
@@ -63,7 +74,7 @@ class ManualTest {
     void showsACommandOfAnotherLevel() {
         shell.runAll("node\nhelp resource move");
 
-        assertThat(screen.out).singleElement().asString().startsWith("move <rsc> [<node>]\n")
+        assertThat(screen.out).singleElement().asString().startsWith("move <rsc> [<node>]")
                 .contains("Moves a resource and waits").doesNotContain("`");
     }
 }

@@ -95,9 +95,9 @@ class ResourceConstraintsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "resource ban web n1|location cli-ban-site-on-n1 site -inf: n1",
-            "resource ban site force|location cli-ban-site-on-n1 site -inf: n1",
-            "resource ban db|location cli-ban-dbs-on-n2 dbs -inf: n2",
+            "resource ban web n1|location cli-ban-site-on-n1 site role=Started -inf: n1",
+            "resource ban site force|location cli-ban-site-on-n1 site role=Started -inf: n1",
+            "resource ban db|location cli-ban-dbs-on-n2 dbs role=Started -inf: n2",
             "resource utilization web set cpu=2|primitive web ocf:quorate:Dummy utilization cpu=2",
             "node utilization n1 set cpu 8|node n1 utilization cpu=8",
             "resource demote db|clone dbs db meta promotable=true target-role=Unpromoted",
@@ -112,8 +112,8 @@ class ResourceConstraintsTest {
     void aTraceIsAParameterOfOperationsAndGoesWithoutATrace() {
         assertThat(crm("resource trace log")).as("%s", screen.err).isEqualTo(ExitStatus.DONE);
         assertThat(after())
-                .contains("primitive log Dummy op start interval=0ms op_params trace_ra=1"
-                        + " op stop interval=0ms op_params trace_ra=1");
+                .anyMatch(text -> text.matches("primitive log Dummy"
+                        + "( op (start|stop) interval=0 [^=]*trace_\\S+ trace_\\S+){2}"));
 
         assertThat(crm("resource untrace log")).isNotEqualTo(ExitStatus.DONE);
         assertThat(screen.err.getLast()).contains("nothing of log is traced");

@@ -122,7 +122,7 @@ class ShellTest {
     @CsvSource(delimiter = '|', value = {"statsu|2|error: unknown command 'statsu'; did you mean 'status'?",
             "resource moove a n1|2|error: unknown command 'moove' in resource; did you mean 'move'?",
             "resource st a|2|error: 'st' may mean start, status, stop",
-            "resource move|2|usage: crm resource move <rsc> [<node>]",
+            "resource move|2|usage: crm resource move <rsc> [<node>] [<lifetime>] [--at <time>] [force]",
             "resource locate aa|1|error: there is no resource 'aa'; did you mean 'a'?",
             "node standby n3|1|error: there is no node 'n3'; did you mean 'n1'?",
             "node fence n2|1|error: no fence device is configured that could reset n2",
@@ -154,7 +154,7 @@ class ShellTest {
                     + "parameter 'stat'; did "
                     + "you mean 'state'?",
             "help moove|2|error: there is no help on 'moove'",
-            "cluster wait --timeot 5s|2|error: wait: expected --timeout and its value, got "
+            "cluster wait --timeot 5s|2|error: wait: unknown option "
                     + "'--timeot'; did you mean "
                     + "'--timeout'?",
             "cluster wait --timeout 5x|2|error: '5x' is not a time of at most 10min (60s, 2min, ...)"})

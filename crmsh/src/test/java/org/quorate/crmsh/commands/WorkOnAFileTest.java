@@ -65,7 +65,7 @@ class WorkOnAFileTest {
         assertThat(crm("configure colocation c inf: web none")).isNotEqualTo(ExitStatus.DONE);
         assertThat(Files.readString(file)).isEqualTo(CIB);
 
-        assertThat(crm("resource move web n1")).isNotEqualTo(ExitStatus.DONE);
+        assertThat(crm("resource restart web")).isNotEqualTo(ExitStatus.DONE);
         assertThat(screen.err).singleElement().asString().contains("needs a running cluster");
 
         Files.delete(file);

@@ -1,0 +1,179 @@
+package org.quorate.crmsh.commands;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.model.IpAddress;
+
+/**
+ * {@code cluster init} and {@code join}: run {@code quorated setup}, copy each node's folder through ssh and
+ * start the daemons. The CA stays in the folder {@code setup} beside the settings of the node that ran init.
+ */
+final class ClusterBootstrap {
+
+    private static final int LOG_PORT = 7480;
+    private static final int HEARTBEAT_PORT = 7481;
+    private static final List<String> COMMON = List.of("--yes -y", "--quiet -q", "--interface -i=",
+            "--watchdog -w=", "--use-ssh-agent");
+
+    private final Session session;
+    private final Hosts hosts;
+    private final Path settings;
+    private final Path setup;
+
+    ClusterBootstrap(Session session) {
+        this.session = session;
+        this.hosts = new Hosts(session);
+        this.settings = session.place().settings().toAbsolutePath();
+        this.setup = settings.resolveSibling("setup");
+    }
+
+    void init(Arguments arguments) {
+        var options = options(arguments, "--name -n=", "--node --nodes -N=", "--admin-ip -A=",
+                "--arbiter --qnetd-hostname=", "--transport -t=", "--unicast -u", "--enable-sbd -S",
+                "--sbd-device -s=", "--ocfs2-device --gfs2-device -o -g=", "--cluster-lvm2 -C",
+                "--mount-point -m=");
+        var here = NewNode.probe(hosts, Hosts.HERE, options.values("--interface"), settings);
+        var links = options.has("--interface") ? here.interfaces() : List.<String>of();
+        var nodes = new ArrayList<>(List.of(here));
+        options.values("--node").stream().flatMap(value -> Arrays.stream(value.strip().split("[ ,;]+")))
+                .distinct().filter(host -> !host.replaceFirst(".*@", "").equals(here.name()))
+                .forEach(host -> nodes.add(NewNode.probe(hosts, host, links, settings)));
+        var words = new ArrayList<>(List.of("quorated", "setup", "--cluster",
+                options.value("--name").orElse("hacluster"), "--out", setup.toString()));
+        nodes.forEach(node -> words.add(node.setupWord()));
+        for (var host : options.values("--arbiter")) {
+            nodes.add(NewNode.probe(hosts, host, links, settings));
+            words.addAll(List.of("--arbiter", nodes.getLast().setupWord()));
+        }
+        confirm(options, "Create a cluster of "
+                + nodes.stream().map(NewNode::setupWord).collect(Collectors.joining(" ")) + "?");
+        hosts.run(Hosts.HERE, Hosts.program(words.toArray(String[]::new))).orRefuse().error().lines()
+                .forEach(session.screen()::errorLine);
+        session.say("the keys and the CA are in " + setup + "; 'crm cluster join' needs them");
+        nodes.forEach(node -> install(Hosts.HERE, node, options));
+        start(nodes);
+        options.value("--admin-ip")
+                .ifPresent(
+                        ip -> hosts
+                                .run(Hosts.HERE, hosts.crm("configure", "primitive", "admin-ip",
+                                        "ocf:quorate:IPaddr", "ip=" + ip, "op", "monitor", "interval=10s"))
+                                .orRefuse());
+    }
+
+    void join(Arguments arguments) {
+        var options = options(arguments, "--cluster-node -c=", "--arbiter");
+        var seed = options.value("--cluster-node").orElseThrow(
+                () -> Refusal.usage("join: name the node that ran 'crm cluster init': -c [USER@]HOST"));
+        var here = NewNode.probe(hosts, Hosts.HERE, options.values("--interface"), settings);
+        hosts.run(seed, Hosts.line("test", "-d", setup.resolve("ca").toString()) + " || { "
+                + Hosts.line("echo",
+                        "the CA is not in " + setup
+                                + "; name the node that ran init, or use: crm cluster add")
+                + " >&2; exit 1; }").orRefuse();
+        confirm(options, "Join the cluster of " + seed + " as " + here.setupWord() + "?");
+        var places = " " + Hosts.line(Stream
+                .concat(Stream.of(here.addresses().getFirst() + ":" + LOG_PORT),
+                        here.addresses().stream().map(address -> address + ":" + HEARTBEAT_PORT))
+                .toArray(String[]::new));
+        var added = hosts.run(seed, hosts.crm("cluster", "add", "--json", here.name())
+                + (options.has("--arbiter") ? " arbiter" : "") + places).orRefuse();
+        var voter = JsonAt.root(Json.read(added.bytes())).field("awaited").items().getFirst();
+        try {
+            hosts.run(seed,
+                    Hosts.program("quorated", "setup", "--join", here.name(), "--number",
+                            Long.toString(voter.whole("number")), "--out", setup.toString(),
+                            voter.text("kind")) + places)
+                    .orRefuse();
+        } catch (Refusal refusal) {
+            // An awaited voter would block every later change of voters.
+            hosts.run(seed, hosts.crm("cluster", "remove", here.name())).orRefuse();
+            throw refusal;
+        }
+        install(seed, here, options);
+        start(List.of(here));
+    }
+
+    /** Refuses all that has no place here before anything is changed. */
+    private CommandOptions options(Arguments arguments, String... own) {
+        var options = new CommandOptions(arguments,
+                Stream.concat(COMMON.stream(), Stream.of(own)).toArray(String[]::new));
+        if (!options.words().isEmpty()) {
+            throw Refusal.because(options.words().getFirst() + ": " + insteadOf(options.words().getFirst()));
+        }
+        if (options.has("--sbd-device")) {
+            throw Refusal.because(insteadOf("sbd") + "; -S sets that up");
+        }
+        if (Stream.of("--ocfs2-device", "--cluster-lvm2", "--mount-point").anyMatch(options::has)) {
+            throw Refusal.because(insteadOf("ocfs2"));
+        }
+        if (options.value("--admin-ip").filter(ip -> IpAddress.parse(ip).isEmpty()).isPresent()) {
+            throw Refusal.usage("-A takes an IP address, such as 10.0.0.100");
+        }
+        if (options.value("--watchdog").filter(device -> !device.matches("auto|/[\\w/.-]+")).isPresent()) {
+            throw Refusal.usage("-w takes auto or a device, such as /dev/watchdog0");
+        }
+        if (!settings.endsWith("quorated.conf")) {
+            throw Refusal.usage("the settings file of a new node must be named quorated.conf");
+        }
+        return options;
+    }
+
+    private static String insteadOf(String stage) {
+        return switch (stage) {
+            case "ssh", "ssh_merge" -> "the cluster itself needs no ssh; install keys with ssh-copy-id";
+            case "firewalld" ->
+                "open TCP port " + LOG_PORT + " and UDP port " + HEARTBEAT_PORT + " between the nodes";
+            case "csync2" -> "the cluster replicates its configuration; for other files: crm cluster copy";
+            case "sbd" -> SbdLevel.ADVICE;
+            case "qdevice" -> "an arbiter does this job; type there: crm cluster join -c HOST --arbiter";
+            case "admin" -> "type: crm configure primitive admin-ip ocf:quorate:IPaddr ip=ADDRESS";
+            case "ocfs2", "gfs2" -> "cluster file systems need corosync's DLM; mount a Filesystem resource"
+                    + " on one node at a time";
+            default -> "there are no stages; leave this word out";
+        };
+    }
+
+    private void confirm(CommandOptions options, String question) {
+        if (!options.has("--yes") && !session.confirms(question)) {
+            throw Refusal.because("nothing done");
+        }
+    }
+
+    /** Copies a node's folder from the host that made it. */
+    private void install(String from, NewNode node, CommandOptions options) {
+        var source = setup.resolve(node.name()).toString();
+        var folder = String.valueOf(settings.getParent());
+        var watchdog = options.value("--watchdog")
+                .or(() -> Optional.of("auto").filter(_ -> options.has("--enable-sbd")));
+        var archive = hosts.run(from, Hosts.line("tar", "-C", source, "-cf", "-", ".")).orRefuse();
+        var copied = hosts
+                .run(node.host(),
+                        Hosts.line("mkdir", "-p", folder) + " && "
+                                + Hosts.line("tar", "-C", folder, "-xpf", "-")
+                                + watchdog.map(device -> " && " + Hosts.line("echo", "watchdog = " + device)
+                                        + " >>" + Hosts.line(settings.toString())).orElse(""),
+                        archive.bytes());
+        if (copied.exit() != 0) {
+            throw Refusal.because(
+                    copied.problem() + "\n  To go on, copy " + setup + "/NODE from " + from + " to " + folder
+                            + " on each node that lacks it, then: crm cluster start --all");
+        }
+    }
+
+    private void start(List<NewNode> nodes) {
+        Hosts.refuseFailures(
+                hosts.runOnAll(nodes.stream().map(NewNode::host).toList(), hosts.crm("cluster", "start")));
+        for (var node : nodes) {
+            session.waitUntil("member:" + node.name(), session.options().limit());
+            session.say(node.name() + " is online");
+        }
+        session.say("to start at boot, install the unit (man quorated), then: crm cluster enable --all");
+    }
+}

@@ -1,0 +1,129 @@
+package org.quorate.crmsh.commands;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.client.Reply;
+import org.quorate.model.Durations;
+
+/** {@code cluster start}, {@code stop} and {@code restart} for named nodes or {@code --all}. */
+final class ClusterServices {
+
+    /** What ssh and the start of a daemon may add to the limit of a remote command. */
+    private static final Duration MARGIN = Duration.ofSeconds(90);
+    private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
+
+    private final Session session;
+    private final Duration limit;
+    private final Hosts hosts;
+
+    /** @param limit how long one node may take to leave */
+    ClusterServices(Session session, Duration limit) {
+        this.session = session;
+        this.limit = limit;
+        this.hosts = new Hosts(session, limit.plus(MARGIN));
+    }
+
+    /** Whether the command has {@code --all} or nodes. Refuses both together. */
+    static boolean namesNodes(CommandOptions options) {
+        if (options.has("--all") && !options.words().isEmpty()) {
+            throw Refusal.usage("give either --all or nodes, not both");
+        }
+        return options.has("--all") || !options.words().isEmpty();
+    }
+
+    void start(List<String> named) {
+        var command = hosts.crm("cluster", "start");
+        var nodes = hosts.nodes(named);
+        var results = new ArrayList<>(hosts.runOnAll(nodes, command));
+        // Only a running daemon knows the voters that joined after the settings were written.
+        results.addAll(hosts.runOnAll(
+                new Hosts(session).nodes(named).stream().filter(node -> !nodes.contains(node)).toList(),
+                command));
+        hosts.report(results);
+    }
+
+    /** One node at a time, so that the cluster keeps its quorum. The first failure ends it. */
+    void restart(List<String> named) {
+        var time = Durations.text(limit);
+        for (var node : selfLast(named)) {
+            hosts.report(List.of(hosts.run(node, hosts.crm("cluster", "restart", "--timeout", time) + " && "
+                    + hosts.crm("cluster", "wait", "--timeout", time))));
+        }
+    }
+
+    void stop(List<String> named) {
+        var nodes = new ArrayList<>(selfLast(named));
+        var probes = hosts.runOnAll(nodes, hosts.crm("cluster", "status") + " >/dev/null 2>&1 || echo down");
+        Hosts.refuseFailures(probes);
+        for (var probe : probes) {
+            if (probe.text().strip().endsWith("down")) {
+                session.say("quorated is not running on " + probe.host());
+                nodes.remove(probe.host());
+            }
+        }
+        if (nodes.size() > 1) {
+            drain(nodes);
+        }
+        for (var node : nodes) {
+            hosts.report(List
+                    .of(hosts.run(node, hosts.crm("cluster", "stop", "--timeout", Durations.text(limit)))));
+        }
+    }
+
+    /**
+     * Empties the nodes while there is still a quorum. Otherwise the last nodes would lose their leases and
+     * kill their resources. The standby is transient, so it ends when the node leaves.
+     */
+    private void drain(List<String> nodes) {
+        if (!(session.tryGet("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status))) {
+            throw Refusal.because(
+                    "to stop several nodes, type this on one that runs: " + String.join(", ", nodes));
+        }
+        if (!status.field("quorum").flag("quorate", false)) {
+            return;
+        }
+        // Idle nodes go first, so that nothing moves to them.
+        var order = status.list("nodes", node -> node).stream()
+                .filter(node -> StatusView.isMember(node) && !node.flag("standby", false))
+                .map(node -> node.text("node")).filter(nodes::contains)
+                .sorted(Comparator.comparingInt(node -> activeOn(List.of(node), status).size())).toList();
+        var attributes = new NodeAttributes(session);
+        try {
+            refuseIfAny(
+                    activeOn(nodes, status).stream()
+                            .filter(each -> status.flag("maintenance", false) || !each.flag("managed", true)
+                                    || each.flag("maintenance", false))
+                            .toList(),
+                    "unmanaged or in maintenance");
+            order.forEach(node -> attributes.setTransient(node, "standby", "on"));
+            session.waitUntil("settled", limit);
+            refuseIfAny(activeOn(nodes, session.get("/v1/status")), "still active");
+        } catch (Refusal refusal) {
+            var _ = Thread.interrupted();
+            order.forEach(node -> attributes.setTransient(node, "standby", ""));
+            throw refusal;
+        }
+    }
+
+    private static void refuseIfAny(List<JsonAt> resources, String state) {
+        if (!resources.isEmpty()) {
+            throw Refusal.because("no node was stopped, because these are " + state + ": "
+                    + resources.stream().map(ResourceStates::id).collect(Collectors.joining(", ")));
+        }
+    }
+
+    private static List<JsonAt> activeOn(List<String> nodes, JsonAt status) {
+        return status.list("resources", each -> each).stream()
+                .filter(each -> !Collections.disjoint(ResourceStates.nodes(each), nodes)).toList();
+    }
+
+    private List<String> selfLast(List<String> named) {
+        return hosts.nodes(named).stream().sorted(Comparator.comparing(node -> node.equals(hosts.self())))
+                .toList();
+    }
+}

@@ -1,0 +1,85 @@
+package org.quorate.crmsh.commands;
+
+import java.util.List;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.commands.Command.Arity;
+
+/** {@code crm corosync}: the state of membership. The other commands name what replaces corosync. */
+final class CorosyncLevel implements Level {
+
+    private final Session session;
+    private final List<Command> commands;
+
+    CorosyncLevel(Session session) {
+        this.session = session;
+        var settings = session.place().settings();
+        var edit = "there is no corosync.conf. Addresses and links are in " + settings
+                + " (then: crm cluster restart); the token timeout is:"
+                + " crm configure property failure-detection=TIME";
+        var copy = "there is nothing to copy: the cluster replicates its voters and configuration;"
+                + " see: crm cluster add";
+        commands = List.of(
+                Command.of("status", "[ring|quorum|qdevice|qnetd|cpg]", Arity.of(0, 1), this::status)
+                        .withJson(),
+                Command.replaced("show", edit), Command.replaced("get", edit), Command.replaced("set", edit),
+                Command.replaced("edit", edit),
+                Command.replaced("push", copy), Command.replaced("pull", copy),
+                Command.replaced("diff", "compare the settings with: crm cluster diff " + settings),
+                Command.replaced("reload", "use crm cluster restart; resources keep running"),
+                Command.replaced("log",
+                        "membership is logged in " + session.place().log()
+                                + "; see also: crm history events"),
+                Command.replaced("link", "links are the heartbeat addresses of the peer lines in " + settings
+                        + "; show them with: crm corosync status ring;"
+                        + " change them with: crm cluster replace"));
+    }
+
+    @Override
+    public String name() {
+        return "corosync";
+    }
+
+    @Override
+    public List<Command> commands() {
+        return commands;
+    }
+
+    private void status(Arguments arguments) {
+        var part = arguments.size() == 0
+                ? ""
+                : arguments.choice(0, "ring", "quorum", "qdevice", "qnetd", "cpg");
+        var status = session.clusterStatus();
+        var quorum = status.field("quorum");
+        if (arguments.wantsJson()) {
+            session.say("quorum", quorum.value());
+            return;
+        }
+        var nodes = status.list("nodes", node -> node);
+        if (part.isEmpty() || part.equals("ring")) {
+            var settings = NodeSettings.read(session.place().settings());
+            for (var voter : quorum.list("voters", each -> each)) {
+                session.say(ClusterLevel.voterLine(voter));
+                settings.heartbeats(voter.text("node")).forEach(link -> session.say("  link " + link));
+            }
+        }
+        if (part.isEmpty() || part.equals("quorum")) {
+            int voters = quorum.list("voters", each -> each).size();
+            session.say("Quorate:        " + (quorum.flag("quorate", false) ? "Yes" : "No"));
+            session.say("Expected votes: " + voters);
+            session.say("Total votes:    " + ClusterHealth.votes(status));
+            session.say("Quorum:         " + (voters / 2 + 1));
+        } else if (part.equals("cpg")) {
+            list(nodes.stream().filter(StatusView::isMember).toList(), "no node is a member");
+        } else if (!part.equals("ring")) {
+            list(nodes.stream().filter(node -> node.text("kind", "").equals("arbiter")).toList(),
+                    "there is no arbiter, which does the job of qdevice; see: crm help cluster add");
+        }
+    }
+
+    private void list(List<JsonAt> nodes, String ifNone) {
+        if (nodes.isEmpty()) {
+            throw Refusal.because(ifNone);
+        }
+        nodes.forEach(node -> session.say(node.text("node") + ": " + NodeLevel.state(node)));
+    }
+}

@@ -1,0 +1,211 @@
+package org.quorate.crmsh.commands;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.quorate.crmsh.client.Reply;
+import org.quorate.model.Printable;
+import org.quorate.model.Problem;
+
+/** Runs shell commands on nodes: directly on this one, through ssh on the others. */
+final class Hosts {
+
+    /** Stands for this machine, also before it has a node name. */
+    static final String HERE = "localhost";
+
+    private static final Pattern HOST = Pattern.compile("(\\w[\\w.-]*@)?[\\w:][\\w.:-]*");
+    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+=:,./-]+");
+    private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
+
+    private final Session session;
+    private final Duration limit;
+    private final List<String> sshOptions;
+    private final String self;
+    private final List<String> nodes;
+
+    /** How a command ended on one host. */
+    static final class Finished {
+
+        private final String host;
+        private final int exit;
+        private final byte[] output;
+        private final String error;
+
+        Finished(String host, int exit, byte[] output, String error) {
+            this.host = host;
+            this.exit = exit;
+            this.output = output;
+            this.error = error;
+        }
+
+        String host() {
+            return host;
+        }
+
+        int exit() {
+            return exit;
+        }
+
+        byte[] bytes() {
+            return output;
+        }
+
+        String text() {
+            return new String(output, StandardCharsets.UTF_8);
+        }
+
+        String error() {
+            return error;
+        }
+
+        Problem problem() {
+            return new Problem(host, "exit " + exit + (error.isEmpty() ? "" : ": " + error));
+        }
+
+        Finished orRefuse() {
+            if (exit != 0) {
+                throw Refusal.of(List.of(problem()));
+            }
+            return this;
+        }
+    }
+
+    Hosts(Session session) {
+        this(session, session.options().limit());
+    }
+
+    /** @param limit how long each command may take */
+    Hosts(Session session, Duration limit) {
+        this(session, limit, List.of());
+    }
+
+    /** @param sshOptions more arguments for ssh, before the host */
+    Hosts(Session session, List<String> sshOptions) {
+        this(session, session.options().limit(), sshOptions);
+    }
+
+    private Hosts(Session session, Duration limit, List<String> sshOptions) {
+        this.sshOptions = List.copyOf(sshOptions);
+        this.session = session;
+        this.limit = limit;
+        if (session.tryGet("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status)
+                && status.has("node")) {
+            self = status.text("node");
+            nodes = status.field("quorum").list("voters", voter -> voter.text("node"));
+        } else {
+            var settings = NodeSettings.read(session.place().settings());
+            self = settings.node().orElse(HERE);
+            nodes = settings.peers();
+        }
+    }
+
+    /** Where Quorate is installed. The other nodes have it there too, or on their PATH. */
+    static Path home() {
+        var home = System.getProperty("quorate.home", "");
+        return Path.of(home.isEmpty() ? "/usr/lib/quorate" : home);
+    }
+
+    /** A command line in which each word stays one word. */
+    static String line(String... words) {
+        return Arrays.stream(words).map(
+                word -> PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+    }
+
+    /** A command line that runs {@code crm} or {@code quorated}, from QUORATE_BIN if the host sets it. */
+    static String program(String... words) {
+        return "PATH=${QUORATE_BIN:-" + line(home() + "/bin") + "}:$PATH " + line(words);
+    }
+
+    /** A command line that runs {@code crm} with the same settings file as this shell. */
+    String crm(String... words) {
+        return program("crm", "--settings", session.place().settings().toAbsolutePath().toString()) + " "
+                + line(words);
+    }
+
+    String self() {
+        return self;
+    }
+
+    /** The named nodes, or all if none is named. Without a daemon the settings say which there are. */
+    List<String> nodes(List<String> named) {
+        if (nodes.isEmpty()) {
+            throw Refusal.because("no nodes are known: quorated does not answer, and "
+                    + session.place().settings() + " names no peer");
+        }
+        named.forEach(node -> Known.check("node", node, nodes));
+        return named.isEmpty() ? nodes : named.stream().distinct().toList();
+    }
+
+    Finished run(String host, String command) {
+        return run(host, command, new byte[0]);
+    }
+
+    Finished run(String host, String command, byte[] input) {
+        return runOnAll(List.of(host), command, input).getFirst();
+    }
+
+    List<Finished> runOnAll(List<String> hosts, String command) {
+        return runOnAll(hosts, command, new byte[0]);
+    }
+
+    /** Runs a command on all hosts at once. The results are in the order of the hosts. */
+    List<Finished> runOnAll(List<String> hosts, String command, byte[] input) {
+        var lines = hosts.stream().map(host -> on(host, command)).toList();
+        var running = new ArrayList<HostProcess>();
+        try {
+            for (int i = 0; i < hosts.size(); i++) {
+                running.add(new HostProcess(hosts.get(i), lines.get(i), input, session.environment()));
+            }
+            var results = new ArrayList<Finished>();
+            for (var process : running) {
+                results.add(process.await(limit));
+            }
+            return results;
+        } catch (IOException e) {
+            throw Refusal.because("the command cannot be run: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Refusal.because("interrupted; the command may still run on other nodes");
+        } finally {
+            running.forEach(HostProcess::close);
+        }
+    }
+
+    private String on(String host, String command) {
+        if (host.equals(self) || host.equals(HERE)) {
+            return command;
+        }
+        if (!HOST.matcher(host).matches()) {
+            throw Refusal.usage("'" + host + "' is not [USER@]HOST");
+        }
+        boolean needsSudo = host.contains("@") && !host.startsWith("root@");
+        return "exec ssh " + line(sshOptions.toArray(String[]::new)) + " " + line("-o", "BatchMode=yes", "-o",
+                "ConnectTimeout=10", host, needsSudo ? line("sudo", "-n", "sh", "-c", command) : command);
+    }
+
+    /** Prints each host's output under its name. Refuses if the command failed anywhere. */
+    void report(List<Finished> results) {
+        for (var result : results) {
+            session.say("[" + result.host() + "]");
+            result.text().lines().forEach(session::say);
+            if (result.exit() == 0 && !result.error().isEmpty()) {
+                session.screen().errorLine(Printable.text(result.error()));
+            }
+        }
+        refuseFailures(results);
+    }
+
+    static void refuseFailures(List<Finished> results) {
+        var problems = results.stream().filter(result -> result.exit() != 0).map(Finished::problem).toList();
+        if (!problems.isEmpty()) {
+            throw Refusal.of(problems);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package org.quorate.crmsh.commands;
+
+import java.util.List;
+import java.util.Map;
+import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.NvSet;
+
+/** {@code crm maintenance}: maintenance mode of the whole cluster or of one resource. */
+final class MaintenanceLevel implements Level {
+
+    private final Session session;
+    private final List<Command> commands;
+
+    MaintenanceLevel(Session session) {
+        this.session = session;
+        commands = List.of(
+                Command.of("on", "[<rsc>]", Arity.of(0, 1), arguments -> set(arguments, "true")),
+                Command.of("off", "[<rsc>]", Arity.of(0, 1), arguments -> set(arguments, "false")),
+                Command.of("action", "<rsc> <action> [ssh]", Arity.of(2, 3), new ManualAction(session)::run));
+    }
+
+    @Override
+    public String name() {
+        return "maintenance";
+    }
+
+    @Override
+    public List<Command> commands() {
+        return commands;
+    }
+
+    private void set(Arguments arguments, String value) {
+        if (arguments.size() > 0) {
+            new ResourceSwitches(session).set(arguments.texts(), ResourceSwitches.MAINTENANCE, value);
+            return;
+        }
+        session.edit(List.of(new ConfigurationEdit.SetValues(ConfigurationEdit.Section.PROPERTIES,
+                NvSet.of(Map.of("maintenance-mode", value)))));
+        session.waitIfAsked();
+    }
+}

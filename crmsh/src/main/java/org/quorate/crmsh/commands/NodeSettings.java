@@ -1,0 +1,42 @@
+package org.quorate.crmsh.commands;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.crmsh.client.DaemonPlace;
+
+/** What the shell needs of quorated.conf. Reporting a missing or wrong file is left to the daemon. */
+record NodeSettings(Map<String, String> values) {
+
+    private static final String PEER = "peer.";
+
+    static NodeSettings read(Path file) {
+        return new NodeSettings(DaemonPlace.values(file));
+    }
+
+    Optional<String> node() {
+        return Optional.ofNullable(values.get("node"));
+    }
+
+    /** The voters at the time the file was written. */
+    List<String> peers() {
+        return values.keySet().stream().filter(key -> key.startsWith(PEER))
+                .map(key -> key.substring(PEER.length())).sorted().toList();
+    }
+
+    /** The host of a peer's log address. */
+    Optional<String> host(String node) {
+        return words(node).skip(1).findFirst().map(address -> address.replaceAll("^\\[|]?:\\d+$", ""));
+    }
+
+    List<String> heartbeats(String node) {
+        return words(node).skip(2).toList();
+    }
+
+    private Stream<String> words(String node) {
+        return Arrays.stream(values.getOrDefault(PEER + node, "").split("\\s+"));
+    }
+}

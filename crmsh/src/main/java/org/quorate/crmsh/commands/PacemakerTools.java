@@ -1,0 +1,62 @@
+package org.quorate.crmsh.commands;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.quorate.api.AgentXml;
+import org.quorate.cib.Element;
+import org.quorate.codec.CibXml;
+import org.quorate.codec.Json;
+import org.quorate.membership.NodeName;
+import org.quorate.pacemaker.Invocation;
+import org.quorate.pacemaker.LocalCluster;
+import org.quorate.pacemaker.Step;
+import org.quorate.pacemaker.Tools;
+import org.quorate.state.ClusterState;
+
+/** Runs Quorate's versions of Pacemaker's reading tools: in the daemon, or in this process on a CIB file. */
+final class PacemakerTools {
+
+    private final Session session;
+
+    PacemakerTools(Session session) {
+        this.session = session;
+    }
+
+    /** What the tool prints. Refuses with its message if it fails. */
+    String output(String tool, String... arguments) {
+        var file = session.cibFile();
+        if (file.isPresent()) {
+            return onFile(file.get().toString(), tool, List.of(arguments));
+        }
+        var reply = session.ask("/v1/agent/command",
+                Json.object().put("command", tool).put("arguments", Json.texts(List.of(arguments))));
+        return checked(reply.whole("exit"), reply.text("out"), reply.text("error"));
+    }
+
+    /** The {@code node_state} elements of the CIB. */
+    List<Element> nodeStates() {
+        return CibXml.read(output("cibadmin", "-Q").getBytes(StandardCharsets.UTF_8)).nodeStates();
+    }
+
+    private String onFile(String file, String tool, List<String> arguments) {
+        var call = new Invocation(tool, arguments, new TreeMap<>(Map.of("CIB_file", file)),
+                new TreeMap<>(Map.of(file, session.read(file))));
+        var noCluster = new LocalCluster(ClusterState.EMPTY, new NodeName("localhost"), "",
+                LocalCluster.Quorum.LOST, Set.of(), Instant.now());
+        if (Tools.run(call, noCluster, new AgentXml()) instanceof Step.Says(var exit, var out, var error)) {
+            return checked(exit.code(), out, error);
+        }
+        throw new IllegalArgumentException(tool + " " + arguments + " does more than read");
+    }
+
+    private static String checked(long exit, String out, String error) {
+        if (exit != 0) {
+            throw Refusal.because(error.strip());
+        }
+        return out.stripTrailing();
+    }
+}

@@ -1,0 +1,52 @@
+package org.quorate.crmsh.commands;
+
+import java.util.List;
+import java.util.TreeMap;
+import org.quorate.codec.Json;
+import org.quorate.crmsh.commands.Command.Arity;
+
+/** {@code crm sbd}: how nodes fence themselves. The other commands name what replaces SBD. */
+final class SbdLevel implements Level {
+
+    static final String ADVICE = "there is no SBD. A node that loses its lease stops its own resources;"
+            + " 'watchdog = auto' in quorated.conf resets one that hangs";
+
+    private final Session session;
+    private final List<Command> commands;
+
+    SbdLevel(Session session) {
+        this.session = session;
+        commands = List.of(Command.of("status", "", Arity.NONE, this::status).withJson(),
+                Command.replaced("configure",
+                        ADVICE + "; the timeouts follow the property failure-detection"),
+                Command.replaced("device",
+                        "no shared disk is needed; an arbiter breaks ties: crm cluster add"),
+                Command.replaced("purge",
+                        "set 'watchdog = none' in quorated.conf, then: crm cluster restart"));
+    }
+
+    @Override
+    public String name() {
+        return "sbd";
+    }
+
+    @Override
+    public List<Command> commands() {
+        return commands;
+    }
+
+    void status(Arguments arguments) {
+        var isolation = new TreeMap<String, String>();
+        session.clusterStatus().list("nodes", node -> node)
+                .forEach(node -> isolation.put(node.text("node"), node.text("isolation", "unknown")));
+        if (arguments.wantsJson()) {
+            session.say("isolation", Json.texts(isolation));
+            return;
+        }
+        isolation.forEach((node, kind) -> session.say(node + ": " + kind + switch (kind) {
+            case "watchdog" -> " (the machine is reset if it hangs)";
+            case "guardian" -> " (resources are killed when the lease ends; no watchdog)";
+            default -> "";
+        }));
+    }
+}
