@@ -63,7 +63,7 @@ final class MonitorText {
     private static String line(Primitive primitive) {
         var places = primitive.active().stream().map(Node::name).collect(Collectors.joining(" "));
         return Report.name(primitive) + "\t(" + Report.agent(primitive) + "):\t "
-                + (primitive.is(Flag.FAILED) ? "FAILED " : "") + Report.role(primitive).word()
+                + (primitive.status().isFailed() ? "FAILED " : "") + Report.role(primitive).word()
                 + (places.isEmpty() ? "" : " " + places)
                 + (MonitorXml.isDisabled(primitive) ? " (disabled)" : "")
                 + (primitive.is(Flag.MANAGED) ? "" : " (unmanaged)");

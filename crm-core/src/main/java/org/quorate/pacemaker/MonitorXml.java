@@ -97,7 +97,7 @@ final class MonitorXml {
             case Clone clone -> Element.of("clone", "id", clone.id(), "multi_state",
                     Boolean.toString(clone.isPromotable()), "unique",
                     Boolean.toString(clone.is(Flag.UNIQUE)), "managed", managed, "disabled", disabled,
-                    "failed", Boolean.toString(clone.is(Flag.FAILED)));
+                    "failed", Boolean.toString(clone.status().isFailed()));
             case Bundle bundle -> Element.of("bundle", "id", bundle.id(), "managed", managed);
         };
         return resource instanceof Primitive
@@ -115,8 +115,8 @@ final class MonitorXml {
                 .with("orphaned", Boolean.toString(primitive.is(Flag.REMOVED)))
                 .with("blocked", Boolean.toString(primitive.is(Flag.BLOCKED)))
                 .with("managed", Boolean.toString(primitive.is(Flag.MANAGED)))
-                .with("failed", Boolean.toString(primitive.is(Flag.FAILED)))
-                .with("failure_ignored", Boolean.toString(primitive.is(Flag.FAILURE_IGNORED)))
+                .with("failed", Boolean.toString(primitive.status().isFailed()))
+                .with("failure_ignored", Boolean.toString(primitive.status().isFailureIgnored()))
                 .with("nodes_running_on", Integer.toString(primitive.active().size()))
                 .withChildren(primitive.active().stream().map(node -> Element.of("node", "name", node.name(),
                         "id", node.id(), "cached", "true")).toList());

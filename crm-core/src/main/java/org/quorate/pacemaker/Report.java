@@ -68,10 +68,11 @@ record Report(Cluster cluster) {
 
     /** Not promoted before its promotion has ended: the agent that promotes asks whether any instance is. */
     static Role role(Primitive primitive) {
-        return (primitive.role() == Role.STARTED || primitive.pendingTask().equals("promote"))
+        return (primitive.status().role() == Role.STARTED
+                || primitive.status().pendingTask().equals("promote"))
                 && isInPromotable(primitive)
                         ? Role.UNPROMOTED
-                        : primitive.role();
+                        : primitive.status().role();
     }
 
     private static boolean isInPromotable(ScheduledResource resource) {

@@ -65,7 +65,7 @@ record Assigned(Map<String, Seat> seats) {
     private static Seat seat(Primitive primitive) {
         var weights = new LinkedHashMap<String, List<Weight.Part>>();
         primitive.allowed().forEach((node, weight) -> weights.put(node.name(), weight.parts()));
-        return new Seat(primitive.assignedTo().map(Node::name).map(NodeName::new)
+        return new Seat(primitive.placement().assignedTo().map(Node::name).map(NodeName::new)
                 .map(node -> new Spot(node, role(primitive))).stream().toList(),
                 primitive.is(Flag.MANAGED) ? Control.MANAGED : Control.UNMANAGED, weights);
     }
@@ -77,7 +77,7 @@ record Assigned(Map<String, Seat> seats) {
     }
 
     private static Role role(Primitive primitive) {
-        return primitive.isNextRoleKnown() ? primitive.nextRole() : Role.STARTED;
+        return primitive.placement().isNextRoleKnown() ? primitive.placement().nextRole() : Role.STARTED;
     }
 
     Seat seat(ResourceId resource) {

@@ -69,7 +69,7 @@ final class Moves {
     private static Map<String, Node> places(Cluster cluster) {
         var places = new HashMap<String, Node>();
         for (Primitive primitive : cluster.primitives()) {
-            primitive.assignedTo().ifPresent(node -> places.put(primitive.id(), node));
+            primitive.placement().assignedTo().ifPresent(node -> places.put(primitive.id(), node));
         }
         return places;
     }

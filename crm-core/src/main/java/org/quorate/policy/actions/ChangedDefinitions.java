@@ -100,7 +100,7 @@ public final class ChangedDefinitions {
     }
 
     private void checkDigests(Recorded recorded) {
-        if (!resource.isActiveOn(recorded.node())) {
+        if (!resource.status().isActiveOn(recorded.node())) {
             return;
         }
         var period = ActivePeriod.of(recorded.entries());
@@ -124,9 +124,9 @@ public final class ChangedDefinitions {
 
     private void replaceAgent(Node node) {
         UnfencingActions.renew(cluster, resource, node);
-        if (resource.isActiveOn(node)) {
+        if (resource.status().isActiveOn(node)) {
             ResourceActions.require(cluster, resource, Task.STOP, node, reason(Reason.Kind.CHANGED));
-            resource.set(ScheduledResource.Flag.START_PENDING);
+            resource.status().markStartPending();
         }
         forget(node, Reason.Kind.CHANGED);
     }
@@ -196,14 +196,14 @@ public final class ChangedDefinitions {
     /** Schedules a reload. A required stop or demote cancels it. */
     private void reload(Node node) {
         UnfencingActions.renew(cluster, resource, node);
-        if (!resource.is(ScheduledResource.Flag.MANAGED) || resource.is(ScheduledResource.Flag.FAILED)) {
+        if (!resource.is(ScheduledResource.Flag.MANAGED) || resource.status().isFailed()) {
             return;
         }
-        if (resource.is(ScheduledResource.Flag.START_PENDING)) {
+        if (resource.status().isStartPending()) {
             ResourceActions.require(cluster, resource, Task.STOP, node, reason(Reason.Kind.CHANGED));
             return;
         }
-        resource.set(ScheduledResource.Flag.RELOADABLE);
+        resource.schedule().markReloading();
         var reload = ResourceActions.require(cluster, resource, Task.RELOAD, node,
                 reason(Reason.Kind.CHANGED));
         for (var task : List.of(Task.STOP, Task.DEMOTE)) {

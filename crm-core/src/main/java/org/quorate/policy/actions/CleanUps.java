@@ -19,7 +19,7 @@ public final class CleanUps {
 
     /** Deletes the history of a resource on a node, after its stop and before its next start. */
     static void forget(Cluster cluster, Primitive resource, Node node, Reason why) {
-        if (resource.is(ScheduledResource.Flag.FAILED) || node.is(Node.Flag.UNCLEAN)
+        if (resource.status().isFailed() || node.is(Node.Flag.UNCLEAN)
                 || !node.is(Node.Flag.ONLINE)) {
             return;
         }

@@ -63,7 +63,7 @@ final class InstancePoints {
 
     private static boolean isRequired(ScheduledResource primitive, String task,
             Predicate<GraphAction> happens) {
-        return primitive.actions().stream().anyMatch(action -> action.task().equals(task)
+        return primitive.schedule().actions().stream().anyMatch(action -> action.task().equals(task)
                 && !action.is(GraphAction.Flag.OPTIONAL) && happens.test(action));
     }
 }

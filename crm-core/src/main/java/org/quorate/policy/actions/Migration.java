@@ -19,11 +19,11 @@ final class Migration {
     private Migration() {}
 
     static boolean isPossible(ScheduledResource resource, @Nullable Node current) {
-        var next = resource.assignedTo().orElse(null);
+        var next = resource.placement().assignedTo().orElse(null);
         return resource.is(ScheduledResource.Flag.ALLOW_MIGRATE)
                 && resource.is(ScheduledResource.Flag.MANAGED)
-                && !resource.is(ScheduledResource.Flag.FAILED)
-                && !resource.is(ScheduledResource.Flag.START_PENDING)
+                && !resource.status().isFailed()
+                && !resource.status().isStartPending()
                 && current != null && !current.is(Node.Flag.UNCLEAN)
                 && next != null && !next.is(Node.Flag.UNCLEAN);
     }
@@ -32,7 +32,7 @@ final class Migration {
     static void add(Cluster cluster, ScheduledResource resource, Node source, Node target) {
         var start = ResourceActions.offer(cluster, resource, Task.START, target);
         var stop = ResourceActions.offer(cluster, resource, Task.STOP, source);
-        var isUnderWay = resource.migrationTarget().isPresent();
+        var isUnderWay = resource.status().migrationTarget().isPresent();
         if (!isUnderWay) {
             var to = ResourceActions.offer(cluster, resource, Task.MIGRATE_TO, source);
             describe(to, source, target);

@@ -39,7 +39,7 @@ final class MonitorActions {
     private MonitorActions(Cluster cluster, Primitive resource) {
         this.cluster = cluster;
         this.resource = resource;
-        this.next = resource.assignedTo().orElse(null);
+        this.next = resource.placement().assignedTo().orElse(null);
     }
 
     static void add(Cluster cluster, Primitive resource) {
@@ -71,7 +71,8 @@ final class MonitorActions {
 
     private boolean isWatched(Node node) {
         return !node.is(Node.Flag.MAINTENANCE)
-                && (resource.nextRole() != Role.STOPPED || !resource.is(ScheduledResource.Flag.MANAGED));
+                && (resource.placement().nextRole() != Role.STOPPED
+                        || !resource.is(ScheduledResource.Flag.MANAGED));
     }
 
     private static boolean isForStopped(OperationSpec operation) {
@@ -101,7 +102,7 @@ final class MonitorActions {
         if (!start.is(GraphAction.Flag.RUNNABLE) || !isReady(node)) {
             monitor.clear(GraphAction.Flag.RUNNABLE);
         }
-        if (resource.nextRole() == Role.PROMOTED) {
+        if (resource.placement().nextRole() == Role.PROMOTED) {
             monitor.tell(EXPECTED_EXIT, RUNNING_PROMOTED);
         }
         if (resource.is(ScheduledResource.Flag.MANAGED)) {
@@ -110,8 +111,8 @@ final class MonitorActions {
     }
 
     private boolean isForNextRole(OperationSpec operation) {
-        return role(operation).map(role -> role == resource.nextRole())
-                .orElse(resource.nextRole() != Role.PROMOTED);
+        return role(operation).map(role -> role == resource.placement().nextRole())
+                .orElse(resource.placement().nextRole() != Role.PROMOTED);
     }
 
     private Optional<GraphAction> runs(OperationSpec operation, Node node) {
@@ -128,10 +129,10 @@ final class MonitorActions {
                 Relation.UNRUNNABLE_FIRST_BLOCKS);
         order(End.of(resource, Task.RELOAD), End.of(monitor), Relation.FIRST_IMPLIES_THEN,
                 Relation.UNRUNNABLE_FIRST_BLOCKS);
-        if (resource.nextRole() == Role.PROMOTED) {
+        if (resource.placement().nextRole() == Role.PROMOTED) {
             order(End.of(resource, Task.PROMOTE), End.of(monitor), Relation.ORDERED,
                     Relation.UNRUNNABLE_FIRST_BLOCKS);
-        } else if (resource.role() == Role.PROMOTED) {
+        } else if (resource.status().role() == Role.PROMOTED) {
             order(End.of(resource, Task.DEMOTE), End.of(monitor), Relation.ORDERED,
                     Relation.UNRUNNABLE_FIRST_BLOCKS);
         }
@@ -142,8 +143,8 @@ final class MonitorActions {
         var cancel = CleanUps.cancel(cluster, resource,
                 new CleanUps.Recurring(operation.name(), operation.intervalMs()), node,
                 Reason.of(Reason.Kind.ROLE, "resource", resource.id()));
-        var after = switch (resource.role()) {
-            case STARTED, UNPROMOTED -> switch (resource.nextRole()) {
+        var after = switch (resource.status().role()) {
+            case STARTED, UNPROMOTED -> switch (resource.placement().nextRole()) {
                 case PROMOTED -> Task.PROMOTE;
                 case STOPPED -> Task.STOP;
                 case STARTED, UNPROMOTED -> "";
@@ -174,7 +175,8 @@ final class MonitorActions {
         var cancel = CleanUps.cancel(cluster, resource,
                 new CleanUps.Recurring(operation.name(), operation.intervalMs()), node,
                 Reason.of(Reason.Kind.ROLE, "resource", resource.id()));
-        if (resource.nextRole() == Role.STARTED || resource.nextRole() == Role.UNPROMOTED) {
+        if (resource.placement().nextRole() == Role.STARTED
+                || resource.placement().nextRole() == Role.UNPROMOTED) {
             order(End.of(cancel), End.of(resource, Task.START), Relation.UNRUNNABLE_FIRST_BLOCKS);
         }
     }

@@ -99,7 +99,7 @@ public final class Notifications {
     }
 
     private static boolean changes(Clone clone) {
-        return clone.primitives().stream().flatMap(instance -> instance.actions().stream())
+        return clone.primitives().stream().flatMap(instance -> instance.schedule().actions().stream())
                 .anyMatch(action -> isChange(action) && !action.is(GraphAction.Flag.OPTIONAL));
     }
 
@@ -154,7 +154,7 @@ public final class Notifications {
 
     /** Passes the notify variables to the start, stop, promote and demote actions too. */
     private static void explain(Primitive instance, NotifyVariables variables) {
-        for (var action : instance.actions()) {
+        for (var action : instance.schedule().actions()) {
             if (isChange(action) && !action.is(GraphAction.Flag.OPTIONAL) && action.node().isPresent()) {
                 action.tell(variables.values());
             }
@@ -163,7 +163,7 @@ public final class Notifications {
 
     /** Notifies an instance of a stop or demote. An instance that stops gets no post-stop notification. */
     private void tellOfFall(Primitive instance) {
-        if (instance.role() == Role.STOPPED) {
+        if (instance.status().role() == Role.STOPPED) {
             return;
         }
         for (var node : instance.active()) {
@@ -180,10 +180,10 @@ public final class Notifications {
     }
 
     private void tellOfRise(Primitive instance) {
-        if (instance.nextRole() == Role.STOPPED || instance.assignedTo().isEmpty()) {
+        if (instance.placement().nextRole() == Role.STOPPED || instance.placement().assignedTo().isEmpty()) {
             return;
         }
-        var node = instance.assignedTo().get();
+        var node = instance.placement().assignedTo().get();
         var start = find(instance, Task.START, node);
         if (start.filter(action -> !action.is(GraphAction.Flag.RUNNABLE)).isPresent()
                 && isDown(instance, node)) {
@@ -199,7 +199,7 @@ public final class Notifications {
 
     /** Whether an instance does not run on a node, or stops there now. */
     private boolean isDown(Primitive instance, Node node) {
-        return !instance.isActiveOn(node)
+        return !instance.status().isActiveOn(node)
                 || find(instance, Task.STOP, node).filter(stop -> !stop.is(GraphAction.Flag.OPTIONAL))
                         .isPresent();
     }
@@ -216,7 +216,7 @@ public final class Notifications {
 
     private void tellAfter(Primitive instance, Node node) {
         tell(instance, node, points.post(), points.postDone());
-        for (var action : instance.actions()) {
+        for (var action : instance.schedule().actions()) {
             if (action.intervalMs() > 0 && !action.task().equals(Task.CANCEL)) {
                 cluster.actions().order(points.postDone(), action, EnumSet.of(Relation.ORDERED));
             }

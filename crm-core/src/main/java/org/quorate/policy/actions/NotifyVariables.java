@@ -96,20 +96,21 @@ record NotifyVariables(TextMap values) {
 
     private static void addRole(Lists lists, Primitive instance) {
         var node = instance.active().stream().findFirst().map(Node::name).orElse("");
-        switch (instance.role()) {
+        switch (instance.status().role()) {
             case STOPPED -> lists.add("inactive", instance, "");
             case STARTED -> lists.add("active", instance, node);
             case UNPROMOTED, PROMOTED -> {
                 lists.add("active", instance, node);
-                lists.add(instance.role() == Role.PROMOTED ? "promoted" : "unpromoted", instance, node);
-                lists.add(instance.role() == Role.PROMOTED ? "master" : "slave", instance, node);
+                lists.add(instance.status().role() == Role.PROMOTED ? "promoted" : "unpromoted", instance,
+                        node);
+                lists.add(instance.status().role() == Role.PROMOTED ? "master" : "slave", instance, node);
             }
         }
     }
 
     /** A stop on an unclean node counts even though it is not executed. */
     private static void addChanges(Lists lists, Primitive instance) {
-        for (var action : instance.actions()) {
+        for (var action : instance.schedule().actions()) {
             var node = action.node();
             if (node.isEmpty() || action.is(GraphAction.Flag.OPTIONAL) || !CHANGES.contains(action.task())) {
                 continue;

@@ -67,7 +67,7 @@ public final class Probes {
     private void fenceIfConnectionFailed(Node node) {
         node.connection()
                 .filter(connection -> node.kind() == Node.Kind.REMOTE
-                        && connection.is(ScheduledResource.Flag.FAILED))
+                        && connection.status().isFailed())
                 .ifPresent(
                         connection -> FenceMarks.fence(cluster, node, Reason.of(Reason.Kind.FENCING, "node",
                                 node.name(), "resource", connection.id())));
@@ -145,15 +145,15 @@ public final class Probes {
 
     private static boolean isKnown(ScheduledResource instance, Node node) {
         return instance instanceof Primitive
-                ? instance.isKnownOn(node)
-                : instance.primitives().stream().anyMatch(primitive -> primitive.isKnownOn(node));
+                ? instance.status().isKnownOn(node)
+                : instance.primitives().stream().anyMatch(primitive -> primitive.status().isKnownOn(node));
     }
 
     private static boolean isAssignedTo(ScheduledResource instance, Node node) {
         return instance instanceof Primitive
-                ? instance.assignedTo().orElse(null) == node
+                ? instance.placement().assignedTo().orElse(null) == node
                 : instance.primitives().stream()
-                        .anyMatch(primitive -> primitive.assignedTo().orElse(null) == node);
+                        .anyMatch(primitive -> primitive.placement().assignedTo().orElse(null) == node);
     }
 
     /** The instances by number. Assignment may have reordered them. */
@@ -174,7 +174,7 @@ public final class Probes {
         var isInside = resource.container().isPresent() && resource.remoteNode().isEmpty();
         if (isInside || resource.is(ScheduledResource.Flag.REMOVED)
                 || resource.is(ScheduledResource.Flag.SURPLUS)
-                || resource.isKnownOn(node)
+                || resource.status().isKnownOn(node)
                 || !isDiscovered(resource, node) || isGuestGone(resource, node)) {
             return false;
         }
@@ -206,8 +206,8 @@ public final class Probes {
             return false;
         }
         var start = End.of(resource.top(), Task.START);
-        if (guest.role() == Role.STOPPED) {
-            if (guest.assignedTo().filter(host -> !guest.isKnownOn(host)).isPresent()) {
+        if (guest.status().role() == Role.STOPPED) {
+            if (guest.placement().assignedTo().filter(host -> !guest.status().isKnownOn(host)).isPresent()) {
                 cluster.orderings().add(Ordering.of(End.of(guest, Task.MONITOR), start, Relation.ORDERED));
             }
             return true;
@@ -221,15 +221,16 @@ public final class Probes {
 
     private static boolean willStop(ScheduledResource guest, Node node) {
         return node.is(Node.Flag.REMOTE_NEEDS_RESET) || node.is(Node.Flag.UNCLEAN)
-                || guest.is(ScheduledResource.Flag.FAILED)
-                || (guest.isNextRoleKnown() && guest.nextRole() == Role.STOPPED)
-                || guest.assignedTo().filter(host -> !guest.isActiveOn(host)).isPresent();
+                || guest.status().isFailed()
+                || (guest.placement().isNextRoleKnown() && guest.placement().nextRole() == Role.STOPPED)
+                || guest.placement().assignedTo().filter(host -> !guest.status().isActiveOn(host))
+                        .isPresent();
     }
 
     private static void expect(Primitive resource, GraphAction probe, Node node) {
-        if (!resource.isActiveOn(node)) {
+        if (!resource.status().isActiveOn(node)) {
             probe.tell(EXPECT_STOPPED);
-        } else if (resource.role() == Role.PROMOTED) {
+        } else if (resource.status().role() == Role.PROMOTED) {
             probe.tell(EXPECT_PROMOTED);
         }
     }

@@ -129,7 +129,8 @@ public final class ResourceActions {
         }
         var mayRun = switch (cluster.noQuorum()) {
             case STOP -> false;
-            case FREEZE -> isActive(resource) && resource.nextRole().compareTo(resource.role()) <= 0;
+            case FREEZE -> isActive(resource)
+                    && resource.placement().nextRole().compareTo(resource.status().role()) <= 0;
             case DEMOTE -> mayStayUnpromoted(resource);
             case IGNORE, FENCE -> true;
         };
@@ -140,11 +141,11 @@ public final class ResourceActions {
     }
 
     private static boolean mayStayUnpromoted(ScheduledResource resource) {
-        if (resource.role() != Role.PROMOTED && resource.role() != Role.UNPROMOTED) {
+        if (resource.status().role() != Role.PROMOTED && resource.status().role() != Role.UNPROMOTED) {
             return false;
         }
-        if (resource.nextRole() == Role.PROMOTED) {
-            resource.nextRole(Role.UNPROMOTED);
+        if (resource.placement().nextRole() == Role.PROMOTED) {
+            resource.placement().nextRole(Role.UNPROMOTED);
         }
         return true;
     }

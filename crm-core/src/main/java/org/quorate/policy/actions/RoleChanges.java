@@ -46,7 +46,7 @@ final class RoleChanges {
         this.resource = resource;
         this.active = ActiveNode.of(resource);
         this.current = active.node();
-        this.next = resource.assignedTo().orElse(null);
+        this.next = resource.placement().assignedTo().orElse(null);
     }
 
     static void add(Cluster cluster, Primitive resource) {
@@ -54,18 +54,18 @@ final class RoleChanges {
     }
 
     private void add() {
-        if (!resource.isNextRoleKnown()) {
-            resource.nextRole(next == null ? Role.STOPPED : Role.STARTED);
+        if (!resource.placement().isNextRoleKnown()) {
+            resource.placement().nextRole(next == null ? Role.STOPPED : Role.STARTED);
         }
-        resource.danglingMigrations().forEach(this::endMigration);
+        resource.status().danglingMigrations().forEach(this::endMigration);
         var moves = current != null && next != null && current != next
-                && resource.nextRole() != Role.STOPPED;
+                && resource.placement().nextRole() != Role.STOPPED;
         var mayMigrate = moves && Migration.isPossible(resource, current);
         if (moves) {
             causes.add(Cause.MOVE);
         }
         mayMigrate &= !losesMigration(mayMigrate);
-        if (resource.is(ScheduledResource.Flag.START_PENDING)) {
+        if (resource.status().isStartPending()) {
             ResourceActions.offer(cluster, resource, Task.START, next).set(GraphAction.Flag.ALWAYS_IN_GRAPH);
         }
         findRestart(moves);
@@ -88,17 +88,17 @@ final class RoleChanges {
      * multiple-active.
      */
     private boolean losesMigration(boolean mayMigrate) {
-        var source = resource.migrationSource();
-        var target = resource.migrationTarget();
+        var source = resource.status().migrationSource();
+        var target = resource.status().migrationTarget();
         if (source.isPresent() && target.isPresent() && mayMigrate && active.all() == 2
                 && current == source.get() && next == target.get()) {
-            resource.clear(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE);
+            resource.schedule().clearUnexpectedlyActive();
             return false;
         }
         if (source.isPresent() || target.isPresent()) {
             causes.add(Cause.LOST_MIGRATION);
-            resource.migrating(null, null);
-            resource.clear(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE);
+            resource.status().migrating(null, null);
+            resource.schedule().clearUnexpectedlyActive();
             return true;
         }
         findTooMany();
@@ -109,14 +109,14 @@ final class RoleChanges {
     private void findTooMany() {
         var count = resource.is(ScheduledResource.Flag.NEEDS_FENCING) ? active.all() : active.clean();
         if (count <= 1) {
-            resource.clear(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE);
+            resource.schedule().clearUnexpectedlyActive();
             return;
         }
         switch (resource.multipleActive()) {
             case STOP_START -> causes.add(Cause.TOO_MANY);
             case STOP_UNEXPECTED -> {
                 causes.add(Cause.TOO_MANY);
-                resource.set(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE);
+                resource.schedule().markUnexpectedlyActive();
             }
             case STOP_ONLY, BLOCK -> {
                 // The status phase has already banned or blocked it.
@@ -128,15 +128,15 @@ final class RoleChanges {
         if (moves) {
             return;
         }
-        if (resource.is(ScheduledResource.Flag.FAILED)) {
-            if (resource.is(ScheduledResource.Flag.TO_BE_STOPPED_BY_FAILURE)) {
+        if (resource.status().isFailed()) {
+            if (resource.status().isStopRequired()) {
                 causes.add(Cause.FAILURE);
-            } else if (resource.nextRole() == Role.PROMOTED) {
+            } else if (resource.placement().nextRole() == Role.PROMOTED) {
                 causes.add(Cause.FAILED_PROMOTED);
             }
         } else if (resource.is(ScheduledResource.Flag.BLOCKED)) {
             causes.add(Cause.BLOCKED);
-        } else if (isAboveStarted(resource.role()) && current != null && next != null
+        } else if (isAboveStarted(resource.status().role()) && current != null && next != null
                 && !ResourceActions.offer(cluster, resource, Task.START, next)
                         .is(GraphAction.Flag.OPTIONAL)) {
             causes.add(Cause.CHANGED);
@@ -152,23 +152,24 @@ final class RoleChanges {
         isRestarting = true;
         var stops = causes.stream().anyMatch(cause -> cause != Cause.FAILED_PROMOTED);
         var need = stops ? Need.REQUIRED : Need.OFFERED;
-        var role = resource.role();
+        var role = resource.status().role();
         while (role != Role.STOPPED) {
             role = step(role, Role.STOPPED, need, current);
         }
-        while (resource.role().compareTo(resource.nextRole()) <= 0 && role != resource.role()
+        while (resource.status().role().compareTo(resource.placement().nextRole()) <= 0
+                && role != resource.status().role()
                 && !resource.is(ScheduledResource.Flag.BLOCKED)) {
-            var promotes = RoleSteps.after(role, resource.role()) == Role.PROMOTED
+            var promotes = RoleSteps.after(role, resource.status().role()) == Role.PROMOTED
                     && causes.contains(Cause.FAILED_PROMOTED);
-            role = step(role, resource.role(), promotes ? Need.REQUIRED : need, next);
+            role = step(role, resource.status().role(), promotes ? Need.REQUIRED : need, next);
         }
         isRestarting = false;
     }
 
     private void changeRole() {
-        var role = resource.role();
-        while (role != resource.nextRole()) {
-            role = step(role, resource.nextRole(), Need.REQUIRED, next);
+        var role = resource.status().role();
+        while (role != resource.placement().nextRole()) {
+            role = step(role, resource.placement().nextRole(), Need.REQUIRED, next);
         }
     }
 
@@ -190,7 +191,7 @@ final class RoleChanges {
             if (isExpected(node)) {
                 continue;
             }
-            var target = resource.migrationTarget();
+            var target = resource.status().migrationTarget();
             if (target.isPresent() && node == target.get() && node == next) {
                 continue;
             }
@@ -258,18 +259,18 @@ final class RoleChanges {
 
     /** Whether this is the node where multiple-active=stop_unexpected leaves the resource running. */
     private boolean isExpected(Node node) {
-        return isRestarting && resource.is(ScheduledResource.Flag.UNEXPECTEDLY_ACTIVE)
-                && resource.nextRole() != Role.STOPPED && next == node;
+        return isRestarting && resource.schedule().isUnexpectedlyActive()
+                && resource.placement().nextRole() != Role.STOPPED && next == node;
     }
 
     private Reason why() {
         if (isRestarting) {
             return causes.stream().findFirst().map(this::why).orElseGet(() -> reason(Reason.Kind.RESTART));
         }
-        if (resource.nextRole() == Role.STOPPED) {
+        if (resource.placement().nextRole() == Role.STOPPED) {
             return reason(next == null ? Reason.Kind.NO_NODE : Reason.Kind.TARGET_ROLE);
         }
-        return reason(resource.role() == Role.STOPPED ? Reason.Kind.NOT_RUNNING : Reason.Kind.ROLE);
+        return reason(resource.status().role() == Role.STOPPED ? Reason.Kind.NOT_RUNNING : Reason.Kind.ROLE);
     }
 
     private Reason why(Cause cause) {

@@ -50,7 +50,7 @@ public final class ActionTable {
     /** A request without a node matches the newest action with that key on any node. */
     private static @Nullable GraphAction anywhere(@Nullable ScheduledResource resource, String key) {
         if (resource != null) {
-            for (var action : resource.actions().reversed()) {
+            for (var action : resource.schedule().actions().reversed()) {
                 if (action.key().equals(key)) {
                     return action;
                 }
@@ -79,7 +79,7 @@ public final class ActionTable {
         if (resource == null) {
             ofNodes.add(action);
         } else {
-            resource.add(action);
+            resource.schedule().add(action);
         }
         return action;
     }

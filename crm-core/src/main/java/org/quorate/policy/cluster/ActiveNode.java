@@ -25,7 +25,7 @@ public record ActiveNode(@Nullable Node node, int all, int clean) {
     }
 
     private static Node better(ScheduledResource resource, @Nullable Node chosen, Node node) {
-        var source = resource.migrationSource();
+        var source = resource.status().migrationSource();
         if (source.isPresent()) {
             return source.get() == node || chosen == null ? node : chosen;
         }

@@ -1,8 +1,6 @@
 package org.quorate.policy.cluster;
 
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -10,7 +8,6 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
 import org.quorate.model.Numbers;
-import org.quorate.model.Role;
 import org.quorate.model.Score;
 
 /**
@@ -22,45 +19,31 @@ import org.quorate.model.Score;
  */
 public abstract sealed class ScheduledResource permits Primitive, Group, Clone, Bundle {
 
-    /** Facts about a resource that hold or do not. */
+    /** What kind of resource it is, and what the cluster may do with it. */
     public enum Flag {
 
         /** The cluster may start and stop it. */
         MANAGED,
-        /**
-         * Nothing may be done to it until somebody cleans up (on-fail=block, failed stop, multiple-active).
-         */
+        /** It is left alone until a cleanup (on-fail=block, a failed stop, multiple-active). */
         BLOCKED,
-        /** Its last known operation failed. */
-        FAILED,
-        /** An operation failed and its on-fail says to take it for a success. */
-        FAILURE_IGNORED,
-        /** It stands in no configuration any more. */
+        /** It is no longer configured. */
         REMOVED,
-        /** It was the connection into a resource that stands in no configuration any more either. */
+        /** It is a removed connection to a guest node. */
         REMOVED_GUEST,
         /** It is an instance beyond clone-max. */
-        SURPLUS, MAINTENANCE,
-        /** Its instances are told apart. */
-        UNIQUE, NOTIFY, PROMOTABLE, ALLOW_MIGRATE, CRITICAL,
-        /** Only nodes with resource-discovery=exclusive come into question. */
-        EXCLUSIVE_DISCOVERY, NEEDS_QUORUM, NEEDS_FENCING, NEEDS_UNFENCING, FENCE_DEVICE,
-        /** It restarts because its definition changed, and can be reloaded instead. */
-        RELOADABLE, RESTART_PENDING,
-        /**
-         * A start of it is recorded as under way, or it must be started anew as another agent runs it now.
-         */
-        START_PENDING,
-        /** A stop was seen to fail; a start failed; to be stopped because of a failure. */
-        STOP_FAILED, START_FAILED, TO_BE_STOPPED_BY_FAILURE,
-        /** It stops at all costs, or runs on nodes where it was not started. */
-        STOP_EVERYWHERE, UNEXPECTEDLY_ACTIVE,
-        /** Assignment and recovery bookkeeping. */
-        ASSIGNED, BEING_ASSIGNED, CHOOSING_ROLES, COUNTED, TO_BE_DETACHED,
-        /** What it is to others. */
-        REMOTE_CONNECTION, HAS_ORDERED_CHILDREN, IN_BUNDLE, DETECTED_LOOP, MIGRATING;
+        SURPLUS,
+        /** It is not an anonymous clone or a part of one. */
+        UNIQUE,
+        /** These follow from the meta-attributes of the same names. */
+        MAINTENANCE, NOTIFY, PROMOTABLE, ALLOW_MIGRATE, CRITICAL,
+        /** Only nodes with resource-discovery=exclusive are candidates. */
+        EXCLUSIVE_DISCOVERY,
+        /** These follow from the meta-attribute {@code requires}. */
+        NEEDS_QUORUM, NEEDS_FENCING, NEEDS_UNFENCING,
+        /** These follow from its agent. */
+        FENCE_DEVICE, REMOTE_CONNECTION;
 
-        /** Flags are asked for all the time, so those that hold are bits of a number and not a set. */
+        /** Flags are read very often, so they are stored as bits and not in a set. */
         @SuppressWarnings("EnumOrdinal")
         private final long bit = 1L << ordinal();
     }
@@ -68,15 +51,6 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
     /** What to do when it is active more than once (multiple-active). */
     public enum MultipleActive {
         STOP_START, STOP_ONLY, BLOCK, STOP_UNEXPECTED
-    }
-
-    /** The actions of one task. There are few tasks, so a list of these is faster than a hash table. */
-    private record TaskActions(String task, String key, List<GraphAction> made, List<GraphAction> view) {
-
-        TaskActions(String task, String key) {
-            var made = new ArrayList<GraphAction>(2);
-            this(task, key, made, Collections.unmodifiableList(made));
-        }
     }
 
     private final String id;
@@ -87,31 +61,13 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
     private final SortedMap<String, Integer> utilization = new TreeMap<>();
     private final List<ScheduledResource> children = new ArrayList<>();
     private final NodeWeights allowed = new NodeWeights();
-    /** Immutable and replaced on change, because it is read far more often than written. */
-    private List<Node> active = List.of();
-    /** One bit per node number, because there are resources times nodes entries. */
-    private final BitSet known = new BitSet();
-    private final List<Colocation> colocations = new ArrayList<>();
-    private final List<Colocation> colocatedWithIt = new ArrayList<>();
-    private final List<Location> locations = new ArrayList<>();
-    private final List<TicketConstraint> tickets = new ArrayList<>();
-    private final List<GraphAction> actions = new ArrayList<>();
-    private final List<TaskActions> actionsByTask = new ArrayList<>(4);
+    private final StatusFindings status = new StatusFindings();
+    private final AttachedConstraints constraints = new AttachedConstraints();
+    private final PlacementChoice placement = new PlacementChoice();
+    private final ActionSchedule schedule;
     private final List<ScheduledResource> contained = new ArrayList<>();
-    private final List<Node> danglingMigrations = new ArrayList<>();
     private @Nullable ScheduledResource parent;
     private @Nullable ScheduledResource container;
-    private @Nullable Node assignedTo;
-    private @Nullable Score promotionScore;
-    private @Nullable Node lock;
-    private @Nullable Node migrationSource;
-    private @Nullable Node migrationTarget;
-    private String pendingTask = "";
-    private @Nullable Node pendingNode;
-    private Role role = Role.STOPPED;
-    private Role nextRole = Role.STOPPED;
-    private boolean isRoleKnown;
-    private boolean isNextRoleKnown;
     private int priority;
     private Score stickiness = Score.ZERO;
     private int migrationThreshold;
@@ -126,6 +82,23 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         this.id = id;
         this.historyName = historyName;
         this.xml = xml;
+        schedule = new ActionSchedule(id);
+    }
+
+    public StatusFindings status() {
+        return status;
+    }
+
+    public AttachedConstraints constraints() {
+        return constraints;
+    }
+
+    public PlacementChoice placement() {
+        return placement;
+    }
+
+    public ActionSchedule schedule() {
+        return schedule;
     }
 
     public String id() {
@@ -134,7 +107,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
 
     /** The key of its non-recurring actions of that task. The actions on all nodes share one string. */
     public String key(String task) {
-        return of(task).key;
+        return schedule.key(task);
     }
 
     public String historyName() {
@@ -171,11 +144,6 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         for (var child : children) {
             child.setAll(flag);
         }
-    }
-
-    public void clearAll(Flag flag) {
-        clear(flag);
-        children.forEach(child -> child.clearAll(flag));
     }
 
     /** Meta-attributes by name, as inherited and evaluated now; names are the current ones, not aliases. */
@@ -250,7 +218,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         }
     }
 
-    /** The candidate nodes with their weights, in order of name. */
+    /** The candidate nodes with their weights, in order of name. Input, status and placement add to them. */
     public NodeWeights allowed() {
         return allowed;
     }
@@ -261,87 +229,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
 
     /** The nodes on which it is active, in the order of the status section. */
     public List<Node> active() {
-        return active;
-    }
-
-    public boolean isActiveOn(Node node) {
-        return active.contains(node);
-    }
-
-    public void activeOn(Node node) {
-        if (!active.contains(node)) {
-            var longer = new ArrayList<>(active);
-            longer.add(node);
-            active = List.copyOf(longer);
-        }
-    }
-
-    public void notActiveOn(Node node) {
-        active = active.stream().filter(other -> other != node).toList();
-    }
-
-    /** Whether its state on a node is known, so that no probe is needed there. */
-    public boolean isKnownOn(Node node) {
-        return known.get(node.number());
-    }
-
-    /** Whether its state is known on any node. */
-    public boolean isKnown() {
-        return !known.isEmpty();
-    }
-
-    /** Records that its state on the node is known. */
-    public void known(Node node) {
-        known.set(node.number());
-    }
-
-    /** The colocations in which it is the dependent. */
-    public List<Colocation> colocations() {
-        return colocations;
-    }
-
-    /** The colocations in which it is the primary. */
-    public List<Colocation> colocatedWithIt() {
-        return colocatedWithIt;
-    }
-
-    public List<Location> locations() {
-        return locations;
-    }
-
-    public List<TicketConstraint> tickets() {
-        return tickets;
-    }
-
-    /** All its actions, in order of creation. */
-    public List<GraphAction> actions() {
-        return Collections.unmodifiableList(actions);
-    }
-
-    private TaskActions of(String task) {
-        for (var each : actionsByTask) {
-            if (each.task.equals(task)) {
-                return each;
-            }
-        }
-        var another = new TaskActions(task, GraphAction.key(id, task, 0));
-        actionsByTask.add(another);
-        return another;
-    }
-
-    /** Its actions of that task, the newest first. */
-    public List<GraphAction> actions(String task) {
-        for (var each : actionsByTask) {
-            if (each.task.equals(task)) {
-                return each.view;
-            }
-        }
-        return List.of();
-    }
-
-    void add(GraphAction action) {
-        actions.add(action);
-        of(action.task()).made.addFirst(action);
+        return status.active();
     }
 
     /** The resources that live inside what this one runs (a guest's, a container's). */
@@ -357,106 +245,6 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
     public void containedIn(ScheduledResource outer) {
         container = outer;
         outer.contained.add(this);
-    }
-
-    public Optional<Node> assignedTo() {
-        return Optional.ofNullable(assignedTo);
-    }
-
-    /** Sets only the node. The {@code placement} phase also updates the node's count and capacity. */
-    public void assignTo(@Nullable Node node) {
-        assignedTo = node;
-    }
-
-    /** Its final promotion score; empty unless it is an instance of a promotable clone. */
-    public Optional<Score> promotionScore() {
-        return Optional.ofNullable(promotionScore);
-    }
-
-    public void promotionScore(Score changed) {
-        promotionScore = changed;
-    }
-
-    /** The node that a shutdown lock holds it to. */
-    public Optional<Node> lock() {
-        return Optional.ofNullable(lock);
-    }
-
-    public void lockTo(@Nullable Node node) {
-        lock = node;
-    }
-
-    /** Source of a live migration that was under way. */
-    public Optional<Node> migrationSource() {
-        return Optional.ofNullable(migrationSource);
-    }
-
-    public Optional<Node> migrationTarget() {
-        return Optional.ofNullable(migrationTarget);
-    }
-
-    public void migrating(@Nullable Node source, @Nullable Node target) {
-        migrationSource = source;
-        migrationTarget = target;
-    }
-
-    /** Nodes on which a live migration ended in the middle, so that it must be stopped there. */
-    public List<Node> danglingMigrations() {
-        return danglingMigrations;
-    }
-
-    /** The pending operation, such as {@code start}; empty for none. */
-    public String pendingTask() {
-        return pendingTask;
-    }
-
-    public void pendingTask(String task) {
-        pendingTask = task;
-    }
-
-    /** The node of the pending operation. */
-    public Optional<Node> pendingNode() {
-        return Optional.ofNullable(pendingNode);
-    }
-
-    public void pendingOn(Node node) {
-        pendingNode = node;
-    }
-
-    /** Its highest role on any node, according to the status section. */
-    public Role role() {
-        return role;
-    }
-
-    public void role(Role changed) {
-        role = changed;
-        isRoleKnown = true;
-    }
-
-    /** Whether any history gave its role. */
-    public boolean isRoleKnown() {
-        return isRoleKnown;
-    }
-
-    /** The role that it will have after the transition. */
-    public Role nextRole() {
-        return nextRole;
-    }
-
-    public void nextRole(Role changed) {
-        nextRole = changed;
-        isNextRoleKnown = true;
-    }
-
-    /** Makes the next role undecided again. */
-    public void forgetNextRole() {
-        nextRole = Role.STOPPED;
-        isNextRoleKnown = false;
-    }
-
-    /** Whether the next role is decided. Until then {@link #nextRole} is only a default. */
-    public boolean isNextRoleKnown() {
-        return isNextRoleKnown;
     }
 
     public int priority() {

@@ -31,19 +31,19 @@ public final class FenceMarks {
 
     private static void fenceGuest(Node node) {
         node.connection().flatMap(ScheduledResource::container)
-                .filter(machine -> !machine.is(Flag.FAILED) && machine.is(Flag.MANAGED))
+                .filter(machine -> !machine.status().isFailed() && machine.is(Flag.MANAGED))
                 .ifPresent(machine -> {
                     node.set(Node.Flag.REMOTE_NEEDS_RESET);
-                    machine.set(Flag.FAILED);
-                    machine.set(Flag.TO_BE_STOPPED_BY_FAILURE);
+                    machine.status().markFailed();
+                    machine.status().markStopRequired();
                 });
     }
 
     private static void fenceRemote(Cluster cluster, Node node, Reason why) {
         var connection = node.connection().orElse(null);
         if (connection != null && wasGuest(connection)) {
-            connection.set(Flag.FAILED);
-            connection.set(Flag.TO_BE_STOPPED_BY_FAILURE);
+            connection.status().markFailed();
+            connection.status().markStopRequired();
             return;
         }
         if (connection == null || connection.is(Flag.MANAGED)) {

@@ -43,7 +43,7 @@ final class FencingOrderings {
     }
 
     private void orderStarts(Primitive resource) {
-        for (var action : resource.actions()) {
+        for (var action : resource.schedule().actions()) {
             var isStart = action.task().equals(Task.START);
             if (!isStart && !action.task().equals(Task.PROMOTE) && !beginsMigration(resource, action)) {
                 continue;
@@ -59,7 +59,8 @@ final class FencingOrderings {
     /** A migration has the same requirements as a start. A partial migration begins with migrate_from. */
     private static boolean beginsMigration(Primitive resource, GraphAction action) {
         return action.task().equals(Task.MIGRATE_TO)
-                || (action.task().equals(Task.MIGRATE_FROM) && resource.migrationTarget().isPresent());
+                || (action.task().equals(Task.MIGRATE_FROM)
+                        && resource.status().migrationTarget().isPresent());
     }
 
     /**
@@ -67,7 +68,7 @@ final class FencingOrderings {
      * there.
      */
     private boolean mayRunUnseen(Primitive resource) {
-        return resource.weight(target).isPresent() && !resource.isKnownOn(target);
+        return resource.weight(target).isPresent() && !resource.status().isKnownOn(target);
     }
 
     private void orderStops(Primitive resource) {
@@ -94,7 +95,7 @@ final class FencingOrderings {
         for (var demotion : actions(resource, Task.DEMOTE)) {
             var isGone = demotion.node().filter(
                     node -> node.is(Node.Flag.ONLINE) && !node.is(Node.Flag.UNCLEAN)).isEmpty();
-            if (isGone || resource.is(Flag.FAILED)) {
+            if (isGone || resource.status().isFailed()) {
                 imply(demotion);
                 if (isOrdered(resource) && !isBundled(resource)) {
                     order(fence, demotion, Relation.ORDERED, Relation.GUEST_ALLOWED);
@@ -119,17 +120,17 @@ final class FencingOrderings {
     }
 
     private List<GraphAction> actions(Primitive resource, String task) {
-        if (resource.actions(task).isEmpty()) {
+        if (resource.schedule().actions(task).isEmpty()) {
             return List.of();
         }
         var key = resource.key(task);
-        return resource.actions().stream().filter(action -> action.key().equals(key))
+        return resource.schedule().actions().stream().filter(action -> action.key().equals(key))
                 .filter(action -> action.node().isEmpty() || action.isOn(target)).toList();
     }
 
     /** The newest stop of the resource. It waits for the fencing even if it is on another node. */
     private static Optional<GraphAction> latestStop(ScheduledResource resource) {
-        return resource.actions().stream().filter(action -> action.task().equals(Task.STOP))
+        return resource.schedule().actions().stream().filter(action -> action.task().equals(Task.STOP))
                 .reduce((_, later) -> later);
     }
 

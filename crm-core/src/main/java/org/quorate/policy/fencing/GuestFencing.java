@@ -52,6 +52,6 @@ final class GuestFencing {
     }
 
     private static Optional<GraphAction> first(ScheduledResource resource, String task) {
-        return resource.actions(task).stream().findFirst();
+        return resource.schedule().actions(task).stream().findFirst();
     }
 }

@@ -53,8 +53,8 @@ final class PriorityFencingDelay {
     private static int priority(List<ScheduledResource> running) {
         var sum = 0;
         for (var resource : running) {
-            if (resource.priority() != 0 && !resource.is(ScheduledResource.Flag.FAILED)) {
-                sum += resource.priority() + (resource.role() == Role.PROMOTED ? 1 : 0);
+            if (resource.priority() != 0 && !resource.status().isFailed()) {
+                sum += resource.priority() + (resource.status().role() == Role.PROMOTED ? 1 : 0);
             }
             for (var inner : resource.contained()) {
                 if (inner instanceof org.quorate.policy.cluster.Primitive primitive) {

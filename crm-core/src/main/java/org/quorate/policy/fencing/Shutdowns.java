@@ -22,7 +22,7 @@ final class Shutdowns {
             return shutdown;
         }
         for (var resource : cluster.primitives()) {
-            for (var stop : resource.actions(Task.STOP)) {
+            for (var stop : resource.schedule().actions(Task.STOP)) {
                 if (stop.isOn(node) && isWaitedFor(resource)) {
                     stop.require(Reason.of(Reason.Kind.NODE_LEAVING, "node", node.name()));
                     cluster.actions().order(stop, shutdown,

@@ -116,7 +116,7 @@ record ColocationReader(Cluster cluster, ResourceNames names, ConstraintSets set
                 dependent.role(), primary.role(), constraint.attribute("node-attribute", BY_NODE),
                 hasInfluence);
         cluster.colocations().add(colocation);
-        dependent.resource().colocations().add(colocation);
-        primary.resource().colocatedWithIt().add(colocation);
+        dependent.resource().constraints().colocations().add(colocation);
+        primary.resource().constraints().colocatedWithIt().add(colocation);
     }
 }

@@ -120,7 +120,7 @@ final class LocationReader {
 
     private void add(Location location) {
         cluster.locations().add(location);
-        location.resource().locations().add(location);
+        location.resource().constraints().locations().add(location);
         if (location.discovery() == Discovery.EXCLUSIVE) {
             location.resource().set(ScheduledResource.Flag.EXCLUSIVE_DISCOVERY);
         }

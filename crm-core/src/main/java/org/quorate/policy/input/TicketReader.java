@@ -35,7 +35,7 @@ record TicketReader(Cluster cluster, References references, ResourceNames names)
     }
 
     private void add(Element constraint, ScheduledResource resource, @Nullable Role role, Ticket ticket) {
-        resource.tickets().add(new TicketConstraint(constraint.id(), resource, role, ticket,
+        resource.constraints().tickets().add(new TicketConstraint(constraint.id(), resource, role, ticket,
                 policy(constraint.attribute("loss-policy", ""), role)));
     }
 

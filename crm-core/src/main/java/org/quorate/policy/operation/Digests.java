@@ -151,7 +151,7 @@ public final class Digests {
     }
 
     private static Optional<Node> host(Primitive connection) {
-        return connection.container().flatMap(container -> container.assignedTo()
+        return connection.container().flatMap(container -> container.placement().assignedTo()
                 .or(() -> Optional.ofNullable(ActiveNode.of(container).node())));
     }
 

@@ -52,7 +52,7 @@ enum ActionState {
 
     /** The resource's newest action of that task, on the given node if there is one. */
     static Optional<GraphAction> first(ScheduledResource resource, String task, @Nullable Node node) {
-        var actions = resource.actions(task);
+        var actions = resource.schedule().actions(task);
         for (int i = 0, size = actions.size(); i < size; i++) {
             var action = actions.get(i);
             if (node == null || action.isOn(node)) {

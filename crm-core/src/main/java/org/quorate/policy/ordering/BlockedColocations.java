@@ -35,7 +35,7 @@ final class BlockedColocations {
                 return;
             }
         }
-        for (var colocation : whole.colocatedWithIt()) {
+        for (var colocation : whole.constraints().colocatedWithIt()) {
             if (colocation.score().isInfinite() && (isStart || isOfPromoted(colocation))) {
                 var task = colocation.roleOfDependent().filter(role -> role == Role.PROMOTED).isPresent()
                         ? Task.PROMOTE
@@ -50,7 +50,7 @@ final class BlockedColocations {
     }
 
     private void block(ScheduledResource dependent, String task, Colocation because) {
-        for (var action : dependent.actions(task)) {
+        for (var action : dependent.schedule().actions(task)) {
             if (action.is(Flag.RUNNABLE)) {
                 action.clear(Flag.RUNNABLE);
                 action.explain(Reason.of(Reason.Kind.COLOCATION, "constraint", because.id()));

@@ -150,7 +150,7 @@ final class ContainerConsequences {
         }
         var changed = Changed.NOTHING;
         for (var primitive : instance.primitives()) {
-            if (primitive.assignedTo().isPresent()) {
+            if (primitive.placement().assignedTo().isPresent()) {
                 keepDown(primitive);
                 changed = Changed.THEN;
             }
@@ -159,9 +159,9 @@ final class ContainerConsequences {
     }
 
     private void keepDown(Primitive primitive) {
-        primitive.assignTo(null);
-        primitive.nextRole(Role.STOPPED);
-        for (var action : primitive.actions()) {
+        primitive.placement().assignTo(null);
+        primitive.placement().nextRole(Role.STOPPED);
+        for (var action : primitive.schedule().actions()) {
             switch (action.task()) {
                 case Task.STOP -> action.clear(Flag.OPTIONAL);
                 case Task.START -> action.clear(Flag.RUNNABLE);

@@ -66,7 +66,7 @@ public final class Inclusion {
     private static boolean holdsForLoad(GraphAction then, GraphAction first) {
         var resource = then.resource();
         var place = resource.isPresent() && then.task().equals(Task.MIGRATE_TO)
-                ? resource.get().assignedTo()
+                ? resource.get().placement().assignedTo()
                 : then.node();
         if (first.node().isEmpty() || place.isEmpty() || first.node().get() != place.get()) {
             return false;
@@ -77,7 +77,7 @@ public final class Inclusion {
     /** A failed, unmanaged resource does not keep a clone from stopping. */
     private static boolean isFailedAndLeftAlone(GraphAction first, GraphAction then) {
         var failed = first.resource().orElse(null);
-        return first.task().equals(Task.STOP) && failed != null && failed.is(ScheduledResource.Flag.FAILED)
+        return first.task().equals(Task.STOP) && failed != null && failed.status().isFailed()
                 && !failed.is(ScheduledResource.Flag.MANAGED)
                 && then.resource().filter(resource -> resource != failed && resource instanceof Clone)
                         .isPresent();

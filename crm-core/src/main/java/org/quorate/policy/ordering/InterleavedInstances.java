@@ -66,7 +66,7 @@ final class InterleavedInstances {
         } else if (when == When.NOW) {
             nodes.addAll(resource.active());
         } else {
-            resource.assignedTo().ifPresent(nodes::add);
+            resource.placement().assignedTo().ifPresent(nodes::add);
         }
     }
 }

@@ -45,7 +45,8 @@ public final class InternalOrderings {
         }
         between(resource, Task.STOP, resource, Task.START, Relation.ORDERED, Relation.FIRST_IMPLIES_THEN,
                 Relation.INTERMEDIATE_STOP);
-        if (resource.top().is(ScheduledResource.Flag.PROMOTABLE) || resource.role() == Role.PROMOTED) {
+        if (resource.top().is(ScheduledResource.Flag.PROMOTABLE)
+                || resource.status().role() == Role.PROMOTED) {
             between(resource, Task.DEMOTE, resource, Task.STOP, Relation.PROMOTED_THEN_IMPLIES_FIRST);
             between(resource, Task.START, resource, Task.PROMOTE, Relation.UNRUNNABLE_FIRST_BLOCKS);
         }

@@ -36,7 +36,7 @@ final class InvalidOrderings {
     }
 
     private static boolean mayHaveInvalid(ScheduledResource resource) {
-        return !resource.contained().isEmpty() || !resource.actions(Task.MIGRATE_TO).isEmpty();
+        return !resource.contained().isEmpty() || !resource.schedule().actions(Task.MIGRATE_TO).isEmpty();
     }
 
     private static boolean mayHaveInvalid(GraphAction then) {

@@ -72,7 +72,7 @@ final class MigrationOrderings {
             String task,
             Set<Relation> relations) {
         var begin = between(ordering, End.of(first, task), End.of(then, Task.MIGRATE_TO), relations);
-        return then.migrationTarget().isPresent()
+        return then.status().migrationTarget().isPresent()
                 ? List.of(begin,
                         between(ordering, End.of(first, task), End.of(then, Task.MIGRATE_FROM), relations))
                 : List.of(begin);

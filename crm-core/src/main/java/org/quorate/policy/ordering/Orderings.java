@@ -89,7 +89,7 @@ public final class Orderings {
         if (resource == null) {
             return List.of();
         }
-        var done = resource.actions(end.task());
+        var done = resource.schedule().actions(end.task());
         if (done.isEmpty()) {
             return List.of();
         }
@@ -105,7 +105,7 @@ public final class Orderings {
     /** The highest role that it has now, anywhere. */
     static Role role(ScheduledResource resource) {
         return switch (resource) {
-            case Primitive primitive -> primitive.role();
+            case Primitive primitive -> primitive.status().role();
             case Bundle bundle -> highest(bundle.replicas().stream().map(Bundle.Replica::container).toList());
             case ScheduledResource container -> highest(container.children());
         };

@@ -51,7 +51,7 @@ final class ProbeOrderings {
 
     /** The non-recurring actions of that task, the oldest first. */
     private static List<GraphAction> actions(ScheduledResource resource, String task) {
-        var done = resource.actions(task);
+        var done = resource.schedule().actions(task);
         if (done.isEmpty()) {
             return List.of();
         }

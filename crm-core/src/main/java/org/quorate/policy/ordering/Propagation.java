@@ -168,7 +168,7 @@ final class Propagation {
     private static void cancel(GraphAction first) {
         first.set(Flag.OPTIONAL);
         if (first.task().equals(Task.RELOAD)) {
-            first.resource().ifPresent(resource -> resource.clear(ScheduledResource.Flag.RELOADABLE));
+            first.resource().ifPresent(resource -> resource.schedule().clearReloading());
         }
     }
 

@@ -56,7 +56,7 @@ final class RelationEffects {
     }
 
     private static boolean isOnlyOn(ScheduledResource resource, Node node) {
-        return resource.active().size() == 1 && resource.isActiveOn(node);
+        return resource.active().size() == 1 && resource.status().isActiveOn(node);
     }
 
     /**
@@ -73,7 +73,8 @@ final class RelationEffects {
     }
 
     private static void promotedThenImpliesFirst(GraphAction first, GraphAction then) {
-        var isPromoted = then.resource().filter(resource -> resource.role() == Role.PROMOTED).isPresent();
+        var isPromoted = then.resource().filter(resource -> resource.status().role() == Role.PROMOTED)
+                .isPresent();
         if (!isPromoted || then.is(Flag.OPTIONAL)) {
             return;
         }

@@ -38,7 +38,7 @@ final class Remapping {
 
     private static GraphAction done(GraphAction action, ScheduledResource resource, String task) {
         var isNotified = resource.is(ScheduledResource.Flag.NOTIFY) && !(resource instanceof Group);
-        var candidates = resource.actions(isNotified ? Task.NOTIFIED : task);
+        var candidates = resource.schedule().actions(isNotified ? Task.NOTIFIED : task);
         if (candidates.isEmpty()) {
             return action;
         }

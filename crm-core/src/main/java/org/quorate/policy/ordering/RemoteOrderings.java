@@ -84,7 +84,7 @@ public final class RemoteOrderings {
 
     /** A resource that moves to a remote node stops on its old node only after the connection has started. */
     private void keepUntilConnected(ScheduledResource resource, Node node, ScheduledResource connection) {
-        for (var other : List.copyOf(resource.actions())) {
+        for (var other : List.copyOf(resource.schedule().actions())) {
             if (other.task().equals(Task.STOP) && !other.isOn(node)) {
                 order(End.of(connection, Task.START), End.of(other), Relation.ORDERED);
             }
@@ -93,7 +93,7 @@ public final class RemoteOrderings {
 
     private void addToGuest(GraphAction action, Node node, ScheduledResource connection,
             ScheduledResource machine) {
-        var hasFailed = machine.is(ScheduledResource.Flag.FAILED);
+        var hasFailed = machine.status().isFailed();
         if (hasFailed) {
             fence(node, machine);
         }
@@ -140,7 +140,7 @@ public final class RemoteOrderings {
     private void addStop(GraphAction stop, Node node, ScheduledResource connection, Connection state) {
         if (state == Connection.FAILED) {
             fence(node, connection);
-        } else if (state == Connection.ALIVE || connection.nextRole() == Role.STOPPED) {
+        } else if (state == Connection.ALIVE || connection.placement().nextRole() == Role.STOPPED) {
             beforeStop(stop, connection, Relation.THEN_IMPLIES_FIRST);
         } else {
             afterStart(connection, stop);
@@ -164,7 +164,8 @@ public final class RemoteOrderings {
 
     private Connection state(Node node, ScheduledResource connection) {
         var host = Optional.ofNullable(ActiveNode.of(connection).node());
-        if (connection.nextRole() == Role.STOPPED || connection.assignedTo().isEmpty()) {
+        if (connection.placement().nextRole() == Role.STOPPED
+                || connection.placement().assignedTo().isEmpty()) {
             return ending(node, connection, host);
         }
         if (host.isEmpty()) {
@@ -173,8 +174,8 @@ public final class RemoteOrderings {
         if (host.get().is(Node.Flag.UNCLEAN) || !host.get().is(Node.Flag.ONLINE)) {
             return Connection.RESTING;
         }
-        var isMigrating = connection.active().size() > 1 && connection.migrationSource().isPresent()
-                && connection.migrationTarget().isPresent();
+        var isMigrating = connection.active().size() > 1 && connection.status().migrationSource().isPresent()
+                && connection.status().migrationTarget().isPresent();
         return isMigrating ? Connection.RESTING : Connection.ALIVE;
     }
 
@@ -182,10 +183,10 @@ public final class RemoteOrderings {
         if (host.filter(on -> on.is(Node.Flag.UNCLEAN)).isPresent()) {
             return Connection.FAILED;
         }
-        if (!connection.is(ScheduledResource.Flag.FAILED)) {
+        if (!connection.status().isFailed()) {
             return Connection.STOPPED;
         }
-        var isRetriedLater = connection.nextRole() == Role.STOPPED
+        var isRetriedLater = connection.placement().nextRole() == Role.STOPPED
                 && reconnects(connection)
                 && node.is(Node.Flag.REMOTE_FENCED) && !node.is(Node.Flag.SHUTDOWN);
         return isRetriedLater ? Connection.UNKNOWN : Connection.FAILED;

@@ -72,7 +72,7 @@ final class Because {
         return switch (action.task()) {
             case Task.START, Task.MIGRATE_FROM -> reason(Reason.Kind.NOT_RUNNING, resource, node);
             case Task.PROMOTE, Task.DEMOTE -> reason(Reason.Kind.ROLE, resource, node);
-            case Task.STOP -> action.resource().flatMap(ScheduledResource::assignedTo).isEmpty()
+            case Task.STOP -> action.resource().flatMap(one -> one.placement().assignedTo()).isEmpty()
                     ? forbidden(action).or(() -> reason(Reason.Kind.NO_NODE, resource, node))
                     : Optional.empty();
             case Task.MONITOR -> action.intervalMs() == 0
@@ -147,7 +147,7 @@ final class Because {
 
     private static Reason reason(Order order, ScheduledResource then) {
         boolean startsAnew = order.first().primitives().stream()
-                .allMatch(one -> one.assignedTo().isPresent());
+                .allMatch(one -> one.placement().assignedTo().isPresent());
         var facts = new TreeMap<>(Map.of("constraint", order.constraint(), "first", order.first().id(),
                 "then", then.id()));
         if (startsAnew) {
@@ -158,7 +158,7 @@ final class Because {
 
     private static boolean isChanged(ScheduledResource resource) {
         return resource.primitives().stream()
-                .flatMap(one -> CHANGES.stream().flatMap(task -> one.actions(task)
+                .flatMap(one -> CHANGES.stream().flatMap(task -> one.schedule().actions(task)
                         .stream()))
                 .anyMatch(action -> !action.is(Flag.OPTIONAL));
     }

@@ -84,9 +84,9 @@ final class Changes {
         OfPrimitive(Primitive resource) {
             this.resource = resource;
             current = ActiveNode.of(resource).node();
-            next = resource.assignedTo().orElse(null);
-            before = resource.role();
-            after = resource.nextRole();
+            next = resource.placement().assignedTo().orElse(null);
+            before = resource.status().role();
+            after = resource.placement().nextRole();
             start = action(Task.START, next);
             stop = findStop();
             promote = action(Task.PROMOTE, next);
@@ -94,15 +94,12 @@ final class Changes {
         }
 
         private @Nullable GraphAction findStop() {
-            var found = action(Task.STOP, start == null || !start.is(Flag.RUNNABLE) ? null : current);
-            return found == null && resource.is(ScheduledResource.Flag.STOP_EVERYWHERE)
-                    ? action(Task.STOP, null)
-                    : found;
+            return action(Task.STOP, start == null || !start.is(Flag.RUNNABLE) ? null : current);
         }
 
         private @Nullable GraphAction action(String task, @Nullable Node node) {
             var key = resource.key(task);
-            for (var action : resource.actions(task).reversed()) {
+            for (var action : resource.schedule().actions(task).reversed()) {
                 if (action.key().equals(key)
                         && (node == null || action.node().isEmpty() || action.isOn(node))) {
                     return action;
@@ -135,7 +132,7 @@ final class Changes {
             if (arrival != null && current != null && arrival.is(Flag.RUNNABLE)
                     && !arrival.is(Flag.OPTIONAL)) {
                 add("Migrate", arrival, start);
-            } else if (resource.is(ScheduledResource.Flag.RELOADABLE)) {
+            } else if (resource.schedule().isReloading()) {
                 add("Reload", start, action(Task.RELOAD, next));
             } else if (!isRequired(start)) {
                 if (isRequired(demote) && isRequired(promote)) {
@@ -144,8 +141,8 @@ final class Changes {
             } else if (start != null && !start.is(Flag.RUNNABLE)) {
                 addStop(current, stop == null ? start : stop);
             } else if (isMoving()) {
-                add(resource.is(ScheduledResource.Flag.FAILED) ? "Recover" : "Move", start, stop);
-            } else if (resource.is(ScheduledResource.Flag.FAILED)) {
+                add(resource.status().isFailed() ? "Recover" : "Move", start, stop);
+            } else if (resource.status().isFailed()) {
                 add("Recover", start, stop);
             } else {
                 add("Restart", start, stop);
@@ -156,12 +153,12 @@ final class Changes {
             var cannotStart = start != null && !start.is(Flag.RUNNABLE);
             if (stop != null && (after == Role.STOPPED || cannotStart)) {
                 resource.active().forEach(node -> addStop(node, action(Task.STOP, node)));
-            } else if (stop != null && resource.is(ScheduledResource.Flag.FAILED)
-                    && resource.is(ScheduledResource.Flag.TO_BE_STOPPED_BY_FAILURE)) {
+            } else if (stop != null && resource.status().isFailed()
+                    && resource.status().isStopRequired()) {
                 add("Recover", stop, stop);
             } else if (isMoving()) {
                 add("Move", stop, stop);
-            } else if (resource.is(ScheduledResource.Flag.RELOADABLE)) {
+            } else if (resource.schedule().isReloading()) {
                 add("Reload", start, action(Task.RELOAD, next));
             } else if (isRequired(stop)) {
                 add("Restart", start, stop);

@@ -11,7 +11,6 @@ import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
-import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
 
@@ -98,22 +97,23 @@ final class Assigner {
     }
 
     private Optional<Node> assignGroup(Group group, @Nullable Node preferred, OnFailure onFailure) {
-        if (group.is(Flag.ASSIGNED) || group.is(Flag.BEING_ASSIGNED) || group.children().isEmpty()) {
+        if (group.placement().isAssigned() || group.placement().isBeingAssigned()
+                || group.children().isEmpty()) {
             return Optional.empty();
         }
-        group.set(Flag.BEING_ASSIGNED);
+        group.placement().markBeingAssigned();
         var first = group.children().getFirst();
-        group.role(first.role());
+        group.status().role(first.status().role());
         Optional<Node> node = Optional.empty();
         for (var member : group.children()) {
             var assigned = assign(member, preferred, onFailure);
             node = node.isPresent() ? node : assigned;
         }
-        if (first.isNextRoleKnown()) {
-            group.nextRole(first.nextRole());
+        if (first.placement().isNextRoleKnown()) {
+            group.placement().nextRole(first.placement().nextRole());
         }
-        group.clear(Flag.BEING_ASSIGNED);
-        group.set(Flag.ASSIGNED);
+        group.placement().clearBeingAssigned();
+        group.placement().markAssigned();
         return group.isColocated() ? node : Optional.empty();
     }
 }

@@ -27,7 +27,7 @@ public final class Assignment {
         InternalColocations.add(cluster);
         var assigner = new Assigner(cluster);
         for (var connection : connections(cluster)) {
-            assigner.assign(connection, connection.migrationTarget().orElse(null), OnFailure.STOP);
+            assigner.assign(connection, connection.status().migrationTarget().orElse(null), OnFailure.STOP);
         }
         for (var resource : inOrder(assigner)) {
             assigner.assign(resource, null, OnFailure.STOP);

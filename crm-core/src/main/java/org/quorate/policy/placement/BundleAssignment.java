@@ -8,7 +8,6 @@ import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
-import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.Ledger.OnFailure;
 import org.quorate.state.Reason;
 
@@ -24,10 +23,10 @@ final class BundleAssignment {
     }
 
     void assign(Bundle bundle, @Nullable Node preferred, OnFailure onFailure) {
-        if (bundle.is(Flag.ASSIGNED) || bundle.is(Flag.BEING_ASSIGNED)) {
+        if (bundle.placement().isAssigned() || bundle.placement().isBeingAssigned()) {
             return;
         }
-        bundle.set(Flag.BEING_ASSIGNED);
+        bundle.placement().markBeingAssigned();
         var containers = new ArrayList<Primitive>();
         bundle.replicas().forEach(replica -> containers.add(replica.container()));
         containers.sort(new InstanceOrder(assigner));
@@ -37,8 +36,8 @@ final class BundleAssignment {
             keepInside(inside, bundle);
             assigner.assign(inside, preferred, onFailure);
         });
-        bundle.clear(Flag.BEING_ASSIGNED);
-        bundle.set(Flag.ASSIGNED);
+        bundle.placement().clearBeingAssigned();
+        bundle.placement().markAssigned();
     }
 
     /** The inner resource may run only on the bundle's own nodes. */
@@ -65,9 +64,9 @@ final class BundleAssignment {
         }
         confine(inner, replica, home);
         var clone = inner.parent().orElseThrow();
-        clone.set(Flag.BEING_ASSIGNED);
+        clone.placement().markBeingAssigned();
         assigner.assign(inner, home, onFailure);
-        clone.clear(Flag.BEING_ASSIGNED);
+        clone.placement().clearBeingAssigned();
     }
 
     /**
@@ -75,7 +74,7 @@ final class BundleAssignment {
      * colocated with its own connection.
      */
     private void nest(Primitive connection, Primitive container) {
-        container.assignedTo().filter(Node::isRemoteOrGuest).flatMap(Node::connection)
+        container.placement().assignedTo().filter(Node::isRemoteOrGuest).flatMap(Node::connection)
                 .ifPresent(outer -> assigner.colocations()
                         .add(new Colocation("#connection-with-connection", connection,
                                 outer, Score.INFINITY, null, null, "#uname", true)));

@@ -12,7 +12,6 @@ import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
-import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.ColocationLists.End;
 import org.quorate.state.Reason;
 
@@ -108,7 +107,7 @@ final class Capacity {
 
     private static void addNeeds(ScheduledResource resource, List<ScheduledResource> together,
             SortedMap<String, Integer> sum) {
-        if (resource.is(Flag.ASSIGNED)) {
+        if (resource.placement().isAssigned()) {
             return;
         }
         switch (resource) {
@@ -116,7 +115,8 @@ final class Capacity {
                     .forEach((name, amount) -> sum.merge(name, amount, Integer::sum));
             case Group group -> {
                 var members = isOne(group) ? group.children() : group.children().subList(0, 1);
-                members.stream().filter(member -> !member.is(Flag.ASSIGNED) && !together.contains(member))
+                members.stream()
+                        .filter(member -> !member.placement().isAssigned() && !together.contains(member))
                         .forEach(member -> addNeeds(member, together, sum));
             }
             case Clone clone -> {

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.placement.ColocatedPreferences.Option;
 import org.quorate.policy.placement.ColocationLists.End;
 import org.quorate.policy.placement.Ledger.OnFailure;
@@ -26,10 +25,10 @@ final class CloneAssignment {
     }
 
     void assign(Clone clone, @Nullable Node preferred) {
-        if (clone.is(Flag.ASSIGNED) || clone.is(Flag.BEING_ASSIGNED)) {
+        if (clone.placement().isAssigned() || clone.placement().isBeingAssigned()) {
             return;
         }
-        clone.set(Flag.BEING_ASSIGNED);
+        clone.placement().markBeingAssigned();
         if (clone.isPromotable()) {
             promotionScores.add(clone);
         }
@@ -41,8 +40,8 @@ final class CloneAssignment {
         if (clone.isPromotable()) {
             promotion.choose(clone);
         }
-        clone.clear(Flag.BEING_ASSIGNED);
-        clone.set(Flag.ASSIGNED);
+        clone.placement().clearBeingAssigned();
+        clone.placement().markAssigned();
     }
 
     private void addDependents(Clone clone, Colocation colocation) {

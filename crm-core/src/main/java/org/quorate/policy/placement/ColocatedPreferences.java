@@ -52,7 +52,7 @@ final class ColocatedPreferences {
         var dependent = colocation.dependent();
         var isReplicaConnection = dependent.is(Flag.REMOTE_CONNECTION)
                 && dependent.parent().filter(Bundle.class::isInstance).isPresent();
-        if (isReplicaConnection && !primary.is(Flag.FAILED) && Where.now(primary).size() == 1) {
+        if (isReplicaConnection && !primary.status().isFailed() && Where.now(primary).size() == 1) {
             return false;
         }
         return colocation.hasInfluence() || !Where.isActive(primary);
@@ -237,7 +237,8 @@ final class ColocatedPreferences {
                 || source == group.get().children().getFirst()) {
             return Score.ZERO;
         }
-        return group.get().locations().stream().filter(location -> Locations.holdsFor(source, location))
+        return group.get().constraints().locations().stream()
+                .filter(location -> Locations.holdsFor(source, location))
                 .map(location -> location.scores().getOrDefault(node, Score.ZERO))
                 .reduce(Score.ZERO, Score::plus);
     }

@@ -6,7 +6,6 @@ import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.ScheduledResource;
-import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /** What a colocation changes for its dependent at the moment. */
 enum ColocationEffect {
@@ -19,13 +18,13 @@ enum ColocationEffect {
 
     static ColocationEffect now(ScheduledResource dependent, ScheduledResource primary,
             Colocation colocation) {
-        if (!primary.is(Flag.ASSIGNED)) {
+        if (!primary.placement().isAssigned()) {
             return NONE;
         }
         if (isAboutRole(dependent, colocation)) {
             return ON_ROLE;
         }
-        return dependent.is(Flag.ASSIGNED) ? NONE : byRoles(dependent, primary, colocation);
+        return dependent.placement().isAssigned() ? NONE : byRoles(dependent, primary, colocation);
     }
 
     /** The effect that the colocation will have, before either resource is assigned. */
@@ -39,7 +38,7 @@ enum ColocationEffect {
         return colocation.dependentRole() != null
                 && colocation.dependentRole().compareTo(Role.UNPROMOTED) >= 0
                 && actor.top() instanceof Clone clone && clone.isPromotable()
-                && actor.is(Flag.ASSIGNED);
+                && actor.placement().isAssigned();
     }
 
     private static ColocationEffect byRoles(ScheduledResource dependent, ScheduledResource primary,

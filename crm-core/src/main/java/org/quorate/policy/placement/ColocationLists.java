@@ -31,7 +31,9 @@ final class ColocationLists {
         PRIMARY;
 
         List<Colocation> own(ScheduledResource resource) {
-            return this == DEPENDENT ? resource.colocations() : resource.colocatedWithIt();
+            return this == DEPENDENT
+                    ? resource.constraints().colocations()
+                    : resource.constraints().colocatedWithIt();
         }
 
         Comparator<Colocation> order() {
@@ -63,9 +65,9 @@ final class ColocationLists {
     }
 
     private static void sort(ScheduledResource resource) {
-        resource.colocations().sort(End.DEPENDENT.order());
-        Collections.reverse(resource.colocatedWithIt());
-        resource.colocatedWithIt().sort(End.PRIMARY.order());
+        resource.constraints().colocations().sort(End.DEPENDENT.order());
+        Collections.reverse(resource.constraints().colocatedWithIt());
+        resource.constraints().colocatedWithIt().sort(End.PRIMARY.order());
         resource.children().forEach(ColocationLists::sort);
     }
 
@@ -80,10 +82,10 @@ final class ColocationLists {
 
     /** Adds a colocation that arises during assignment. */
     void add(Colocation colocation) {
-        colocation.dependent().colocations().add(colocation);
-        colocation.primary().colocatedWithIt().add(colocation);
-        colocation.dependent().colocations().sort(End.DEPENDENT.order());
-        colocation.primary().colocatedWithIt().sort(End.PRIMARY.order());
+        colocation.dependent().constraints().colocations().add(colocation);
+        colocation.primary().constraints().colocatedWithIt().add(colocation);
+        colocation.dependent().constraints().colocations().sort(End.DEPENDENT.order());
+        colocation.primary().constraints().colocatedWithIt().sort(End.PRIMARY.order());
         dependents.remove(colocation.dependent());
         primaries.remove(colocation.primary());
     }
@@ -165,7 +167,9 @@ final class ColocationLists {
                 return;
             }
             if (!member.is(Flag.MANAGED)) {
-                addAll(list, group.colocations().stream().filter(each -> each.score().isInfinite()).toList(),
+                addAll(list,
+                        group.constraints().colocations().stream().filter(each -> each.score().isInfinite())
+                                .toList(),
                         End.DEPENDENT);
                 return;
             }
@@ -185,7 +189,7 @@ final class ColocationLists {
         if (inside == null || !inside.isPromotable() || origin.top() != inside) {
             return false;
         }
-        return origin == inside ? inside.is(Flag.CHOOSING_ROLES) : origin.is(Flag.ASSIGNED);
+        return origin == inside ? inside.placement().isChoosingRoles() : origin.placement().isAssigned();
     }
 
     private static void addAll(List<Colocation> list, List<Colocation> more, End end) {

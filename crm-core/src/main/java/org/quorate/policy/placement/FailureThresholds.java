@@ -53,7 +53,7 @@ final class FailureThresholds {
     /** Whether the fail count on the node has reached migration-threshold. */
     boolean isReached(ScheduledResource resource, Node node) {
         if (!(resource instanceof Primitive primitive) || primitive.migrationThreshold() == 0
-                || primitive.is(Flag.FAILURE_IGNORED)) {
+                || primitive.status().isFailureIgnored()) {
             return false;
         }
         var count = counts.effective(primitive, node).value();

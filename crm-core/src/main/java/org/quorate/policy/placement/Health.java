@@ -60,7 +60,7 @@ public final class Health {
         scores.values().removeIf(score -> isTough && score.value() < 0);
         var location = new Location(ID, resource, null, Discovery.ALWAYS, scores);
         cluster.locations().add(location);
-        resource.locations().add(location);
+        resource.constraints().locations().add(location);
     }
 
     private static Map<String, Score> words(Cluster cluster, Strategy strategy) {

@@ -41,7 +41,7 @@ final class InstanceAssignment {
             }
         }
         for (var instance : instances) {
-            if (instance.is(Flag.ASSIGNED)) {
+            if (instance.placement().isAssigned()) {
                 continue;
             }
             if (assigned >= max) {
@@ -65,7 +65,7 @@ final class InstanceAssignment {
 
     /** The instance's current node, if it may stay and the node does not have its share yet. */
     private static Optional<Node> place(ScheduledResource instance, int optimum) {
-        if (instance.is(Flag.ASSIGNED) || instance.is(Flag.FAILED)) {
+        if (instance.placement().isAssigned() || instance.status().isFailed()) {
             return Optional.empty();
         }
         return Where.current(instance)
@@ -119,7 +119,8 @@ final class InstanceAssignment {
 
     /** Undoes a trial assignment. */
     private static void unassign(ScheduledResource instance) {
-        instance.clearAll(Flag.ASSIGNED);
+        instance.placement().clearAssigned();
+        instance.children().forEach(InstanceAssignment::unassign);
     }
 
     private static void save(ScheduledResource resource, Map<ScheduledResource, NodeWeights> weights) {
@@ -162,7 +163,7 @@ final class InstanceAssignment {
     }
 
     private Optional<Node> assignOne(ScheduledResource instance, @Nullable Node preferred, int maxPerNode) {
-        if (instance.is(Flag.BEING_ASSIGNED)) {
+        if (instance.placement().isBeingAssigned()) {
             return Optional.empty();
         }
         banUnavailable(instance, maxPerNode);

@@ -7,7 +7,6 @@ import org.quorate.model.Score;
 import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
-import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.placement.ColocatedPreferences.Option;
 
@@ -79,20 +78,22 @@ final class InstanceOrder implements Comparator<ScheduledResource> {
     }
 
     private static boolean hasFailed(ScheduledResource instance) {
-        return instance.is(Flag.FAILED) || instance.children().stream().anyMatch(InstanceOrder::hasFailed);
+        return instance.status().isFailed()
+                || instance.children().stream().anyMatch(InstanceOrder::hasFailed);
     }
 
     /** The score that the parent's colocations give to the node. */
     private int wishes(ScheduledResource instance, Node node) {
         var whole = instance.parent().orElse(null);
-        if (whole == null || (whole.colocations().isEmpty() && whole.colocatedWithIt().isEmpty())) {
+        if (whole == null || (whole.constraints().colocations().isEmpty()
+                && whole.constraints().colocatedWithIt().isEmpty())) {
             return 0;
         }
         var scores = NodeScores.of(node);
-        for (var colocation : whole.colocations()) {
+        for (var colocation : whole.constraints().colocations()) {
             scores = add(colocation.primary(), instance, scores, colocation, EnumSet.noneOf(Option.class));
         }
-        for (var colocation : whole.colocatedWithIt()) {
+        for (var colocation : whole.constraints().colocatedWithIt()) {
             if (ColocatedPreferences.hasInfluence(colocation, instance)) {
                 scores = add(colocation.dependent(), instance, scores, colocation,
                         EnumSet.of(Option.NO_NEGATIVE));

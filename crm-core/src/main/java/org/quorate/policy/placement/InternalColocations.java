@@ -106,7 +106,7 @@ final class InternalColocations {
             Score score,
             boolean hasInfluence) {
         var colocation = new Colocation(id, dependent, primary, score, null, null, "#uname", hasInfluence);
-        dependent.colocations().add(colocation);
-        primary.colocatedWithIt().add(colocation);
+        dependent.constraints().colocations().add(colocation);
+        primary.constraints().colocatedWithIt().add(colocation);
     }
 }

@@ -6,7 +6,6 @@ import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
-import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.state.Reason;
 
@@ -30,14 +29,14 @@ final class Ledger {
             return;
         }
         release(resource);
-        resource.set(Flag.ASSIGNED);
+        resource.placement().markAssigned();
         if (node != null) {
-            resource.assignTo(node);
+            resource.placement().assignTo(node);
             node.assigned().add(resource);
             Capacity.take(node, resource);
         } else if (onFailure == OnFailure.STOP) {
-            resource.nextRole(Role.STOPPED);
-            resource.actions().forEach(Ledger::stopping);
+            resource.placement().nextRole(Role.STOPPED);
+            resource.schedule().actions().forEach(Ledger::stopping);
         }
     }
 
@@ -52,9 +51,9 @@ final class Ledger {
     /** Unassigns a resource and its descendants. */
     static void release(ScheduledResource resource) {
         resource.children().forEach(Ledger::release);
-        resource.assignedTo().ifPresent(node -> {
-            resource.assignTo(null);
-            resource.clear(Flag.ASSIGNED);
+        resource.placement().assignedTo().ifPresent(node -> {
+            resource.placement().assignTo(null);
+            resource.placement().clearAssigned();
             node.assigned().remove(resource);
             Capacity.giveBack(node, resource);
         });

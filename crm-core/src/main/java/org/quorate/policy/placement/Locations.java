@@ -71,7 +71,7 @@ final class Locations {
         if (location.role() == Role.PROMOTED || location.role() == Role.UNPROMOTED) {
             bundle.inside().ifPresent(inside -> {
                 apply(inside, location);
-                inside.locations().add(location);
+                inside.constraints().locations().add(location);
             });
         }
     }
@@ -85,7 +85,7 @@ final class Locations {
         if (role == null || role == Role.STARTED || role == Role.UNPROMOTED) {
             return true;
         }
-        return resource.isNextRoleKnown() && resource.nextRole() == role;
+        return resource.placement().isNextRoleKnown() && resource.placement().nextRole() == role;
     }
 
     private static void weigh(ScheduledResource resource, Location location, Map<Node, Score> scores) {

@@ -62,7 +62,7 @@ final class PrimaryInfluence {
     }
 
     private void withGroup(ScheduledResource dependent, Group group, Colocation colocation) {
-        if (!group.is(Flag.ASSIGNED) || group.children().isEmpty()) {
+        if (!group.placement().isAssigned() || group.children().isEmpty()) {
             return;
         }
         if (!group.isColocated()) {
@@ -89,7 +89,7 @@ final class PrimaryInfluence {
 
     private static void changeWeights(ScheduledResource dependent, ScheduledResource primary,
             Colocation colocation) {
-        var node = primary.assignedTo();
+        var node = primary.placement().assignedTo();
         var score = colocation.score();
         if (node.isEmpty() && score.value() < 0) {
             return;
@@ -118,12 +118,14 @@ final class PrimaryInfluence {
     }
 
     private void changeRank(ScheduledResource dependent, ScheduledResource primary, Colocation colocation) {
-        if (primary.assignedTo().isEmpty() || dependent.assignedTo().isEmpty()) {
+        if (primary.placement().assignedTo().isEmpty() || dependent.placement().assignedTo().isEmpty()) {
             forbidWithout(dependent, primary, colocation);
             return;
         }
-        var there = Where.attribute(primary.assignedTo().get(), colocation.nodeAttribute(), primary);
-        var here = Where.attribute(dependent.assignedTo().get(), colocation.nodeAttribute(), dependent);
+        var there = Where.attribute(primary.placement().assignedTo().get(), colocation.nodeAttribute(),
+                primary);
+        var here = Where.attribute(dependent.placement().assignedTo().get(), colocation.nodeAttribute(),
+                dependent);
         var actor = ColocationEffect.actor(dependent);
         if (!isSame(there, here)) {
             if (colocation.score().isInfinite() && colocation.dependentRole() == Role.PROMOTED) {
@@ -144,7 +146,7 @@ final class PrimaryInfluence {
     /** An instance cannot be promoted if the primary of its mandatory colocation does not run. */
     private void forbidWithout(ScheduledResource dependent, ScheduledResource primary,
             Colocation colocation) {
-        if (primary.assignedTo().isEmpty() && colocation.score().isInfinite()
+        if (primary.placement().assignedTo().isEmpty() && colocation.score().isInfinite()
                 && colocation.dependentRole() == Role.PROMOTED) {
             raise(ColocationEffect.actor(dependent), Score.MINUS_INFINITY);
         }
@@ -157,11 +159,11 @@ final class PrimaryInfluence {
     }
 
     private void withClone(ScheduledResource dependent, Clone clone, Colocation colocation) {
-        if (!clone.is(Flag.ASSIGNED)) {
+        if (!clone.placement().isAssigned()) {
             return;
         }
         if (clone.isPromotable() && colocation.primaryRole() != null) {
-            if (!dependent.is(Flag.ASSIGNED)) {
+            if (!dependent.placement().isAssigned()) {
                 withRole(dependent, clone, colocation);
                 return;
             }
@@ -240,7 +242,7 @@ final class PrimaryInfluence {
     }
 
     private void changeRankByInstance(ScheduledResource dependent, Clone clone, Colocation colocation) {
-        var here = dependent.assignedTo().orElse(null);
+        var here = dependent.placement().assignedTo().orElse(null);
         var isBeside = here != null && clone.children().stream()
                 .filter(instance -> !CompatibleInstances.isBlocked(instance)
                         && Where.nextRole(instance) == colocation.primaryRole())
@@ -255,7 +257,7 @@ final class PrimaryInfluence {
     }
 
     private void withBundle(ScheduledResource dependent, Bundle bundle, Colocation colocation) {
-        if (!bundle.is(Flag.ASSIGNED)) {
+        if (!bundle.placement().isAssigned()) {
             return;
         }
         if (colocation.dependent() instanceof Clone || colocation.dependent() instanceof Bundle) {
@@ -277,7 +279,7 @@ final class PrimaryInfluence {
             var isInRole = colocation.primaryRole() != Role.PROMOTED
                     || (inner != null && Where.nextRole(inner) == Role.PROMOTED);
             if (isInRole && !CompatibleInstances.isBlocked(replica.container())) {
-                replica.container().assignedTo().ifPresent(node -> nodes.put(node, Score.ZERO));
+                replica.container().placement().assignedTo().ifPresent(node -> nodes.put(node, Score.ZERO));
             }
         }
         keepTo(dependent, bundle, colocation, nodes);

@@ -42,24 +42,24 @@ final class PrimitiveAssignment {
 
     Optional<Node> assign(Primitive primitive, @Nullable Node preferred, OnFailure onFailure) {
         var parent = primitive.parent();
-        if (parent.isPresent() && !parent.get().is(Flag.BEING_ASSIGNED)) {
+        if (parent.isPresent() && !parent.get().placement().isBeingAssigned()) {
             assigner.assign(parent.get(), preferred, onFailure);
         }
-        if (primitive.is(Flag.ASSIGNED)) {
-            return primitive.assignedTo();
+        if (primitive.placement().isAssigned()) {
+            return primitive.placement().assignedTo();
         }
-        if (primitive.is(Flag.BEING_ASSIGNED)) {
+        if (primitive.placement().isBeingAssigned()) {
             return Optional.empty();
         }
-        primitive.set(Flag.BEING_ASSIGNED);
+        primitive.placement().markBeingAssigned();
         applyColocations(primitive);
         applyRole(primitive);
         choose(primitive, preferred, onFailure);
-        primitive.clear(Flag.BEING_ASSIGNED);
+        primitive.placement().clearBeingAssigned();
         if (primitive.is(Flag.REMOTE_CONNECTION)) {
             connect(primitive);
         }
-        return primitive.assignedTo();
+        return primitive.placement().assignedTo();
     }
 
     private void applyColocations(Primitive primitive) {
@@ -77,7 +77,7 @@ final class PrimitiveAssignment {
         var isRevocable = colocation.dependentRole() == Role.PROMOTED
                 || (colocation.score().value() < 0 && !colocation.isMandatory());
         var before = isRevocable ? primitive.allowed().copy() : null;
-        if (!colocation.primary().is(Flag.ASSIGNED)) {
+        if (!colocation.primary().placement().isAssigned()) {
             assigner.assign(colocation.primary(), null, OnFailure.STOP);
         }
         colocationScores.apply(primitive, colocation.primary(), colocation);
@@ -97,15 +97,16 @@ final class PrimitiveAssignment {
     }
 
     private void applyRole(Primitive primitive) {
-        if (!primitive.isNextRoleKnown()) {
+        if (!primitive.placement().isNextRoleKnown()) {
             return;
         }
-        if (primitive.nextRole() == Role.STOPPED) {
+        if (primitive.placement().nextRole() == Role.STOPPED) {
             Bans.everywhere(primitive, assigner.cluster().nodes(),
                     Reason.of(Reason.Kind.TARGET_ROLE, "resource", primitive.id()));
-        } else if (primitive.nextRole().compareTo(primitive.role()) > 0 && !assigner.cluster().hasQuorum()
+        } else if (primitive.placement().nextRole().compareTo(primitive.status().role()) > 0
+                && !assigner.cluster().hasQuorum()
                 && assigner.cluster().noQuorum() == NoQuorum.FREEZE) {
-            primitive.nextRole(primitive.role());
+            primitive.placement().nextRole(primitive.status().role());
         }
     }
 
@@ -114,7 +115,7 @@ final class PrimitiveAssignment {
             primitive.clear(Flag.MANAGED);
         }
         if (!primitive.is(Flag.MANAGED)) {
-            primitive.nextRole(primitive.role());
+            primitive.placement().nextRole(primitive.status().role());
             Ledger.force(primitive, Where.current(primitive).orElse(null), onFailure);
         } else if (assigner.cluster().options().isOn("stop-all-resources")) {
             Ledger.force(primitive, null, onFailure);
@@ -162,8 +163,9 @@ final class PrimitiveAssignment {
     /** Marks the remote node as online or shutting down, depending on whether its connection will run. */
     private static void connect(Primitive connection) {
         connection.remoteNode().ifPresent(node -> {
-            var isStopping = connection.isNextRoleKnown() && connection.nextRole() == Role.STOPPED;
-            if (connection.assignedTo().isEmpty() || isStopping) {
+            var isStopping = connection.placement().isNextRoleKnown()
+                    && connection.placement().nextRole() == Role.STOPPED;
+            if (connection.placement().assignedTo().isEmpty() || isStopping) {
                 node.set(Node.Flag.SHUTDOWN);
                 return;
             }

@@ -44,7 +44,7 @@ final class Promotion {
         sort(clone);
         var promoted = 0;
         for (var instance : clone.children()) {
-            instance.promotionScore(new Score(score(instance)));
+            instance.placement().promotionScore(new Score(score(instance)));
             var node = promotedOn(clone, instance, promoted);
             if (node.isPresent()) {
                 node.get().count(node.get().count() + 1);
@@ -86,14 +86,14 @@ final class Promotion {
     }
 
     private static void wasUnpromoted(ScheduledResource resource) {
-        if (resource.role() == Role.STARTED) {
-            resource.role(Role.UNPROMOTED);
+        if (resource.status().role() == Role.STARTED) {
+            resource.status().role(Role.UNPROMOTED);
         }
         resource.children().forEach(Promotion::wasUnpromoted);
     }
 
     private void applyLocations(ScheduledResource instance, ScheduledResource named, Optional<Node> node) {
-        for (var location : named.locations()) {
+        for (var location : named.constraints().locations()) {
             var score = node.map(location.scores()::get);
             if (location.role() == Role.PROMOTED && score.isPresent()) {
                 assigner.rank(instance, new Score(assigner.rank(instance)).plus(score.get()).value());
@@ -102,10 +102,10 @@ final class Promotion {
     }
 
     private void sort(Clone clone) {
-        if (clone.is(Flag.CHOOSING_ROLES)) {
+        if (clone.placement().isChoosingRoles()) {
             return;
         }
-        clone.set(Flag.CHOOSING_ROLES);
+        clone.placement().markChoosingRoles();
         assigner.colocatedScores().whileUnasked(clone, () -> {
             clone.children().forEach(instance -> addToNode(clone, instance));
             assigner.colocations().of(clone, End.DEPENDENT)
@@ -166,7 +166,7 @@ final class Promotion {
     }
 
     private void requireTickets(Clone clone) {
-        for (var constraint : clone.tickets()) {
+        for (var constraint : clone.constraints().tickets()) {
             if (constraint.role() == Role.PROMOTED && !TicketLoss.isHeld(constraint)) {
                 Bans.everywhere(clone, assigner.cluster().nodes(), TicketLoss.reason(constraint));
             }
@@ -175,7 +175,7 @@ final class Promotion {
 
     private void takeFromNode(Clone clone, ScheduledResource instance) {
         var node = Where.nextNode(instance);
-        if (!instance.is(Flag.MANAGED) && instance.nextRole() == Role.PROMOTED) {
+        if (!instance.is(Flag.MANAGED) && instance.placement().nextRole() == Role.PROMOTED) {
             order.put(instance, ALWAYS);
         } else if (node.isPresent() && score(instance) >= 0) {
             clone.weight(node.get()).ifPresent(weight -> order.put(instance, weight.score().value()));
@@ -207,14 +207,14 @@ final class Promotion {
     }
 
     private static void promote(ScheduledResource resource) {
-        if (!resource.isNextRoleKnown()) {
-            resource.nextRole(Role.PROMOTED);
+        if (!resource.placement().isNextRoleKnown()) {
+            resource.placement().nextRole(Role.PROMOTED);
         }
         resource.children().forEach(Promotion::promote);
     }
 
     private static void keepUnpromoted(ScheduledResource resource) {
-        resource.nextRole(Where.next(resource).isEmpty() ? Role.STOPPED : Role.UNPROMOTED);
+        resource.placement().nextRole(Where.next(resource).isEmpty() ? Role.STOPPED : Role.UNPROMOTED);
         resource.children().forEach(Promotion::keepUnpromoted);
     }
 }

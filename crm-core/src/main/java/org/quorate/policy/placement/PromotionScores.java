@@ -107,8 +107,8 @@ final class PromotionScores {
             if (container.isEmpty()) {
                 return node.attribute(key);
             }
-            var host = primitive.is(Flag.ASSIGNED)
-                    ? container.get().assignedTo()
+            var host = primitive.placement().isAssigned()
+                    ? container.get().placement().assignedTo()
                     : container.get().active().stream().findFirst();
             return host.flatMap(there -> there.attribute(key));
         }
@@ -127,15 +127,15 @@ final class PromotionScores {
                 return false;
             }
             if (!primitive.is(Flag.UNIQUE)) {
-                var active = sibling(other -> other.isActiveOn(node));
+                var active = sibling(other -> other.status().isActiveOn(node));
                 if (active == primitive
-                        || (active == null && sibling(other -> other.isKnownOn(node)) != null)) {
+                        || (active == null && sibling(other -> other.status().isKnownOn(node)) != null)) {
                     return true;
                 }
             }
-            return (primitive.active().isEmpty() && !primitive.isKnown())
-                    || primitive.isKnownOn(node)
-                    || primitive.isActiveOn(node);
+            return (primitive.active().isEmpty() && !primitive.status().isKnown())
+                    || primitive.status().isKnownOn(node)
+                    || primitive.status().isActiveOn(node);
         }
 
         private @Nullable Primitive sibling(Predicate<Primitive> which) {

@@ -41,15 +41,15 @@ final class ShutdownLocks {
             return;
         }
         var active = primitive.active();
-        if (primitive.lock().isPresent()) {
+        if (primitive.status().lock().isPresent()) {
             if (!active.isEmpty()) {
-                end(cluster, primitive, primitive.lock().get());
+                end(cluster, primitive, primitive.status().lock().get());
             }
         } else if (active.size() == 1 && active.getFirst().is(Node.Flag.SHUTDOWN)
                 && !active.getFirst().is(Node.Flag.UNCLEAN)) {
-            primitive.lockTo(active.getFirst());
+            primitive.status().lockTo(active.getFirst());
         }
-        primitive.lock().ifPresent(node -> {
+        primitive.status().lock().ifPresent(node -> {
             var reason = Reason.of(Reason.Kind.SHUTDOWN_LOCK, "to", node.name());
             cluster.nodes().stream().filter(other -> other != node)
                     .forEach(other -> Bans.on(primitive, other, reason));
@@ -58,7 +58,7 @@ final class ShutdownLocks {
 
     /** An active resource needs no lock. The history that holds the lock is deleted. */
     private static void end(Cluster cluster, Primitive primitive, Node node) {
-        primitive.lockTo(null);
+        primitive.status().lockTo(null);
         ResourceActions.require(cluster, primitive, Task.LRM_DELETE, node,
                 Reason.of(Reason.Kind.SHUTDOWN_LOCK, "to", node.name()));
     }

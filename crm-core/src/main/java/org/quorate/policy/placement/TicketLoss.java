@@ -28,7 +28,7 @@ final class TicketLoss {
     }
 
     private void applyAll(ScheduledResource resource) {
-        for (var constraint : resource.tickets()) {
+        for (var constraint : resource.constraints().tickets()) {
             if (!isHeld(constraint)) {
                 resource.primitives().forEach(primitive -> apply(primitive, constraint));
             }
@@ -77,7 +77,7 @@ final class TicketLoss {
     }
 
     private static boolean isInRole(Primitive primitive, TicketConstraint constraint) {
-        return constraint.role() == null || constraint.role() == primitive.role();
+        return constraint.role() == null || constraint.role() == primitive.status().role();
     }
 
     private void ban(Primitive primitive, TicketConstraint constraint) {

@@ -19,8 +19,9 @@ final class WantedRoles {
 
     private static void apply(ScheduledResource resource) {
         wanted(resource)
-                .filter(role -> !resource.isNextRoleKnown() || role.compareTo(resource.nextRole()) < 0)
-                .ifPresent(resource::nextRole);
+                .filter(role -> !resource.placement().isNextRoleKnown()
+                        || role.compareTo(resource.placement().nextRole()) < 0)
+                .ifPresent(resource.placement()::nextRole);
         resource.children().forEach(WantedRoles::apply);
     }
 

@@ -28,7 +28,7 @@ final class Where {
 
     private static void collectNext(ScheduledResource resource, SequencedSet<Node> nodes) {
         if (resource instanceof Primitive) {
-            resource.assignedTo().ifPresent(nodes::add);
+            resource.placement().assignedTo().ifPresent(nodes::add);
         }
         resource.children().forEach(child -> collectNext(child, nodes));
     }
@@ -36,7 +36,7 @@ final class Where {
     /** The one node it will be on; empty for none or several. */
     static Optional<Node> nextNode(ScheduledResource resource) {
         if (resource instanceof Primitive) {
-            return resource.assignedTo();
+            return resource.placement().assignedTo();
         }
         var nodes = next(resource);
         return nodes.size() == 1 ? Optional.of(nodes.getFirst()) : Optional.empty();
@@ -66,7 +66,7 @@ final class Where {
      */
     static Optional<Node> current(ScheduledResource resource) {
         var nodes = now(resource);
-        var source = resource.migrationSource();
+        var source = resource.status().migrationSource();
         if (source.isPresent() && nodes.contains(source.get())) {
             return source;
         }
@@ -82,14 +82,14 @@ final class Where {
     /** The highest role it has now. */
     static Role role(ScheduledResource resource) {
         return resource instanceof Primitive
-                ? resource.role()
+                ? resource.status().role()
                 : resource.children().stream().map(Where::role).reduce(Role.STOPPED, Where::higher);
     }
 
     /** Its highest next role; null if that is not decided yet. */
     static @Nullable Role nextRole(ScheduledResource resource) {
         if (resource instanceof Primitive) {
-            return resource.isNextRoleKnown() ? resource.nextRole() : null;
+            return resource.placement().isNextRoleKnown() ? resource.placement().nextRole() : null;
         }
         Role highest = null;
         for (var child : resource.children()) {
@@ -107,7 +107,7 @@ final class Where {
     static Optional<Node> host(Node node) {
         return node.connection()
                 .filter(connection -> connection.parent().filter(Bundle.class::isInstance).isPresent())
-                .flatMap(ScheduledResource::container).flatMap(ScheduledResource::assignedTo);
+                .flatMap(ScheduledResource::container).flatMap(one -> one.placement().assignedTo());
     }
 
     /**
@@ -120,7 +120,7 @@ final class Where {
         var container = node.connection().flatMap(ScheduledResource::container);
         return container.isEmpty()
                 ? node.attribute(name)
-                : container.get().assignedTo().flatMap(host -> host.attribute(name));
+                : container.get().placement().assignedTo().flatMap(host -> host.attribute(name));
     }
 
     /** Whether it sees the attributes of the host instead of those of the container it runs in. */

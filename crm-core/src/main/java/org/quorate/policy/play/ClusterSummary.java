@@ -43,7 +43,7 @@ public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resourc
 
     /** The situation after all pending operations have finished. */
     public static ClusterSummary settled(Cluster cluster) {
-        cluster.primitives().forEach(primitive -> primitive.pendingTask(""));
+        cluster.primitives().forEach(primitive -> primitive.status().pendingTask(""));
         return of(cluster);
     }
 
@@ -56,7 +56,7 @@ public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resourc
                 .forEach(node -> nodes.put(node.name(), state(node)));
         var failed = new TreeSet<String>();
         cluster.primitives().stream()
-                .filter(primitive -> primitive.is(ScheduledResource.Flag.FAILED)
+                .filter(primitive -> primitive.status().isFailed()
                         && !isConnectionToGuest(primitive))
                 .forEach(primitive -> failed.add(name(primitive)));
         return new ClusterSummary(resources, nodes, failed);
@@ -105,7 +105,7 @@ public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resourc
      * listed as active but has the role Stopped.
      */
     private static List<Node> activeNodes(Primitive primitive) {
-        if (primitive.role() == Role.STOPPED && primitive.pendingTask().isEmpty()) {
+        if (primitive.status().role() == Role.STOPPED && primitive.status().pendingTask().isEmpty()) {
             return List.of();
         }
         return primitive.active().stream().filter(node -> !isInClone(primitive) || node.is(Node.Flag.ONLINE)
@@ -145,13 +145,13 @@ public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resourc
 
     private static Shown role(Primitive primitive) {
         var running = isInPromotable(primitive) ? Shown.UNPROMOTED : Shown.STARTED;
-        return switch (primitive.pendingTask()) {
+        return switch (primitive.status().pendingTask()) {
             case Task.START -> Shown.STARTING;
             case Task.STOP -> Shown.STOPPING;
             case Task.MIGRATE_TO, Task.MIGRATE_FROM -> Shown.MIGRATING;
             case Task.PROMOTE -> Shown.PROMOTING;
             case Task.DEMOTE -> Shown.DEMOTING;
-            default -> primitive.role() == Role.PROMOTED ? Shown.PROMOTED : running;
+            default -> primitive.status().role() == Role.PROMOTED ? Shown.PROMOTED : running;
         };
     }
 

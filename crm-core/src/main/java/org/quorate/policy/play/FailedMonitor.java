@@ -22,7 +22,7 @@ record FailedMonitor(Cluster cluster, StatusTraces traces) {
     }
 
     private void record(String resource, Primitive primitive, String node) {
-        var expected = primitive.role() == Role.PROMOTED ? RUNNING_PROMOTED : 0;
+        var expected = primitive.status().role() == Role.PROMOTED ? RUNNING_PROMOTED : 0;
         var result = new InjectedResult(0, "monitor", intervalMs(primitive), GENERIC_ERROR, expected,
                 traces.digest(primitive, "monitor", intervalMs(primitive), node));
         traces.of(node).record(primitive, result);
@@ -30,7 +30,7 @@ record FailedMonitor(Cluster cluster, StatusTraces traces) {
     }
 
     private static long intervalMs(Primitive primitive) {
-        var isPromoted = primitive.role() == Role.PROMOTED;
+        var isPromoted = primitive.status().role() == Role.PROMOTED;
         return primitive.operations().stream()
                 .filter(operation -> operation.name().equals("monitor") && operation.intervalMs() > 0)
                 .filter(operation -> operation.role().equals("Promoted") == isPromoted

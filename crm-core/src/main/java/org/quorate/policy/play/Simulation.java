@@ -31,7 +31,7 @@ public record Simulation(Plan plan, Cluster decided, ClusterSummary before, Clus
         var cluster = Policy.read(cib, now);
         var before = ClusterSummary.of(cluster);
         var isPending = cluster.primitives().stream()
-                .anyMatch(primitive -> !primitive.pendingTask().isEmpty());
+                .anyMatch(primitive -> !primitive.status().pendingTask().isEmpty());
         var plan = Policy.decide(cluster);
         if (!isPending && plan.steps().isEmpty()) {
             return new Simulation(plan, cluster, before, before, cib);

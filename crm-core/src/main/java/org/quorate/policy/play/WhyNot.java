@@ -54,7 +54,7 @@ public final class WhyNot {
         if (cluster.options().isFencingEnabled() && !FenceMarks.hasDevices(cluster)) {
             return List.of(Reason.of(Reason.Kind.NO_NODE, "fencing", "none"));
         }
-        var start = primitive.actions().stream().filter(action -> action.task().equals(Task.START))
+        var start = primitive.schedule().actions().stream().filter(action -> action.task().equals(Task.START))
                 .filter(action -> !action.is(GraphAction.Flag.RUNNABLE)).findFirst();
         if (lacksQuorum() && start.isPresent()) {
             return List.of(Reason.of(Reason.Kind.NO_NODE, "quorum", "lost"));

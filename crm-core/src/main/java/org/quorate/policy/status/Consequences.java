@@ -31,7 +31,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
         }
         var onFail = node.is(Node.Flag.UNCLEAN) ? OnFail.IGNORE : findings.onFail();
         follow(findings, onFail);
-        if (resource.is(Flag.FAILED) && resource.is(Flag.REMOTE_CONNECTION)) {
+        if (resource.status().isFailed() && resource.is(Flag.REMOTE_CONNECTION)) {
             cluster.node(resource.id()).filter(remote -> remote.is(Node.Flag.UNCLEAN))
                     .ifPresent(remote -> remote.clear(Node.Flag.UNSEEN));
         }
@@ -40,7 +40,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
             markFailed(resource, onFail);
         } else if (Histories.isNumbered(resource) && !resource.is(Flag.UNIQUE)) {
             resource.historyName(resource.id());
-        } else if (!resource.actions(Task.STOP).isEmpty()) {
+        } else if (!resource.schedule().actions(Task.STOP).isEmpty()) {
             cluster.actions().find(resource.key(Task.STOP), node)
                     .ifPresent(stop -> stop.set(GraphAction.Flag.OPTIONAL));
         }
@@ -49,7 +49,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
 
     /** A stop at the source of a migration does not stop what is already at the target. */
     private static void keepAtTarget(Findings findings) {
-        var source = findings.resource().migrationSource();
+        var source = findings.resource().status().migrationSource();
         var isSource = source.isPresent() && source.get() == findings.node();
         if (isSource && findings.isStopped() && !findings.resource().active().isEmpty()) {
             findings.role(Role.STARTED);
@@ -58,7 +58,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
 
     private static void markKnown(ScheduledResource resource, Node node) {
         for (ScheduledResource outer = resource; outer != null; outer = outer.parent().orElse(null)) {
-            outer.known(node);
+            outer.status().known(node);
             if (outer.is(Flag.UNIQUE)) {
                 break;
             }
@@ -68,12 +68,12 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
     /** The resource may still run on an offline node. */
     private void fenceLostNode(Primitive resource, Node node) {
         if (node.kind() == Node.Kind.GUEST) {
-            resource.set(Flag.FAILED);
-            resource.set(Flag.TO_BE_STOPPED_BY_FAILURE);
+            resource.status().markFailed();
+            resource.status().markStopRequired();
         } else if (!cluster.options().isFencingEnabled()) {
             return;
         } else if (node.kind() == Node.Kind.REMOTE
-                && node.connection().filter(connection -> !connection.is(Flag.FAILED)).isPresent()) {
+                && node.connection().filter(connection -> !connection.status().isFailed()).isPresent()) {
             // If the connection comes up elsewhere, the fencing is not needed after all.
             node.set(Node.Flag.UNSEEN);
         }
@@ -96,7 +96,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
         switch (onFail) {
             case IGNORE -> throw new IllegalStateException("nothing follows from what is ignored");
             case DEMOTE -> {
-                resource.set(Flag.FAILED);
+                resource.status().markFailed();
                 ResourceActions.require(cluster, resource, Task.DEMOTE, node, why);
             }
             case FENCE -> fence(node, resource, "it failed there");
@@ -106,7 +106,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
             }
             case BLOCK -> RunningOn.block(resource);
             case BAN -> Weights.ban(resource, node, why);
-            case STOP -> resource.nextRole(Role.STOPPED);
+            case STOP -> resource.placement().nextRole(Role.STOPPED);
             case RESTART -> {
                 if (findings.isActive()) {
                     markToStop(resource);
@@ -144,13 +144,13 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
         }
         if (new Expiry(cluster, new org.quorate.policy.operation.OperationSettings(cluster))
                 .reconnects(resource)) {
-            resource.nextRole(Role.STOPPED);
+            resource.placement().nextRole(Role.STOPPED);
         }
     }
 
     private static void markToStop(ScheduledResource resource) {
-        resource.set(Flag.FAILED);
-        resource.set(Flag.TO_BE_STOPPED_BY_FAILURE);
+        resource.status().markFailed();
+        resource.status().markStopRequired();
     }
 
     private static void markFailed(ScheduledResource resource, OnFail onFail) {
@@ -158,7 +158,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
             case IGNORE -> {
                 // The resource is healthy.
             }
-            case DEMOTE, BLOCK -> resource.set(Flag.FAILED);
+            case DEMOTE, BLOCK -> resource.status().markFailed();
             case RESTART, RESET_REMOTE, RESTART_CONTAINER, BAN, STOP, STANDBY, FENCE -> markToStop(resource);
         }
     }

@@ -82,6 +82,6 @@ final class Findings {
     /** A later operation has cleared the earlier failure. */
     void forgive() {
         onFail = OnFail.IGNORE;
-        resource.forgetNextRole();
+        resource.placement().forgetNextRole();
     }
 }

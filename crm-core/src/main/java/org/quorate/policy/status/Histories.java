@@ -140,8 +140,8 @@ final class Histories {
     private void stopContainers() {
         for (var container : histories.containersToStop()) {
             container.active().stream().findFirst().ifPresent(node -> {
-                container.set(ScheduledResource.Flag.FAILED);
-                container.set(ScheduledResource.Flag.TO_BE_STOPPED_BY_FAILURE);
+                container.status().markFailed();
+                container.status().markStopRequired();
                 ResourceActions.require(cluster, container, Task.STOP, node,
                         Reason.of(Reason.Kind.FAILED, "resource", container.id()));
             });
@@ -154,7 +154,7 @@ final class Histories {
                 continue;
             }
             if (node.is(Flag.SHUTDOWN)) {
-                node.connection().ifPresent(connection -> connection.nextRole(Role.STOPPED));
+                node.connection().ifPresent(connection -> connection.placement().nextRole(Role.STOPPED));
             }
             if (!done.contains(node)) {
                 remotes.determine(node);

@@ -120,12 +120,13 @@ final class InstanceFinder {
 
     private static boolean isUsed(ScheduledResource instance) {
         return instance.primitives().stream()
-                .anyMatch(primitive -> !primitive.active().isEmpty() || primitive.pendingNode().isPresent());
+                .anyMatch(primitive -> !primitive.active().isEmpty()
+                        || primitive.status().pendingNode().isPresent());
     }
 
     private static boolean isUsedOn(ScheduledResource instance, Node node) {
-        return instance.primitives().stream().anyMatch(primitive -> primitive.isActiveOn(node)
-                || primitive.pendingNode().filter(pending -> pending == node).isPresent());
+        return instance.primitives().stream().anyMatch(primitive -> primitive.status().isActiveOn(node)
+                || primitive.status().pendingNode().filter(pending -> pending == node).isPresent());
     }
 
     /** Instances are used in order of their number, so that the search goes on where it ended. */

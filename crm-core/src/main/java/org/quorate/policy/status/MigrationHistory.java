@@ -71,7 +71,7 @@ record MigrationHistory(Cluster cluster, Records records) {
         if (target != null && isActiveOnTarget) {
             RunningOn.add(cluster, resource, target);
             cluster.node(ends.source).filter(source -> source.is(Node.Flag.ONLINE))
-                    .ifPresent(source -> resource.migrating(source, target));
+                    .ifPresent(source -> resource.status().migrating(source, target));
         } else if (!isSourceNewer) {
             demandRecovery(resource);
         }
@@ -84,12 +84,12 @@ record MigrationHistory(Cluster cluster, Records records) {
 
     private static void leaveDangling(Findings findings) {
         findings.role(Role.STOPPED);
-        findings.resource().danglingMigrations().addFirst(findings.node());
+        findings.resource().status().danglingMigrations().addFirst(findings.node());
     }
 
     private static void demandRecovery(Primitive resource) {
-        resource.set(Flag.FAILED);
-        resource.set(Flag.TO_BE_STOPPED_BY_FAILURE);
+        resource.status().markFailed();
+        resource.status().markStopRequired();
         resource.clear(Flag.ALLOW_MIGRATE);
     }
 
@@ -106,7 +106,7 @@ record MigrationHistory(Cluster cluster, Records records) {
                 cluster.node(ends.target).filter(target -> target.is(Node.Flag.ONLINE))
                         .ifPresent(target -> RunningOn.add(cluster, resource, target));
             } else if (!records.hasChangedSince(resource.id(), ends.source, leaving, Origin.SAME_NODE)) {
-                resource.danglingMigrations().addFirst(findings.node());
+                resource.status().danglingMigrations().addFirst(findings.node());
             }
         });
     }

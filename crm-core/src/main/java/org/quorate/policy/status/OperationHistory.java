@@ -90,8 +90,8 @@ final class OperationHistory {
 
     private static void distrustConnection(Node node) {
         node.connection().filter(connection -> connection.is(Flag.MANAGED)).ifPresent(connection -> {
-            connection.set(Flag.FAILED);
-            connection.set(Flag.TO_BE_STOPPED_BY_FAILURE);
+            connection.status().markFailed();
+            connection.status().markStopRequired();
         });
     }
 
@@ -102,7 +102,7 @@ final class OperationHistory {
         var resource = findings.resource();
         switch (entry.task()) {
             case Task.START -> {
-                resource.set(Flag.START_PENDING);
+                resource.status().markStartPending();
                 findings.activate();
             }
             case Task.PROMOTE -> findings.role(Role.PROMOTED);
@@ -117,9 +117,9 @@ final class OperationHistory {
                 // The role is unchanged.
             }
         }
-        if (resource.pendingTask().isEmpty() && !ResourceHistory.isProbe(entry)) {
-            resource.pendingTask(entry.task());
-            resource.pendingOn(findings.node());
+        if (resource.status().pendingTask().isEmpty() && !ResourceHistory.isProbe(entry)) {
+            resource.status().pendingTask(entry.task());
+            resource.status().pendingOn(findings.node());
         }
     }
 
@@ -147,7 +147,7 @@ final class OperationHistory {
         var isContainerStop = failure.onFail == OnFail.RESTART_CONTAINER && entry.task().equals(Task.STOP);
         if (failure.onFail == OnFail.IGNORE || isContainerStop) {
             update(findings, entry, entry.expectedExit());
-            findings.resource().set(Flag.FAILURE_IGNORED);
+            findings.resource().status().markFailureIgnored();
             if (isContainerStop && !findings.onFail().isGraverThan(OnFail.RESTART_CONTAINER)) {
                 findings.onFail(OnFail.RESTART_CONTAINER);
             }
@@ -201,9 +201,10 @@ final class OperationHistory {
         } else {
             findings.atLeastActive();
         }
-        var isBelow = !resource.isNextRoleKnown() || resource.nextRole().compareTo(failure.roleAfter) < 0;
+        var isBelow = !resource.placement().isNextRoleKnown()
+                || resource.placement().nextRole().compareTo(failure.roleAfter) < 0;
         if (failure.roleAfter != Role.STARTED && isBelow) {
-            resource.nextRole(failure.roleAfter);
+            resource.placement().nextRole(failure.roleAfter);
         }
         if (failure.roleAfter == Role.STOPPED) {
             Weights.banEverywhere(cluster, shared(resource), failed(findings, entry));
@@ -214,7 +215,7 @@ final class OperationHistory {
     private static void failDemotion(Findings findings, Result result, Failure failure) {
         if (failure.onFail == OnFail.BLOCK) {
             findings.role(Role.PROMOTED);
-            findings.resource().nextRole(Role.STOPPED);
+            findings.resource().placement().nextRole(Role.STOPPED);
         } else {
             findings.role(result.exit() == Exit.NOT_RUNNING ? Role.STOPPED : Role.UNPROMOTED);
         }

@@ -27,7 +27,7 @@ final class RecordedShutdownLocks {
             ResourceActions.require(cluster, resource, Task.LRM_DELETE, node,
                     Reason.of(Reason.Kind.NODE_LEAVING, "node", node.name()));
         } else {
-            resource.lockTo(node);
+            resource.status().lockTo(node);
         }
     }
 }

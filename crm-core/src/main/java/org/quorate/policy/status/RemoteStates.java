@@ -56,16 +56,17 @@ final class RemoteStates {
         var isUp = isStarted(connection);
         if (isUp) {
             node.set(Flag.ONLINE);
-            if (connection.isNextRoleKnown() && connection.nextRole() == Role.STOPPED) {
+            if (connection.placement().isNextRoleKnown()
+                    && connection.placement().nextRole() == Role.STOPPED) {
                 node.set(Flag.SHUTDOWN);
             }
         }
         var machine = connection.container().orElse(null);
         var host = machine != null && machine.active().size() == 1 ? machine.active().getFirst() : null;
-        if (machine != null && machine.is(ScheduledResource.Flag.FAILED)) {
+        if (machine != null && machine.status().isFailed()) {
             node.clear(Flag.ONLINE);
             node.set(Flag.REMOTE_NEEDS_RESET);
-        } else if (connection.is(ScheduledResource.Flag.FAILED)) {
+        } else if (connection.status().isFailed()) {
             node.clear(Flag.ONLINE);
         } else if (isStopped(connection) || (machine != null && isStopped(machine))) {
             node.clear(Flag.ONLINE);
@@ -77,10 +78,10 @@ final class RemoteStates {
     }
 
     static boolean isStarted(ScheduledResource resource) {
-        return resource.isRoleKnown() && resource.role() == Role.STARTED;
+        return resource.status().isRoleKnown() && resource.status().role() == Role.STARTED;
     }
 
     private static boolean isStopped(ScheduledResource resource) {
-        return resource.role() == Role.STOPPED;
+        return resource.status().role() == Role.STOPPED;
     }
 }

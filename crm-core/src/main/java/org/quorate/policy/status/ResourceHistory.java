@@ -31,7 +31,7 @@ final class ResourceHistory {
     }
 
     void read(Primitive resource, Recorded recorded) {
-        var roleBefore = resource.role();
+        var roleBefore = resource.status().role();
         var findings = new Findings(resource, recorded.node());
         var seen = read(findings, recorded);
         if (isOfUse(resource, seen)) {
@@ -73,8 +73,8 @@ final class ResourceHistory {
     }
 
     private static void limit(Primitive resource, Role role) {
-        if (!resource.isNextRoleKnown() || role.compareTo(resource.nextRole()) < 0) {
-            resource.nextRole(role);
+        if (!resource.placement().isNextRoleKnown() || role.compareTo(resource.placement().nextRole()) < 0) {
+            resource.placement().nextRole(role);
         }
     }
 
@@ -83,7 +83,7 @@ final class ResourceHistory {
         var found = findings.role();
         if (found.isPresent() || before != Role.STOPPED) {
             var role = found.orElse(Role.STOPPED);
-            resource.role(before.compareTo(role) > 0 ? before : role);
+            resource.status().role(before.compareTo(role) > 0 ? before : role);
         }
     }
 

@@ -16,10 +16,10 @@ final class RunningOn {
     private RunningOn() {}
 
     static void add(Cluster cluster, ScheduledResource resource, Node node) {
-        if (resource.isActiveOn(node)) {
+        if (resource.status().isActiveOn(node)) {
             return;
         }
-        resource.activeOn(node);
+        resource.status().activeOn(node);
         if (resource instanceof Primitive) {
             node.running().add(resource);
             if (node.is(Node.Flag.MAINTENANCE)) {
@@ -32,7 +32,7 @@ final class RunningOn {
             for (var outer = resource.parent(); outer.isPresent()
                     && node.is(Node.Flag.ONLINE); outer = outer.get()
                             .parent()) {
-                outer.get().activeOn(node);
+                outer.get().status().activeOn(node);
             }
             return;
         }

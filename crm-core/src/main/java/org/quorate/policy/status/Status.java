@@ -23,7 +23,7 @@ public final class Status {
     }
 
     private static void readTargetRole(ScheduledResource resource) {
-        TargetRole.of(resource).ifPresent(resource::nextRole);
+        TargetRole.of(resource).ifPresent(resource.placement()::nextRole);
         resource.children().forEach(Status::readTargetRole);
     }
 
