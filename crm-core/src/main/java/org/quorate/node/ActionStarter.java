@@ -22,7 +22,7 @@ import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 import org.quorate.transition.Readiness;
 
-/** Carries out this node's part of the adopted transition. */
+/** Starts this node's actions of the adopted transition. */
 final class ActionStarter {
 
     private ActionStarter() {}
@@ -76,7 +76,7 @@ final class ActionStarter {
         }
     }
 
-    /** One node after the other where {@code concurrent-fencing} is off, whoever fences them. */
+    /** Without {@code concurrent-fencing}, fence actions run one at a time in the whole cluster. */
     private static boolean isItsTurn(NodeStep turn, Action fence) {
         var progress = turn.cluster().progress();
         return OptionCatalog.isOn(turn.cluster().configuration(), "concurrent-fencing")
@@ -120,9 +120,14 @@ final class ActionStarter {
     }
 
     /**
-     * Recurring monitors wait for nothing, a stop or demotion for a promotion under way; what makes this
-     * node the sole owner of a resource waits for the lease rules. A probe waits for a lease: what it
-     * finds is given to this incarnation, which then has to let it go when its lease ends.
+     * Whether a ready action may start now.
+     * <ul>
+     * <li>A recurring monitor never waits.
+     * <li>A stop or demote waits for a running promote.
+     * <li>A claim of an at-most-one resource waits for the lease rules.
+     * <li>A probe waits for a lease. This incarnation will own what it finds, and must release that when the
+     * lease ends.
+     * </ul>
      */
     private static boolean mayRun(NodeStep turn, Action action, Run run) {
         if (run.isProbe()) {
@@ -147,10 +152,7 @@ final class ActionStarter {
         return Claims.isSoleMadeBy(turn.cluster(), run);
     }
 
-    /**
-     * What an agent that still promotes would do to a demotion, or to what a probe has just seen, is
-     * undone by its success: both wait until it has ended.
-     */
+    /** A running promote could undo a demote, or make a probe's result wrong. So both wait for it to end. */
     private static boolean isBeingPromoted(NodeStep turn, ResourceId resource) {
         var begun = turn.state.actions().begun();
         return !begun.isEmpty() && turn.cluster().progress().transition().actions().stream()
@@ -188,8 +190,8 @@ final class ActionStarter {
     }
 
     /**
-     * What a member hands over is not active there any more when its turn to be taken has come. What it was
-     * given since is another matter.
+     * The source of a migration is no longer active when migrate_from is ready. That holds only for a member
+     * without a later grant.
      */
     private static boolean hasHandedOver(Owner owner, Action taking, Run run) {
         return run.task() == Task.MIGRATE_FROM && !owner.isLost()
@@ -197,7 +199,7 @@ final class ActionStarter {
                 && owner.grantedBy().compareTo(taking.id()) < 0;
     }
 
-    /** Whether the life of the other node that was to take it over is still there, and still to. */
+    /** Whether the transition still has the migrate_from, and its incarnation is still a member. */
     private static boolean isAwaited(NodeStep turn, Run handing) {
         return turn.cluster().progress().transition().actions().stream()
                 .anyMatch(action -> action.work() instanceof Run run && handing.handsOverTo(run)

@@ -6,27 +6,39 @@ import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 
 /**
- * Whether a node may ask to become a member: only when a majority of voters and it hear each other, and when
- * it has caught up with the log: before, it would ask under numbers that were given away long ago. Without
- * the right cluster key, or with its datagrams cut off, it would be taken in through the log, be declared
- * lost because nobody hears it, and ask again, for ever.
+ * Decides whether a node may ask to join. There are two conditions.
+ *
+ * <p>It must have caught up with the log. Otherwise it would ask for incarnation numbers that were used long
+ * ago.
+ *
+ * <p>It must exchange heartbeats with a majority of voters. A node with the wrong cluster key or blocked
+ * datagrams would otherwise join through the log, be declared lost, and join again for ever.
  */
 public final class AskingToJoin {
 
-    /** However slow the failure detection is that was configured, heartbeats are not as rare as this. */
+    /** Longer than the heartbeat period under any failure-detection. */
     private static final Duration HEARD_WITHIN = Duration.ofSeconds(30);
 
-    /** So long it waits until it may; less than the pause before it tries again with a fresh number. */
+    /**
+     * How long a join waits for the conditions. It is shorter than the pause before a retry with a new
+     * number.
+     */
     public static final Duration LIMIT = Duration.ofMillis(900);
 
     private AskingToJoin() {}
 
-    /** Its own voter counts once it has applied an entry of this life, and so all before it. */
+    /**
+     * The local voter counts once it has applied an entry from this daemon process, and thus all earlier
+     * ones.
+     */
     public static boolean isAllowed(NodeName self, Set<NodeName> voters, MembershipView view) {
         return view.counts() && isHeard(self, voters, view);
     }
 
-    /** It is a voter, and what is heard has the right key, and has answered a challenge of this life. */
+    /**
+     * Whether it is a voter and hears a majority. A voter is heard only if it has the right key and has
+     * answered a challenge from this process.
+     */
     public static boolean isHeard(NodeName self, Set<NodeName> voters, MembershipView view) {
         var heard = view.heard();
         long fresh = voters.stream().filter(voter -> voter.equals(self)

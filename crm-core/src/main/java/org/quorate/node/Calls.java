@@ -27,8 +27,8 @@ import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
 /**
- * What an agent is called with: parameters and meta-attributes as they hold on this node (OCF resource agent
- * API; which {@code CRM_meta_} names: Pacemaker's executor).
+ * Builds agent calls, with the parameters and meta-attributes for this node. It follows the OCF resource
+ * agent API, and uses the {@code CRM_meta_} names of Pacemaker's executor.
  */
 final class Calls {
 
@@ -37,7 +37,7 @@ final class Calls {
 
     private Calls() {}
 
-    /** Empty when there is no definition, or one that no agent can be called with. */
+    /** Empty if the definition is missing or cannot be passed to an agent. */
     static Optional<AgentCall> of(LocalState state, Run run) {
         return state.cluster().definition(run.resource()).flatMap(primitive -> call(state, run, primitive));
     }
@@ -58,7 +58,7 @@ final class Calls {
         meta.putAll(run.told());
         meta.keySet().removeAll(List.of(OperationTimes.DELAY, OperationTimes.ORIGIN));
         if (run.task() != Task.STOP && run.task() != Task.DEMOTE && !run.isProbe()) {
-            // What ends an owner, or finds one, is never put off.
+            // An action that ends or finds an owner is never delayed.
             meta.putAll(effective.times(primitive, run.key()).meta());
         }
         stopReason(state, run).ifPresent(why -> meta.put("stop_reason", why));
@@ -80,7 +80,9 @@ final class Calls {
         }
     }
 
-    /** For agents that tell others: the resource has left the configuration, or its node the cluster. */
+    /**
+     * The reason for a stop, for agents that pass it on: the resource was deleted, or its node shuts down.
+     */
     private static Optional<String> stopReason(LocalState state, Run run) {
         if (run.task() != Task.STOP) {
             return Optional.empty();
@@ -97,7 +99,7 @@ final class Calls {
                 : timeout.compareTo(LONGEST) > 0 ? LONGEST : timeout;
     }
 
-    /** The stop, or demotion, of a resource that is given up without asking anybody. */
+    /** The stop or demote call for an isolation, which runs outside any transition. */
     static Optional<AgentCall> lettingGo(LocalState state, ResourceId resource, Task task) {
         return state.cluster().definition(resource).flatMap(primitive -> {
             var effective = new EffectiveAttributes(state.cluster().configuration(),
@@ -109,8 +111,8 @@ final class Calls {
     }
 
     /**
-     * What a start, a reload or a recurring monitor is recorded with, so that a change of its definition is
-     * seen.
+     * The digest to record with a start, reload or recurring monitor, so that a changed definition is
+     * noticed.
      */
     static String digest(LocalState state, Run run) {
         return bringsUp(run.task()) || run.isRecurring()
@@ -119,12 +121,12 @@ final class Calls {
                 : "";
     }
 
-    /** Whether the agent serves from then on with the parameters that it is given. */
+    /** Whether the service runs with this task's parameters afterwards. */
     static boolean bringsUp(Task task) {
         return task == Task.START || task == Task.MIGRATE_FROM || task == Task.RELOAD;
     }
 
-    /** What a start, or a reload, is recorded with where the agent can be given some parameters anew. */
+    /** The reloadable parameters and the digest of the others, to record with a start or reload. */
     static Reloadable reloadable(LocalState state, Run run, SortedSet<String> parameters) {
         return new Reloadable(parameters, digest(state, run.resource(), (effective, primitive,
                 node) -> DefinitionDigests.ofOthers(effective, primitive, node, parameters)));
@@ -143,7 +145,7 @@ final class Calls {
                 .orElse("");
     }
 
-    /** A stop gets what the start got, whatever the configuration says since. */
+    /** A stop gets the parameters of the start, even if the configuration has changed since. */
     private static SortedMap<String, String> parameters(LocalState state, EffectiveAttributes effective,
             Primitive primitive, Task task) {
         var started = state.actions().started().get(primitive.id());

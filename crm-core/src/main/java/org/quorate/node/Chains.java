@@ -14,7 +14,7 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** In which order resources are given up: those that depend on each other one after the other, backwards. */
+/** Orders the stops of an isolation. Resources that depend on each other stop in reverse start order. */
 final class Chains {
 
     private Chains() {}
@@ -57,7 +57,9 @@ final class Chains {
         return seen;
     }
 
-    /** Puts what starts before {@code id}, then {@code id}; a cycle is cut where it closes. */
+    /**
+     * Appends the resources that start before {@code id}, then {@code id}. A cycle is cut where it closes.
+     */
     private static void visit(ResourceId id, Map<ResourceId, Set<ResourceId>> before, Set<ResourceId> seen,
             List<ResourceId> ordered) {
         if (!seen.add(id)) {
@@ -67,7 +69,7 @@ final class Chains {
         ordered.add(id);
     }
 
-    /** For each primitive, what starts before it: by groups and by orders. */
+    /** For each primitive, the ones that groups and order constraints start before it. */
     private static Map<ResourceId, Set<ResourceId>> before(Configuration configuration) {
         var before = new TreeMap<ResourceId, Set<ResourceId>>();
         for (var resource : configuration.resources()) {
@@ -75,7 +77,7 @@ final class Chains {
                 for (var i = 1; i < group.members().size(); i++) {
                     var firsts = configuration.primitivesOf(group.members().get(i - 1));
                     var thens = configuration.primitivesOf(group.members().get(i));
-                    // One of each, or as many of each as the group has instances.
+                    // Each member is one primitive, or one per instance of a globally unique clone.
                     for (int number = 0; number < thens.size(); number++) {
                         before.computeIfAbsent(thens.get(number), _ -> new TreeSet<>())
                                 .add(firsts.get(number));

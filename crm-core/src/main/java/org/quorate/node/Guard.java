@@ -5,14 +5,14 @@ import java.util.List;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Owners;
 
-/** The deadline that the guardian enforces should this daemon not be able to act. */
+/** Computes the deadline that the guardian enforces if this daemon cannot act. */
 final class Guard {
 
     private Guard() {}
 
     /**
-     * Adds the change of the deadline, if any: before the other effects when it begins or grows, after them
-     * when it ends.
+     * Adds an effect if the deadline changes. A new deadline goes before the other effects, and its removal
+     * after them.
      */
     static void extend(LocalState before, LocalState after, List<NodeEffect> effects) {
         if (isUntouchable(after)) {
@@ -33,9 +33,9 @@ final class Guard {
     }
 
     /**
-     * While it looks at what an earlier life left, a node lets the deadline of that life stand: it may be
-     * much later than its own lease allows, after a planned restart. What it has found, and is given, it
-     * guards by its own lease; never longer than the earlier life did.
+     * While a node probes for leftovers, it keeps the previous daemon's deadline. After a planned restart
+     * that can be much later than its own lease allows. Once it owns a resource that it found, its own lease
+     * sets the deadline, but never later than the inherited one.
      */
     private static void shorten(LocalState before, LocalState after, List<NodeEffect> effects) {
         long is = inherited(after);
@@ -51,7 +51,7 @@ final class Guard {
                 : Math.min(until, state.self().guardedUntil());
     }
 
-    /** While it isolates itself, or still looks at what an earlier life left, a node extends nothing. */
+    /** A node never extends the deadline while it isolates itself or probes for leftovers. */
     private static boolean isUntouchable(LocalState state) {
         return switch (state.phase()) {
             case Phase.Isolating _,Phase.Away _ -> true;
@@ -60,7 +60,9 @@ final class Guard {
         };
     }
 
-    /** From the end of the lease; what is left of the budget then is for the killing. */
+    /**
+     * The time from the end of the lease until the guardian kills. The killing uses the rest of the budget.
+     */
     static Duration untilKilling(LocalState state) {
         return Owners.timings(state.cluster().configuration()).guarding();
     }

@@ -11,7 +11,7 @@ import org.quorate.state.Claims;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
-/** What this node runs, or may run, as far as the log and its own hands know. */
+/** The resources that a node runs or may run, according to the log and to its own actions. */
 final class Holdings {
 
     private Holdings() {}
@@ -29,7 +29,7 @@ final class Holdings {
         return Collections.unmodifiableSortedSet(held);
     }
 
-    /** What another node may be handing over to this one: it is active here before anybody here acts. */
+    /** The resources that may be migrating to this node. They can be active here before this node acts. */
     private static SortedSet<ResourceId> arriving(LocalState state) {
         var arriving = new TreeSet<ResourceId>();
         var progress = state.cluster().progress();
@@ -43,14 +43,14 @@ final class Holdings {
         return arriving;
     }
 
-    /** What it owns and nobody else may. */
+    /** The at-most-one resources that it owns. */
     static SortedSet<ResourceId> owned(LocalState state) {
         var held = new TreeSet<>(here(state));
         held.removeIf(id -> !isOwned(state, id));
         return Collections.unmodifiableSortedSet(held);
     }
 
-    /** With what an earlier life may have left here. */
+    /** Like {@link #owned}, plus those that an earlier daemon may have left running. */
     static SortedSet<ResourceId> ownedByAnyLife(LocalState state) {
         var held = new TreeSet<>(here(state));
         held.addAll(LeftoverProbes.unseen(state));
@@ -58,7 +58,7 @@ final class Holdings {
         return Collections.unmodifiableSortedSet(held);
     }
 
-    /** Whether something is held here that this node has to let go when its lease ends (no-quorum-policy). */
+    /** Whether the node holds a resource that it must release when its lease ends (no-quorum-policy). */
     static boolean endsWithTheLease(LocalState state) {
         if (QuorumLoss.of(state.cluster().configuration()).isKeeping()) {
             return false;
@@ -76,7 +76,7 @@ final class Holdings {
         return false;
     }
 
-    /** Of what runs here: whether it must run, or be promoted, nowhere else. */
+    /** Whether a resource that runs here must not run, or be promoted, anywhere else. */
     static boolean isOwned(LocalState state, ResourceId id) {
         return Claims.isSole(state.cluster(), id)
                 && (!Claims.isOfPromotion(state.cluster(), id) || mayBePromoted(state, id));
@@ -89,7 +89,7 @@ final class Holdings {
                 || status.owners().stream().anyMatch(owner -> owner.is(state.self().name(), state.mine()));
     }
 
-    /** Of an instance that is told apart: whether this node, in any life, may have it promoted. */
+    /** Whether any incarnation of this node may have this globally unique instance promoted. */
     static boolean isPromotedInstance(LocalState state, ResourceId id) {
         var status = state.cluster().resource(id);
         return id.isInstance() && status.owners().stream().anyMatch(

@@ -17,20 +17,23 @@ import org.quorate.state.Claims;
 import org.quorate.state.Owners;
 import org.quorate.state.Work.Task;
 
-/** Letting go of everything without asking anybody, when the lease is over. */
+/** Releases this node's resources when its lease has ended, without waiting for the cluster. */
 final class Isolation {
 
     private Isolation() {}
 
-    /** What is let go. */
+    /** Which resources an isolation releases. */
     enum Scope {
-        /** What must not run twice; the rest keeps serving. */
+        /** The at-most-one resources. The others keep running. */
         OWNED,
-        /** With what an earlier life may have left and nobody has looked at: that life's is over then. */
+        /**
+         * Those, and the unprobed resources that an earlier daemon may have left. No leftovers remain
+         * afterwards.
+         */
         OWNED_BY_ANY_LIFE, EVERYTHING
     }
 
-    /** What must not run twice runs here, and no lease is held: it is let go. */
+    /** Begins an isolation if the node holds an at-most-one resource without a lease. */
     static void look(NodeStep turn) {
         if (turn.state.phase() instanceof Phase.In && !turn.holdsLease()
                 && Holdings.endsWithTheLease(turn.state)) {
@@ -71,8 +74,7 @@ final class Isolation {
     }
 
     /**
-     * What is promoted is demoted; it runs on where only what is owned is let go, unless it is an instance
-     * that is told apart.
+     * A promoted instance is demoted. It is also stopped if the scope is EVERYTHING or it is globally unique.
      */
     private static List<AgentCall> calls(NodeStep turn, List<ResourceId> chain, Scope scope) {
         var calls = new ArrayList<AgentCall>();
@@ -91,8 +93,8 @@ final class Isolation {
     }
 
     /**
-     * Stops get a part of the isolation budget; the rest is for killing what did not stop. The budget runs
-     * from the end of the lease, when that was noticed late.
+     * The deadline for the stops. They get a part of the isolation budget, and the rest is for killing. The
+     * budget counts from the end of the lease, even if that was noticed late.
      */
     private static long deadline(NodeStep turn) {
         var stopping = Owners.timings(turn.cluster().configuration()).stopping();
@@ -131,7 +133,7 @@ final class Isolation {
                 .withPhase(new Phase.Joining(Incarnation.NONE, turn.now.plus(holdOff(turn.state))));
     }
 
-    /** A node that had to let go asks to come back only after the others may have taken over. */
+    /** After an isolation, the node waits this long before it rejoins, so that the others can take over. */
     static Duration holdOff(LocalState state) {
         var timings = Owners.timings(state.cluster().configuration());
         return timings.lease().plus(timings.isolationBudget());

@@ -7,13 +7,13 @@ import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Command;
 
-/** Becoming a member, each time under a new incarnation. */
+/** Joins the cluster, each time with a new incarnation. */
 final class Joining {
 
-    /** An attempt that came to nothing is repeated after this. */
+    /** The delay before an unanswered attempt is repeated. */
     static final Duration RETRY = Duration.ofSeconds(1);
 
-    /** One that was refused is repeated after this, with what the log has told since. */
+    /** The delay before a refused attempt is repeated with the newer state. */
     static final Duration AGAIN = Duration.ofMillis(50);
 
     private Joining() {}
@@ -45,7 +45,7 @@ final class Joining {
                 turn.now.wall()));
     }
 
-    /** The log did not take it: with the state that it answers from, another incarnation is the next. */
+    /** The log refused the join, because its state expects another incarnation. */
     static void refused(NodeStep turn) {
         if (turn.state.phase() instanceof Phase.Joining(var tried, _)) {
             turn.state = turn.state.withPhase(new Phase.Joining(tried, turn.now.plus(AGAIN)));

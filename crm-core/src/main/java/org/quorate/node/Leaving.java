@@ -11,8 +11,8 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
 
 /**
- * Leaving in good order: ask, wait until everything has moved away, say so, end. Without a lease nobody can
- * be asked: then everything here is ended, and the others will find this node lost.
+ * Shuts a node down cleanly. It asks to leave, waits until its resources have moved, reports that and exits.
+ * Without a lease it cannot ask. It then stops everything itself, and the others will declare it lost.
  */
 final class Leaving {
 
@@ -50,7 +50,7 @@ final class Leaving {
         }
     }
 
-    /** When a node that leaves waits no longer for its resources to be moved away or stopped. */
+    /** The time at which a leaving node stops waiting for its resources to move or stop. */
     static Instant escalation(LocalState state, NodeStatus known) {
         var limit = OptionCatalog.property(state.cluster().configuration(), "shutdown-escalation");
         return known.since().plus(Durations.parse(limit).orElse(LONGEST));

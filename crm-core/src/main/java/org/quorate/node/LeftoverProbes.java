@@ -13,22 +13,22 @@ import org.quorate.state.OtherOwner;
 import org.quorate.state.Work;
 
 /**
- * The first look at what an earlier life may have left running here. Until it is over this life starts
- * nothing that runs at most once: it would have to guard it by a deadline later than the one that the others
- * wait for.
+ * Tracks the first probes for leftovers: resources that an earlier daemon may have left running on this node.
+ * Until they are done, this daemon starts no at-most-one resource. Such a start would need a guardian
+ * deadline later than the one that the other nodes wait for.
  */
 final class LeftoverProbes {
 
     private LeftoverProbes() {}
 
-    /** Whether it still goes on. */
+    /** Whether leftovers are still unresolved. */
     static boolean goesOn(LocalState state) {
         return state.self().leftover() == Leftover.GUARDED_RESOURCES;
     }
 
     /**
-     * What an earlier life left running has been looked at and given to this one, or stopped: it is ours to
-     * guard.
+     * Ends the phase once every leftover is reattached or stopped. This daemon then sets the guardian's
+     * deadline.
      */
     static void look(NodeStep turn) {
         if (goesOn(turn.state) && isOver(turn.state)) {
@@ -37,10 +37,10 @@ final class LeftoverProbes {
     }
 
     /**
-     * Where something waits for the survey, and nothing that could end it is under way, though the old
-     * deadline is long over: everything that it is about is ended here.
+     * Isolates all possible leftovers if the probes are stuck. They are stuck if the old deadline is long
+     * past, no action is pending, and a start or daemon restart waits for them.
      *
-     * @param isAwaited whether a start is ready but for the survey
+     * @param isAwaited whether a start waits only for these probes
      */
     static void endIfStuck(NodeStep turn, boolean isAwaited) {
         var limit = limit(turn.state);
@@ -56,7 +56,7 @@ final class LeftoverProbes {
         }
     }
 
-    /** When a survey that does not go on is given up; empty where none goes on, or it may take for ever. */
+    /** When stuck probes are given up; empty if there are no leftovers or no inherited deadline. */
     static OptionalLong limit(LocalState state) {
         long deadline = state.self().guardedUntil();
         return state.phase() instanceof Phase.In && goesOn(state)
@@ -65,7 +65,7 @@ final class LeftoverProbes {
                         : OptionalLong.empty();
     }
 
-    /** What it has not looked at. */
+    /** The resources that this node has not probed. */
     static SortedSet<ResourceId> unseen(LocalState state) {
         var unseen = new TreeSet<ResourceId>();
         for (var primitive : state.cluster().configuration().instances()) {
@@ -78,10 +78,13 @@ final class LeftoverProbes {
     }
 
     /**
-     * Where a start was adopted there was a look, and another would wait for that start; unless the start
-     * itself waits for the first look, as those of clones may. What was found
-     * running, but given to another node meanwhile, is to be stopped here: until it has, its old deadline
-     * stands, for the other node waits no longer than that.
+     * Whether all leftovers are resolved.
+     *
+     * <p>A resource with an adopted start counts as probed, since another probe would wait for that start.
+     * The exception is a start that itself waits for the first probe, as in clones.
+     *
+     * <p>A resource that was found running but is now granted to another node must stop here first. Until
+     * then the old deadline stays, because the other node waits no longer than that.
      */
     private static boolean isOver(LocalState state) {
         var self = state.self().name();

@@ -21,13 +21,13 @@ import org.quorate.state.OpRecord;
 import org.quorate.state.Owner;
 
 /**
- * What a node's hands remember between events.
+ * What the node controller remembers between events.
  *
- * @param self who this is, for the whole life of the daemon
- * @param phase where it stands in the cluster
+ * @param self the identity of this daemon process
+ * @param phase its membership phase
  * @param cluster the newest applied state
- * @param lease the lease as last heard
- * @param actions the actions this incarnation has begun
+ * @param lease the last known lease
+ * @param actions the actions that this incarnation has begun
  * @param monitors the recurring monitors that run here, by ticket
  * @param outbox commands for the log
  * @param counters the last numbers used
@@ -46,10 +46,11 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
     }
 
     /**
-     * Who this is. The life names this run of the daemon.
+     * The identity of this daemon.
      *
-     * @param guardedUntil the deadline that an earlier life left to the guardian; {@link Long#MIN_VALUE}
-     *        where it left none, or one that this life is not to touch
+     * @param life identifies this daemon process
+     * @param guardedUntil the guardian deadline that an earlier daemon left; {@link Long#MIN_VALUE} if there
+     *     is none, or if this daemon must not change it
      */
     public record Self(NodeName name, String life, NodeStatus.Traits traits, Leftover leftover,
             long guardedUntil) {
@@ -59,17 +60,17 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         }
     }
 
-    /** Whether an earlier life left resources under a guardian that still counts down. */
+    /** Whether an earlier daemon left resources whose guardian deadline is still running. */
     public enum Leftover {
         NOTHING, GUARDED_RESOURCES
     }
 
     /**
-     * Until when the lease of {@code mine} is held; {@link Long#MIN_VALUE}: not held.
+     * The lease of the incarnation {@code mine}. Without a lease the times are {@link Long#MIN_VALUE}.
      *
-     * @param asOfBootNanos when this node had asked for it; {@link Long#MIN_VALUE} for no lease
-     * @param saidBootNanos until when membership has it, by the times that it knows
-     * @param untilBootNanos until when it counts here
+     * @param asOfBootNanos when this node requested it
+     * @param saidBootNanos its end according to the timings of the membership layer
+     * @param untilBootNanos the end that this controller uses
      */
     public record LeaseClock(Incarnation mine, long asOfBootNanos, long saidBootNanos, long untilBootNanos) {
 
@@ -87,8 +88,8 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         }
 
         /**
-         * No longer than a lease of this length: who takes over waits by what the log says. Longer than
-         * before, if the log says more by now: membership may have known that first.
+         * Limits the lease to this length, because a takeover waits for the length in the log. The lease can
+         * also grow again, if the membership layer learned of a longer one first.
          */
         LeaseClock under(Duration lease) {
             return asOfBootNanos == Long.MIN_VALUE
@@ -99,23 +100,30 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
     }
 
     /**
-     * Where a node stands. Legal changes: Joining to In; In to Isolating (lease ended, or declared lost) to
-     * Joining with a new incarnation; In to Gone (left in good order) or Away (restarting), Joining and
-     * Isolating to Gone (asked to leave).
+     * The membership phase of a node. The legal changes are:
+     * <ul>
+     * <li>Joining to In;
+     * <li>In to Isolating: the lease ended, or the node was declared lost;
+     * <li>Isolating to Joining, with a new incarnation;
+     * <li>In to Gone (clean shutdown) or Away (planned restart);
+     * <li>Joining or Isolating to Gone: it was asked to leave.
+     * </ul>
      */
     public sealed interface Phase {
 
         /**
-         * Asks to become a member, first at {@code notBefore}; {@code tried} is the incarnation it asked for
-         * last.
+         * It asks to join, not before {@code notBefore}. {@code tried} is the incarnation of its last
+         * attempt.
          */
         record Joining(Incarnation tried, long notBefore) implements Phase {}
 
         record In(Incarnation mine, Intent intent) implements Phase {}
 
         /**
-         * Makes its resources harmless; {@code left} are not yet. When all are, {@code leftover} tells
-         * whether an earlier life may have left more.
+         * It makes its resources harmless.
+         *
+         * @param left the resources that are not harmless yet
+         * @param leftover whether leftovers of an earlier daemon may remain afterwards
          */
         record Isolating(Incarnation was, SortedSet<ResourceId> left, Intent intent, Leftover leftover)
                 implements
@@ -128,14 +136,17 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
 
         record Gone() implements Phase {}
 
-        /** The daemon ends while everything runs on; the guardian has the deadline that the log knows. */
+        /**
+         * The daemon exits while its resources keep running. The guardian has the deadline that is in the
+         * log.
+         */
         record Away() implements Phase {}
     }
 
     /** Whether the node wants to stay. */
     public enum Intent {
         STAY, LEAVE,
-        /** End the daemon, and leave everything running for the next life. */
+        /** End the daemon, and leave the resources running for the next one. */
         RESTART
     }
 
@@ -143,14 +154,13 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
      * The actions of this incarnation.
      *
      * @param begun started here and not ended
-     * @param succeeded ended well here, not yet seen as ended in the log
-     * @param failed ended badly here, not yet seen as ended in the log
-     * @param questions open takeover questions by the action that waits for them
-     * @param cleared answered takeover questions, likewise
-     * @param digests of the definitions that begun actions run with, where that is recorded
-     * @param started what runs or may run here for all this node knows by itself, each with the
-     *        parameters it was
-     *        last started, or found running, with; until the log knows that it stopped
+     * @param succeeded succeeded here, but not yet ended in the log
+     * @param failed failed here, but not yet ended in the log
+     * @param questions the open takeover questions, by the action that waits for them
+     * @param cleared the answered takeover questions, by action
+     * @param digests the definition digests of those begun actions that record one
+     * @param started the resources that this node started or found running, with their parameters at that
+     *     time; an entry stays until the log shows the resource stopped
      */
     public record Actions(Set<ActionId> begun, Set<ActionId> succeeded, Set<ActionId> failed,
             SortedMap<ActionId, Asked> questions, SortedMap<ActionId, Asked> cleared,
@@ -174,7 +184,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
             return begun.contains(id) || succeeded.contains(id) || failed.contains(id);
         }
 
-        /** Whether one runs here, or has ended and the log has not taken note. */
+        /** Whether any action is running, or has a result that is not yet in the log. */
         boolean isAnyOnItsWay() {
             return !begun.isEmpty() || !succeeded.isEmpty() || !failed.isEmpty();
         }
@@ -202,7 +212,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
                             withKey(cleared, id, question), digests, started);
         }
 
-        /** As if it had never been begun: it is begun again when the time has come. */
+        /** Treats the action as not begun, so that it runs again when it is ready. */
         Actions forget(ActionId id) {
             return new Actions(without(begun, id), succeeded, failed, questions, cleared,
                     withoutKey(digests, id), started);
@@ -228,7 +238,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
             return new Actions(begun, succeeded, failed, questions, cleared, digests, changed);
         }
 
-        /** Without the results that the log has taken note of, or that no longer matter. */
+        /** Drops the results that are in the log or no longer matter. */
         Actions keeping(Predicate<ActionId> open) {
             return new Actions(begun, only(succeeded, open), only(failed, open), questions, cleared, digests,
                     started);
@@ -280,14 +290,14 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
      * A recurring monitor that runs here.
      *
      * @param action the action that began it; its first result is the result of the action
-     * @param sent how many changes were offered to the log
-     * @param waiting changes still to be offered, in order, at most {@link #MOST_WAITING}; one at a time, and
-     *        none before the log has the first result
+     * @param sent how many changes were submitted to the log
+     * @param waiting the unsent changes in order, at most {@link #MOST_WAITING}. They are sent one at a time,
+     *     after the log has the first result
      */
     public record RunningMonitor(ResourceId resource, String key, ActionId action, long sent,
             List<OpRecord> waiting) {
 
-        /** Of more changes than these only the newest is kept: the one that stands. */
+        /** When the queue is full, a new change replaces the last one, so the current result is kept. */
         static final int MOST_WAITING = 10;
 
         public RunningMonitor {

@@ -11,11 +11,15 @@ import org.quorate.state.Command;
 import org.quorate.state.Work.Run;
 
 /**
- * The recurring monitors that run here. They begin with an action and go on until the log no longer has them.
+ * Manages the recurring monitors of this node. An action starts one, and it runs until the state no longer
+ * lists it.
  */
 final class Monitors {
 
-    /** A monitor that begins again under a later ticket goes on counting above all of its former changes. */
+    /**
+     * The sequence numbers per ticket. A restarted monitor has a later ticket, so its numbers are higher than
+     * all earlier ones.
+     */
     private static final long SEQUENCES = 1_000_000L;
 
     private Monitors() {}
@@ -37,7 +41,7 @@ final class Monitors {
         cancel(turn, monitor -> monitor.resource().equals(resource) && monitor.key().equals(key));
     }
 
-    /** Ends what the log no longer has: after a cleanup, a refresh, or a stop that was reported. */
+    /** Cancels the monitors that the state no longer lists, after a cleanup, a refresh or a reported stop. */
     static void dropUnwanted(NodeStep turn) {
         cancel(turn, monitor -> {
             var actions = turn.state.actions();
@@ -49,7 +53,7 @@ final class Monitors {
     private static void cancel(NodeStep turn, Predicate<RunningMonitor> which) {
         var before = turn.state.monitors();
         var monitors = new TreeMap<>(before);
-        // Over the map that stays: an entry of a TreeMap may show another one after a removal.
+        // Iterate over the unchanged map, because a removal can change the content of a TreeMap entry.
         for (var entry : before.entrySet()) {
             if (which.test(entry.getValue())) {
                 monitors.remove(entry.getKey());
@@ -83,9 +87,7 @@ final class Monitors {
         turn.state = turn.state.withMonitors(monitors);
     }
 
-    /**
-     * Offers the changes to the log, of each monitor one after the other, once the log has its first result.
-     */
+    /** Submits each monitor's changes one at a time, once the log has its first result. */
     static void tell(NodeStep turn) {
         for (var entry : turn.state.monitors().entrySet()) {
             var monitor = entry.getValue();
@@ -100,7 +102,10 @@ final class Monitors {
         }
     }
 
-    /** Of this very monitor, not of one that watched before it: a change of it would count for nothing. */
+    /**
+     * Whether the log has the first result of this monitor, not of an earlier one. Until then it ignores
+     * changes.
+     */
     private static boolean hasFirstResult(NodeStep turn, RunningMonitor monitor) {
         var last = turn.cluster().resource(monitor.resource()).on(turn.self()).operations()
                 .get(monitor.key());

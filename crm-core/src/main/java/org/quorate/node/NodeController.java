@@ -9,16 +9,16 @@ import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Owners;
 
 /**
- * One node's hands: they carry out this node's part of the transition as soon as the state says that its
- * prerequisites are done, report what came of it, and let go of everything when the lease runs out.
+ * The controller of one node. It runs the node's actions as soon as their prerequisites are done, and reports
+ * the results. It releases the node's resources when the lease ends.
  *
- * <p>Level-triggered: every step looks at the newest state, never at the entries in between.
+ * <p>It is level-triggered: every step reads the newest state, never the entries in between.
  */
 public final class NodeController {
 
     private NodeController() {}
 
-    /** What follows from an event. */
+    /** The new state and the effects of an event. */
     public record Step(LocalState state, List<NodeEffect> effects) {
 
         public Step {
@@ -31,8 +31,8 @@ public final class NodeController {
     }
 
     /**
-     * What follows from events that came in this order: as for one after the other, but that what is to be
-     * done next is looked for once. With thousands of resources each look costs a millisecond.
+     * Handles a batch of events in order, then searches once for the next work. With thousands of resources
+     * each search costs a millisecond.
      */
     public static Step step(LocalState before, List<NodeEvent> events, Now now) {
         var turn = new NodeStep(before, now);
@@ -101,7 +101,7 @@ public final class NodeController {
         }
     }
 
-    /** L, as this node's own state has it: membership may have reckoned by another, for a moment. */
+    /** The lease length in this node's state. The membership layer may briefly use another. */
     private static Duration lease(NodeStep turn) {
         return Owners.timings(turn.cluster().configuration()).lease();
     }

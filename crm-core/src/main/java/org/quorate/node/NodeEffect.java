@@ -10,7 +10,7 @@ import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 import org.quorate.state.Work;
 
-/** What a node's hands want done. */
+/** An effect that the node controller requests. */
 public sealed interface NodeEffect {
 
     /** Run the agent; answer with {@link NodeEvent.ActionEnded}. */
@@ -38,17 +38,17 @@ public sealed interface NodeEffect {
     record TakeIncarnation(Incarnation incarnation) implements NodeEffect {}
 
     /**
-     * What the guardian kills when it passes without being extended; {@code NOTHING} when there is nothing to
-     * guard.
+     * Sets the guardian's deadline. The guardian kills if it passes. {@code NOTHING} means that there is
+     * nothing to guard.
      */
     record GuardUntil(long bootNanos) implements NodeEffect {
 
         public static final long NOTHING = Long.MIN_VALUE;
 
         /**
-         * Whether nothing guarded may be begun any more. Asked again after the deadline was written and
-         * before an agent starts: a process that stood still before the write is stopped by this, one that
-         * stands still after it by the guardian.
+         * Whether it is too late to start a guarded action. This is checked again after the deadline is
+         * written and before the agent starts. The check catches a stall before the write. The guardian
+         * catches a stall after it.
          */
         public boolean hasPassed(long nowBootNanos) {
             return bootNanos != NOTHING && nowBootNanos >= bootNanos;
@@ -56,9 +56,10 @@ public sealed interface NodeEffect {
     }
 
     /**
-     * Make these resources harmless, each list one after the other, the lists side by side: run the stop, and
-     * where it has not succeeded by the deadline kill the processes and remove the addresses. Asks nobody.
-     * What is promoted is demoted before. Answer with {@link NodeEvent.Isolated} for each resource.
+     * Make these resources harmless, without waiting for the cluster. The chains run in parallel, and the
+     * calls of each chain in order. A promoted resource is demoted first. If a stop has not succeeded by the
+     * deadline, kill the processes and remove the addresses. Answer with {@link NodeEvent.Isolated} for each
+     * resource.
      */
     record Isolate(List<List<AgentCall>> chains, long deadlineBootNanos) implements NodeEffect {
 
@@ -73,7 +74,7 @@ public sealed interface NodeEffect {
         }
     }
 
-    /** Wake the hands at that time; replaces an earlier wish. */
+    /** Wake the controller at that time. This replaces an earlier request. */
     record WakeAt(long bootNanos) implements NodeEffect {}
 
     /** This node has left the cluster; end the daemon. */

@@ -11,7 +11,7 @@ import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Outcome;
 
-/** What a node's hands react to. */
+/** An event that the node controller reacts to. */
 public sealed interface NodeEvent {
 
     /** An entry was applied; the state as it is now (states in between may be left out). */
@@ -20,7 +20,7 @@ public sealed interface NodeEvent {
     /** The lease of this incarnation was taken or extended. */
     record LeaseHeld(Incarnation mine, long untilBootNanos, Duration lease) implements NodeEvent {
 
-        /** By the usual times. */
+        /** A lease of the default length. */
         public LeaseHeld(Incarnation mine, long untilBootNanos) {
             this(mine, untilBootNanos, Timings.DEFAULT.lease());
         }
@@ -34,7 +34,7 @@ public sealed interface NodeEvent {
     /**
      * The run of an action ended.
      *
-     * @param reloadable the parameters that its agent can be given anew while its service goes on
+     * @param reloadable the parameters that its agent can reload without a restart
      */
     record ActionEnded(ActionId action, AgentOutcome outcome, Duration took, SortedSet<String> reloadable)
             implements
@@ -45,7 +45,7 @@ public sealed interface NodeEvent {
         }
     }
 
-    /** A recurring monitor had its first result, or another one than before. */
+    /** A recurring monitor had its first result, or a changed one. */
     record MonitorReported(long ticket, AgentOutcome outcome, Duration took) implements NodeEvent {}
 
     /** The question was answered: none of the owners it asked about can be active any more. */
@@ -60,10 +60,10 @@ public sealed interface NodeEvent {
     /** One resource has been made harmless: stopped, or its processes and addresses removed. */
     record Isolated(ResourceId resource, String how) implements NodeEvent {}
 
-    /** The administrator wants this node to leave the cluster in good order. */
+    /** The administrator asked for a clean shutdown of this node. */
     record LeaveAsked() implements NodeEvent {}
 
-    /** The administrator wants the daemon restarted, and nothing else. */
+    /** The administrator asked for a restart of the daemon only. */
     record RestartAsked() implements NodeEvent {}
 
     /** The time asked for with {@link NodeEffect.WakeAt} has come. */

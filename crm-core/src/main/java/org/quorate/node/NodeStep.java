@@ -7,9 +7,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
-/**
- * One step in the making: the state as far as it has come, and the effects so far. Lives for one step only.
- */
+/** Collects the state and the effects while one step is computed. */
 final class NodeStep {
 
     final Now now;
@@ -45,14 +43,14 @@ final class NodeStep {
         effects.add(new NodeEffect.Say(line));
     }
 
-    /** Offers a command to the log and keeps it until it is answered for good. */
+    /** Submits a command to the log, and keeps it until it has a final answer. */
     void submit(Command command) {
         var submit = numbered(command);
         state = state.withOutbox(state.outbox().with(submit));
         effects.add(submit);
     }
 
-    /** Keeps a command that is to be offered when an earlier one is done with. */
+    /** Queues a command until an earlier one is finished. */
     void hold(Command command) {
         var submit = numbered(command);
         state = state.withOutbox(state.outbox().holding(submit));
@@ -64,7 +62,7 @@ final class NodeStep {
         return new NodeEffect.Submit(number, command);
     }
 
-    /** Submits a command unless one of its kind is on its way. */
+    /** Submits a command unless one of the same kind is pending. */
     void offer(Command command) {
         var offered = state.outbox().open().values().stream()
                 .anyMatch(submit -> submit.command().getClass() == command.getClass());
@@ -73,7 +71,7 @@ final class NodeStep {
         }
     }
 
-    /** A number for a monitor or a question, never used before in this life. */
+    /** A number for a monitor or a question, unique within this daemon process. */
     long ticket() {
         var ticket = state.counters().ticket() + 1;
         state = state.withCounters(new LocalState.Counters(state.counters().submit(), ticket));

@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * The two clocks, read once per event.
  *
- * @param wall for what is written down
+ * @param wall for recorded timestamps
  * @param bootNanos CLOCK_BOOTTIME in nanoseconds, for deadlines
  */
 public record Now(Instant wall, long bootNanos) {

@@ -18,26 +18,29 @@ import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Outcome;
 
-/** Commands on their way to the log: in which order they are offered, how often, and until when. */
+/** Orders, batches and retries the commands that this node submits to the log. */
 final class Offers {
 
-    /** A command that was not answered is offered again after this. */
+    /** The delay before the first retry of an unanswered command. */
     static final Duration RETRY = Duration.ofMillis(200);
 
-    /** And at the latest after this. */
+    /** The longest delay between retries. */
     static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
-    /** So many results are on their way apart from each other; what comes meanwhile is told together. */
+    /** The limit on pending submissions of results. Further results wait, and are sent as a batch. */
     static final int MOST_APART = 2;
 
-    /** Results in one entry; with the longest reasons they stay below the longest entry, 1 MiB. */
+    /**
+     * The limit on results per batch. Even with the longest exit reasons, a batch fits the entry limit of 1
+     * MiB.
+     */
     static final int MOST_TOGETHER = 100;
 
     private Offers() {}
 
     /**
-     * Of each resource one result after the other is told, so that the log has them in the order in which
-     * they came: of a stop and the start after it, the one that the log has last is taken for what is.
+     * Submits the results of one resource one at a time, so that the log has them in order. The last result
+     * in the log sets the state, so a stop must not overtake the start that follows it.
      */
     static void inOrder(NodeStep turn, Command.ActionResult result) {
         var own = resource(turn, result);
@@ -74,7 +77,7 @@ final class Offers {
                 .flatMap(action -> action.work().subject());
     }
 
-    /** Tells what no longer waits for an earlier result: one by one, or together where many have come. */
+    /** Submits the results that no longer wait for an earlier one, as a batch if there are several. */
     static void release(NodeStep turn) {
         var outbox = turn.state.outbox();
         if (outbox.held().isEmpty()) {
@@ -98,7 +101,7 @@ final class Offers {
         }
     }
 
-    /** Of one resource several may go together, for they keep their order. */
+    /** A batch may have several results of one resource, because it keeps their order. */
     private static List<NodeEffect.Submit> ready(NodeStep turn, boolean together) {
         var outbox = turn.state.outbox();
         var told = new HashSet<ResourceId>();
@@ -120,7 +123,7 @@ final class Offers {
         return ready;
     }
 
-    /** An answer is final: what was refused has no effect later either. */
+    /** An answer is final. A refused command has no effect later either. */
     static void answered(NodeStep turn, NodeEvent.Answered answered) {
         var submitted = answered.submitted();
         if (!turn.state.outbox().open().containsKey(submitted.number())) {
@@ -141,8 +144,9 @@ final class Offers {
     }
 
     /**
-     * A change of this node's own presence whose effect its own state does not show. Nothing refuses one, so
-     * once it has been answered the state will; until then it is not to be asked for again.
+     * Whether the command changes this node's presence, and the local state does not show that yet. Such a
+     * command is never refused, so the state will follow its answer. It must not be submitted again
+     * meanwhile.
      */
     private static boolean isYetToBeSeen(ClusterState cluster, Command command) {
         return switch (command) {
@@ -167,7 +171,9 @@ final class Offers {
                 : outbox.retry(number, turn.now.plus(pause(outbox.triesOf(number)))));
     }
 
-    /** Doubles with each try. How often is not limited: what is true has to reach the log some time. */
+    /**
+     * The pause doubles with each try. The tries are not limited, because every result must reach the log.
+     */
     private static Duration pause(int tries) {
         var doubled = RETRY.multipliedBy(1L << Math.min(tries, 10));
         return doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
@@ -184,7 +190,7 @@ final class Offers {
         }
     }
 
-    /** Forgets what the log has taken note of, or what can have no effect any more. */
+    /** Drops the commands that are in the log or can no longer have an effect. */
     static void settle(NodeStep turn, Predicate<ActionId> open) {
         for (var submit : turn.state.outbox().open().values()) {
             if (isDoneWith(turn, submit.command(), open)) {

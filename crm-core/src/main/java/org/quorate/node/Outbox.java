@@ -12,10 +12,10 @@ import org.quorate.state.Frozen;
 /**
  * Commands for the log.
  *
- * @param open not done with, by number
- * @param held of those the ones that wait for an earlier one and have not been offered yet
- * @param retryAt when to offer one again that was not answered
- * @param tries how often each was offered in vain
+ * @param open the unfinished commands, by number
+ * @param held those that wait for an earlier one and are not submitted yet
+ * @param retryAt when to retry each unanswered command
+ * @param tries how often each was submitted without an answer
  */
 public record Outbox(SortedMap<Long, NodeEffect.Submit> open, Set<Long> held, Map<Long, Long> retryAt,
         Map<Long, Integer> tries) {
@@ -35,7 +35,7 @@ public record Outbox(SortedMap<Long, NodeEffect.Submit> open, Set<Long> held, Ma
         return new Outbox(changed, held, retryAt, tries);
     }
 
-    /** To be offered later, by {@link #released}. */
+    /** Adds a command that is held until {@link #released}. */
     Outbox holding(NodeEffect.Submit submit) {
         var more = new TreeSet<>(held);
         more.add(submit.number());
@@ -65,12 +65,12 @@ public record Outbox(SortedMap<Long, NodeEffect.Submit> open, Set<Long> held, Ma
         return new Outbox(open, held, changed, more);
     }
 
-    /** It is not to be offered again, unless {@link #retry} says so. */
+    /** Clears the command's retry time. Only {@link #retry} sets a new one. */
     Outbox retried(long number) {
         return new Outbox(open, held, withoutRetry(number), tries);
     }
 
-    /** How many that carry results have been offered and are not done with. */
+    /** How many submitted commands with results are unfinished. */
     long resultsOffered() {
         return open.values().stream().filter(submit -> !held.contains(submit.number()))
                 .filter(submit -> submit.command() instanceof Command.ActionResult

@@ -16,10 +16,10 @@ import org.quorate.state.OpRecord;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 
-/** What came of this node's actions, and what it remembers of them until the log has taken note. */
+/** Reports the results of this node's actions, and remembers them until they are in the log. */
 final class Reports {
 
-    /** What of a reason is kept in the state, in characters: room for what is wrong and what to type. */
+    /** The limit on a stored exit reason, in characters. It leaves room for the cause and a remedy. */
     private static final int LONGEST_REASON = 1000;
 
     private Reports() {}
@@ -50,8 +50,8 @@ final class Reports {
     }
 
     /**
-     * Which of the parameters that the agent was given can be given anew. What it was not given, because the
-     * definition changed meanwhile, would be thought to be in force.
+     * Adds the reloadable parameters, unless the definition changed during the action. In that case, values
+     * that the agent never got would count as in force.
      */
     private static OpRecord withReloadable(NodeStep turn, Action action, NodeEvent.ActionEnded ended,
             OpRecord record) {
@@ -66,12 +66,15 @@ final class Reports {
                 turn.now.wall()));
     }
 
-    /** A probe that found more than nothing; it says so only under a lease, else it looks again. */
+    /**
+     * Whether a probe found anything but "not running". That is reported only under a lease; otherwise the
+     * probe is repeated.
+     */
     private static boolean hasFoundSomething(Work work, OpRecord record) {
         return work instanceof Run run && run.isProbe() && ExitCode.of(record.exit()) != ExitCode.NOT_RUNNING;
     }
 
-    /** Whether this node may go on with what comes after, before the log has taken note. */
+    /** Whether this node may run the following actions before the result is in the log. */
     private static boolean isWell(Work work, OpRecord record) {
         var code = ExitCode.of(record.exit());
         return switch (work) {
@@ -105,7 +108,7 @@ final class Reports {
         return text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON);
     }
 
-    /** Forgets results that the log has taken note of, or that can have no effect any more. */
+    /** Drops the results that are in the log or can no longer have an effect. */
     static void settle(NodeStep turn) {
         Predicate<ActionId> open = id -> isOpen(turn, id);
         turn.state = turn.state.withActions(turn.state.actions().keeping(open));
@@ -124,7 +127,7 @@ final class Reports {
         return progress.ending(id).isEmpty() && progress.transition().action(id).isPresent();
     }
 
-    /** What was started here and is known to run here no more, with no start under way. */
+    /** Forgets the started resources that are now known to be stopped here and have no pending start. */
     private static void forgetStopped(NodeStep turn, Predicate<ActionId> open) {
         var actions = turn.state.actions();
         if (actions.started().isEmpty() || !actions.begun().stream().allMatch(open)) {
@@ -147,7 +150,7 @@ final class Reports {
         turn.state = turn.state.withActions(actions.withoutStarted(stopped));
     }
 
-    /** What left the configuration is forgotten by the log as soon as it runs nowhere. */
+    /** A removed resource leaves the state as soon as it runs nowhere, so its absence also means stopped. */
     private static boolean isKnownStopped(NodeStep turn, ResourceId resource) {
         return turn.cluster().resource(resource).on(turn.self()).activity() instanceof Activity.Inactive
                 || (!turn.cluster().resources().containsKey(resource)

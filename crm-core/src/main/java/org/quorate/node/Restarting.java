@@ -6,9 +6,11 @@ import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 
 /**
- * A planned restart of the daemon (design.md, section 6): first a longer deadline is committed, which a
- * takeover then waits for; then the guardian is given it, and the daemon ends while everything runs on. Not
- * before this life has been given what an earlier one left: the longer deadline is for its own alone.
+ * Runs a planned restart of the daemon (docs/design/leases.md). First it commits a longer deadline, which a
+ * takeover must then wait for. Then it gives that deadline to the guardian and exits, while the resources
+ * keep running.
+ *
+ * <p>It waits until all leftovers are resolved, because the longer deadline covers only this incarnation.
  */
 final class Restarting {
 

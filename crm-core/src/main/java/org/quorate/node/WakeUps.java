@@ -8,7 +8,7 @@ import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.state.NodeStatus.Presence;
 
-/** When the hands must be woken though nothing happens. */
+/** Computes when the node controller must next wake up without an event. */
 final class WakeUps {
 
     private WakeUps() {}

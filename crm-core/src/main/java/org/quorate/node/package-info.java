@@ -1,5 +1,5 @@
 /**
- * One node's hands: what to run now, lease, isolation.
+ * The controller of one node: it runs actions, follows the lease, and isolates the node.
  *
  * <p>Kind: pure.
  */

@@ -7,10 +7,7 @@ import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
 import org.quorate.pacemaker.ToolOptions.Given;
 
-/**
- * {@code cibadmin}: asks for parts of the CIB and changes them, in the running cluster or, with the variable
- * {@code CIB_file}, in a file.
- */
+/** {@code cibadmin}: queries and changes the CIB of the live cluster, or of the file in {@code CIB_file}. */
 final class CibAdmin {
 
     static final ToolOptions OPTIONS = ToolOptions.common().flag("query", "-Q").flag("create", "-C")
@@ -21,7 +18,7 @@ final class CibAdmin {
             .value("user", "-U").value("xml-text", "-X").value("xml-file", "-x").flag("xml-pipe", "-p")
             .value("scope", "-o", "--obj_type").value("xpath", "-A");
 
-    /** Sections that are asked for and changed by name. */
+    /** The sections that {@code --scope} can name. */
     private static final List<String> SECTIONS = List.of("configuration", "nodes", "resources", "constraints",
             "crm_config", "rsc_defaults", "op_defaults", "acls", "fencing-topology", "tags", "alerts",
             "status");
@@ -56,7 +53,7 @@ final class CibAdmin {
         };
     }
 
-    // ----- asking
+    // ----- queries
 
     private Step query(Element root) {
         var found = given.has("xpath") ? selected(root) : List.of(scope(root));
@@ -75,7 +72,7 @@ final class CibAdmin {
         return files.select(root, given.needed("xpath"));
     }
 
-    /** The way to the section that is meant, the whole CIB where none is named. */
+    /** The path to the section of {@code --scope}; by default the whole CIB. */
     private List<Integer> scope(Element root) {
         var name = given.text("scope").orElse("cib");
         if (!name.equals("cib") && !SECTIONS.contains(name)) {
@@ -114,7 +111,7 @@ final class CibAdmin {
         return Tree.changed(root, way, _ -> section.withChildren(children));
     }
 
-    /** What is not there is created where that is allowed and its section is named. */
+    /** With {@code --allow-create} and a named section, a missing element is created. */
     private Element modify(Element root, Element input) {
         var found = find(root, input);
         if (found.isEmpty() && given.has("allow-create")) {
@@ -143,12 +140,12 @@ final class CibAdmin {
                 "there is no " + input.name() + (input.id().isEmpty() ? "" : " '" + input.id() + "'"));
     }
 
-    /** To delete what is not there is no failure. */
+    /** Deleting a missing element succeeds. */
     private Element delete(Element root, boolean isAll) {
         if (given.has("xpath")) {
             var ways = selected(root);
             var changed = root;
-            // The last first, so that the ways to the others stay as they are.
+            // Delete the last first, so that the other paths stay valid.
             for (var way : isAll ? ways.reversed() : ways.subList(0, Math.min(1, ways.size()))) {
                 changed = Tree.without(changed, way);
             }

@@ -8,8 +8,8 @@ import org.quorate.cib.Element;
 import org.quorate.model.LeadingNumber;
 
 /**
- * The difference between two CIBs in Pacemaker's format 2, and what a CIB becomes by it. Only configurations
- * are compared, object by object: one that has changed goes and comes anew.
+ * Creates and applies CIB patches in Pacemaker's format 2. Only the configurations are compared, object by
+ * object. A changed object is deleted and created again.
  */
 final class CibPatch {
 
@@ -18,7 +18,7 @@ final class CibPatch {
 
     private CibPatch() {}
 
-    // ----- making one
+    // ----- creating a patch
 
     /** An element {@code diff}; without changes where the configurations are the same. */
     static Element between(Cib before, Cib after) {
@@ -70,9 +70,9 @@ final class CibPatch {
                 .withChild(object);
     }
 
-    // ----- applying one
+    // ----- applying a patch
 
-    /** Refuses a difference from another version of the configuration. */
+    /** Refuses a patch that was made for another version of the configuration. */
     static Element apply(Element root, Element diff) {
         if (!diff.is("diff") || !diff.attribute("format", "").equals("2")) {
             throw new Refused(ExitStatus.DATA, "this is no difference of format 2, as crm_diff makes it");

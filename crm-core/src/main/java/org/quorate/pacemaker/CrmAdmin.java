@@ -32,7 +32,7 @@ final class CrmAdmin {
                 .out(given.has("quiet") ? cluster.dc() : "Designated Controller is: " + cluster.dc());
     }
 
-    /** Whoever is a member has been heard a moment ago. */
+    /** A member counts as answering, because its heartbeats are recent. */
     private static Step status(Given given, LocalCluster cluster) {
         var node = cluster.node(given.needed("status"));
         if (!cluster.isMember(node)) {

@@ -17,12 +17,12 @@ import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.pacemaker.ToolOptions.Value;
 
 /**
- * {@code crm_attribute} and its older form for promotion scores, {@code crm_master}: values of nodes, for as
- * long as a node is there ({@code reboot}) or for good ({@code forever}), and of the whole cluster.
+ * {@code crm_attribute}, and {@code crm_master}, its older form for promotion scores. They read and write
+ * transient ({@code reboot}) and permanent ({@code forever}) node attributes, and cluster options.
  */
 final class CrmAttribute {
 
-    /** Where promotion scores stand, before the name of the resource. */
+    /** The prefix of a promotion score's attribute. The resource name follows. */
     static final String PROMOTION = "master-";
 
     static final ToolOptions OPTIONS = ToolOptions.common()
@@ -39,7 +39,7 @@ final class CrmAttribute {
             .value("update", "-v", "--attr-value").flag("query", "-G", "--get-value")
             .flag("delete", "-D", "--delete-attr").flag("quiet", "-q", "-Q");
 
-    /** Where a value stands, by the name that {@code --type} gives it. */
+    /** The CIB section of a value, as {@code --type} names it. */
     private enum Scope {
 
         STATUS("status"), NODES("nodes"), CRM_CONFIG("crm_config"), RSC_DEFAULTS("rsc_defaults"), OP_DEFAULTS(
@@ -88,14 +88,14 @@ final class CrmAttribute {
                 scopeOf(lifetime)).step();
     }
 
-    /** Instances of an anonymous clone share one score a node; their agents know no number. */
+    /** The instances of an anonymous clone share one score per node. Their agents get no instance number. */
     private static String resource(Optional<String> named, Invocation call) {
         return named.filter(text -> !text.isEmpty()).or(() -> call.variable("OCF_RESOURCE_INSTANCE"))
                 .orElseThrow(() -> new Refused(ExitStatus.USAGE,
                         "no resource is named, and OCF_RESOURCE_INSTANCE is not set"));
     }
 
-    /** A lifetime says it, then a type; else a promotion score lasts until reboot. */
+    /** {@code --lifetime} overrides {@code --type}. Without either, a promotion score is transient. */
     private static Scope scope(Given given) {
         if (given.has("lifetime")) {
             return scopeOf(given.needed("lifetime"));
@@ -130,7 +130,7 @@ final class CrmAttribute {
         return given.text("node").map(cluster::node).orElse(cluster.self());
     }
 
-    // ----- asking
+    // ----- queries
 
     private Step query() {
         var value = value().or(() -> given.text("default")).orElseThrow(() -> new Refused(ExitStatus.NO_SUCH,
@@ -187,7 +187,7 @@ final class CrmAttribute {
                 : new ConfigurationEdit.SetNodeAttribute(node(), name, value));
     }
 
-    /** A set of its own where one is named: MySQL's agent keeps what it replicates in one. */
+    /** A named set is kept separate. The MySQL agent stores its replication data in one. */
     private String setId() {
         return given.text("set-name").filter(id -> !id.equals(section().usualId())).orElse("");
     }
@@ -204,7 +204,7 @@ final class CrmAttribute {
         return new TreeMap<>(Map.of(name, value));
     }
 
-    /** To delete what is not set is no failure. */
+    /** Deleting an unset value succeeds. */
     private Step delete() {
         if (value().isEmpty()) {
             return Step.Says.NOTHING;

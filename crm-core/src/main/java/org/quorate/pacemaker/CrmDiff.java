@@ -4,7 +4,7 @@ import org.quorate.cib.Cib;
 import org.quorate.cib.ElementText;
 import org.quorate.pacemaker.ToolOptions.Given;
 
-/** {@code crm_diff}: what {@code cibadmin --patch} takes. */
+/** {@code crm_diff}: creates a patch for {@code cibadmin --patch}. */
 final class CrmDiff {
 
     static final ToolOptions OPTIONS = ToolOptions.common().value("original", "-o")
@@ -14,7 +14,7 @@ final class CrmDiff {
 
     private CrmDiff() {}
 
-    /** Ends with 1 where there is a difference, as {@code diff} does. */
+    /** Exits with 1 if there is a difference, as {@code diff} does. */
     static Step run(Given given, Files files) {
         if (given.has("patch")) {
             throw new Refused(ExitStatus.NOT_IMPLEMENTED, "--patch is not done here; cibadmin --patch is");

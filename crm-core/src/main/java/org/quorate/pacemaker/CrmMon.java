@@ -17,10 +17,7 @@ final class CrmMon {
 
     private CrmMon() {}
 
-    /**
-     * With {@code -d} the command asks again and again by itself, and here for one time each: this is the
-     * page of that time.
-     */
+    /** Produces one report. With {@code -d}, the client command calls this repeatedly. */
     static Step run(Given given, Files files) {
         var report = Report.of(files.cibOrLive(), files.cluster().now());
         var page = given.text("as-html").or(() -> given.text("output-to").filter(_ -> isHtml(given)));
@@ -37,7 +34,7 @@ final class CrmMon {
         return given.text("output-as").filter("html"::equals).isPresent();
     }
 
-    /** A browser that shows it loads it anew as often as it is written. */
+    /** The page makes a browser reload it as often as it is written. */
     private static String html(Report report, String interval) {
         var head = Element.of("head").withChildren(List.of(
                 new Element("title", new LinkedHashMap<>(), List.of(), "Cluster status"),

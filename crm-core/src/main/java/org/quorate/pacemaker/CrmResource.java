@@ -11,7 +11,7 @@ import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.state.Command;
 
-/** {@code crm_resource}: where a resource is, its values, and what keeps it from a node. */
+/** {@code crm_resource}: the location, parameters and bans of a resource. */
 final class CrmResource {
 
     static final ToolOptions OPTIONS = ToolOptions.common().value("resource", "-r")
@@ -71,9 +71,9 @@ final class CrmResource {
         return given.needed("resource");
     }
 
-    // ----- asking
+    // ----- queries
 
-    /** DRBD's agent looks for the old word behind the node. */
+    /** The DRBD agent expects the old word "Master" after the node name. */
     private Step locate() {
         var lines = new ArrayList<String>();
         for (var resource : report().named(resource())) {
@@ -159,7 +159,7 @@ final class CrmResource {
         return files.change(root, after);
     }
 
-    /** A constraint with a name by which {@code --clear} finds it again. */
+    /** Adds a location with an id that {@code --clear} recognizes. */
     private Step ban() {
         var resource = report().named(resource()).getFirst();
         var node = given.text("node").map(files.cluster()::node).orElseGet(() -> whereItRuns(resource));
@@ -209,7 +209,7 @@ final class CrmResource {
                 Step.Says.NOTHING);
     }
 
-    /** Whoever says that it has failed wants it to be started anew. */
+    /** {@code --fail} restarts the resource. */
     private Step fail() {
         var id = new ResourceId(Report.name(report().named(resource()).getFirst().top()));
         return new Step.Submits(key -> new Command.RestartResource(key, id, files.cluster().now()),

@@ -8,7 +8,7 @@ import org.quorate.policy.Plan.Place;
 import org.quorate.policy.Policy;
 import org.quorate.policy.play.Unchanged;
 
-/** {@code crm_simulate -Ls}: what the cluster would do next, for agents that wait until it is nothing. */
+/** {@code crm_simulate -Ls}: shows the next transition, for agents that wait until it is empty. */
 final class CrmSimulate {
 
     static final ToolOptions OPTIONS = ToolOptions.common().flag("live-check", "-L").flag("show-scores", "-s")
@@ -25,7 +25,7 @@ final class CrmSimulate {
         lines.add("Current cluster status:");
         lines.addAll(MonitorText.resources(Report.of(cib, now)));
         lines.add("");
-        // The running cluster does not tell here with which parameters something runs: those of today.
+        // The live CIB has no digests, so assume that resources run with the current parameters.
         var decided = Policy.read(Unchanged.assume(cib, now), now);
         var plan = Policy.decide(decided);
         if (given.has("show-scores")) {

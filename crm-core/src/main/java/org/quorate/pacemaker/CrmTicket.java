@@ -12,7 +12,7 @@ import org.quorate.model.OptionKind;
 import org.quorate.model.Tickets;
 import org.quorate.pacemaker.ToolOptions.Given;
 
-/** {@code crm_ticket}: which tickets this site holds; a booth grants and revokes them. */
+/** {@code crm_ticket}: the tickets of this site. Booth uses it to grant and revoke them. */
 final class CrmTicket {
 
     static final ToolOptions OPTIONS = ToolOptions.common().value("ticket", "-t").flag("info", "-l")
@@ -45,7 +45,7 @@ final class CrmTicket {
         return tickets.getOrDefault(given.needed("ticket"), new TreeMap<>());
     }
 
-    // ----- asking
+    // ----- queries
 
     private Step show() {
         if (given.has("get-attr")) {

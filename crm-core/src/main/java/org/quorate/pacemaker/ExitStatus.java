@@ -1,24 +1,22 @@
 package org.quorate.pacemaker;
 
-/**
- * With what a command ends: the codes of Pacemaker's {@code crm_exit_t}, by which agents tell failures apart.
- */
+/** The exit codes of Pacemaker's {@code crm_exit_t}. Agents use them to tell failures apart. */
 public enum ExitStatus {
 
     OK(0), ERROR(1),
-    /** The option exists, and is not done here. */
+    /** Pacemaker has the option, but it is not supported here. */
     NOT_IMPLEMENTED(3),
     /** The command line is wrong. */
     USAGE(64),
-    /** What was given to it, such as XML, cannot be read. */
+    /** The input, such as XML, is invalid. */
     DATA(65), NO_INPUT(66),
     /** The configuration would be invalid. */
     CONFIG(78),
-    /** There is no cluster to speak to. */
+    /** The cluster cannot be reached. */
     DISCONNECTED(102),
-    /** What it was made for has changed since; to be made anew. */
+    /** The update is based on an outdated version, and must be made again. */
     OLD(103),
-    /** There is no such thing, or it has no value. */
+    /** The object or value does not exist. */
     NO_SUCH(105), QUORUM(106), EXISTS(108), TIMEOUT(124);
 
     private final int code;

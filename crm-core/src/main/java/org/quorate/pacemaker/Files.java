@@ -10,7 +10,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Difference;
 import org.quorate.model.LeadingNumber;
 
-/** The files of a call, as far as they are known, and what stands in them. */
+/** Gives a command the contents of the caller's files. */
 record Files(Invocation call, LocalCluster cluster, Xml xml) {
 
     /** A file must be read first. */
@@ -30,7 +30,7 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
         }
     }
 
-    /** The content; throws {@link Wanted} where the caller has not handed it on yet. */
+    /** The content. Throws {@link Wanted} if the caller has not sent it yet. */
     String text(String path) {
         var content = call.files().get(path);
         if (content == null) {
@@ -55,12 +55,12 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
         }
     }
 
-    /** What stands for the running cluster, where the caller says so. */
+    /** The file that replaces the live cluster, if {@code CIB_file} is set. */
     Optional<String> cibFile() {
         return call.variable("CIB_file");
     }
 
-    /** That of the file which stands for the cluster, else that of the cluster. */
+    /** The CIB from {@code CIB_file}, else that of the live cluster. */
     Cib cibOrLive() {
         return cibFile().map(path -> cib(path)).orElseGet(() -> LiveCib.of(cluster));
     }
@@ -74,8 +74,8 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
     }
 
     /**
-     * Ends a command by changing the CIB that it was shown, in its file or in the cluster. The configuration
-     * alone is changed by hand; the status is the cluster's to tell.
+     * Ends a command by writing its changed CIB to the file or the cluster. Only the configuration may
+     * change. The cluster maintains the status.
      */
     Step change(Element before, Element after) {
         if (after.equals(before)) {
@@ -90,7 +90,7 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
                     after.with("epoch", Long.toString(epoch + 1)).with("num_updates", "0")),
                     Step.Says.NOTHING);
         }
-        // Both are read in the same way, so that what reading leaves out is no difference.
+        // Both sides use the same reader, so anything that it drops makes no difference.
         return new Step.Edits(Difference.between(configuration(before), configuration(after)),
                 Step.Says.NOTHING);
     }

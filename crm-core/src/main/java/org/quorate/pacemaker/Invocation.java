@@ -9,14 +9,14 @@ import java.util.TreeMap;
 /**
  * A call of a command.
  *
- * @param command     its name, without a folder
- * @param environment those of the caller's variables that such commands heed
- * @param files       the contents, as text, of the files that the command has asked for, by path
+ * @param command its name, without a folder
+ * @param environment the caller's variables that these commands use
+ * @param files the text of the files that the command has asked for, by path
  */
 public record Invocation(String command, List<String> arguments, SortedMap<String, String> environment,
         SortedMap<String, String> files) {
 
-    /** What stands for the caller's standard input among the files. */
+    /** The path that means the caller's standard input. */
     public static final String INPUT = "-";
 
     public Invocation {

@@ -12,10 +12,10 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.pacemaker.LocalCluster.Quorum;
 
-/** The running cluster as Pacemaker's CIB has it: configuration and status. */
+/** Writes the live cluster as a Pacemaker CIB, with configuration and status. */
 final class LiveCib {
 
-    /** What agents are told too; some read it here. */
+    /** The feature set that is also passed to agents. Some read it from the CIB. */
     private static final String FEATURE_SET = "3.19.0";
     private static final String SCHEMA = "pacemaker-3.9";
 
@@ -29,7 +29,7 @@ final class LiveCib {
         return new Cib(new LiveCib(cluster).root());
     }
 
-    /** Its {@code epoch} is the version of the configuration: by it a patch knows what it was made for. */
+    /** The {@code epoch} is the version of the configuration. A patch records it as its base. */
     private Element root() {
         var status = new ArrayList<>(cluster.nodes().stream()
                 .filter(node -> cluster.state().nodes().containsKey(node)).map(this::nodeState).toList());
@@ -46,7 +46,7 @@ final class LiveCib {
                 .withChildren(List.of(configuration(), Element.of("status").withChildren(status)));
     }
 
-    /** With every node, also one of which the configuration has nothing to say. */
+    /** The configuration with all nodes, including those that have no entry in it. */
     private Element configuration() {
         var written = ConfigurationCib.element(cluster.state().configuration());
         return written.withChildren(written.children().stream()
@@ -62,7 +62,7 @@ final class LiveCib {
         return nodes.withChildren(all);
     }
 
-    /** The name, unless the configuration came from a cluster that knew the node by a number. */
+    /** The node's name, unless an imported configuration gave it a numeric id. */
     private String id(NodeName node) {
         return cluster.state().configuration().node(node).flatMap(entry -> entry.extras().attribute("id"))
                 .orElse(node.value());
@@ -71,8 +71,8 @@ final class LiveCib {
     private Element nodeState(NodeName node) {
         var state = Element.of("node_state", "id", id(node), "uname", node.value());
         if (!cluster.isMember(node)) {
-            // Who is unclean is expected to be there: DRBD's handler waits for the end of that before it
-            // calls a peer fenced.
+            // An unclean node stays expected=member. DRBD's handler waits for that to change before it treats
+            // the peer as fenced.
             return state.with("in_ccm", "false").with("crmd", "offline").with("join", "down").with("expected",
                     cluster.unclean().contains(node) ? "member" : "down");
         }

@@ -12,11 +12,11 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 
 /**
- * The cluster as the node sees it on which a command is called.
+ * The cluster as seen from the node on which a command runs.
  *
- * @param dc     the name of the DC, empty where none is known
- * @param quorum whether this node is of the quorate part
- * @param unclean lost nodes that may still have something that only fencing ends
+ * @param dc the name of the DC; empty if none is known
+ * @param quorum whether this node is in the quorate partition
+ * @param unclean lost nodes that may still run a resource that only fencing ends
  */
 public record LocalCluster(ClusterState state, NodeName self, String dc, Quorum quorum, Set<NodeName> unclean,
         Instant now) {
@@ -26,7 +26,7 @@ public record LocalCluster(ClusterState state, NodeName self, String dc, Quorum 
         HELD, LOST
     }
 
-    /** Those that may run resources and have not left for good, by name; an arbiter is none. */
+    /** The nodes that can run resources, by name. Arbiters and removed nodes are left out. */
     List<NodeName> nodes() {
         var nodes = new TreeSet<NodeName>();
         state.configuration().nodes().forEach(node -> nodes.add(node.name()));
@@ -49,14 +49,14 @@ public record LocalCluster(ClusterState state, NodeName self, String dc, Quorum 
         return status != null && status.isMember();
     }
 
-    /** The node of that name, however its letters are written. */
+    /** The node of that name, ignoring case. */
     NodeName node(String name) {
         return nodes().stream().filter(node -> node.value().equalsIgnoreCase(name)).findFirst()
                 .orElseThrow(() -> new Refused(ExitStatus.NO_SUCH, "there is no node '" + name + "'"
                         + Suggestion.hint(name, nodes().stream().map(NodeName::value).toList())));
     }
 
-    /** A number by which agents tell nodes apart, such as the key of a reservation; made of the name. */
+    /** A numeric node id, derived from the name. Agents use it, for example, as a reservation key. */
     static long number(NodeName node) {
         var sum = new CRC32();
         sum.update(node.value().getBytes(java.nio.charset.StandardCharsets.UTF_8));

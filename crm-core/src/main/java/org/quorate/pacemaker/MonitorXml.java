@@ -16,7 +16,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.input.Constraints;
 
-/** The state of a cluster as {@code crm_mon --as-xml} writes it; agents look for words in its lines. */
+/** The state of a cluster as {@code crm_mon --as-xml} writes it. Agents search its lines as text. */
 final class MonitorXml {
 
     private final Report report;
@@ -105,7 +105,7 @@ final class MonitorXml {
                 : element.withChildren(resource.children().stream().map(MonitorXml::resource).toList());
     }
 
-    /** In this order: agents look for the role after the id and for the rest after the role. */
+    /** The order of attributes matters. Agents expect the role after the id, and the rest after the role. */
     private static Element primitive(Primitive primitive) {
         var element = Element.of("resource", "id", Report.name(primitive), "resource_agent",
                 Report.agent(primitive), "role", Report.role(primitive).word());
@@ -139,7 +139,7 @@ final class MonitorXml {
         return Element.of("node", "name", node.name()).withChildren(shown);
     }
 
-    /** Where constraints keep something from a node, wholly or in the promoted role. */
+    /** The negative locations, for all roles or for the promoted role. */
     private Element bans() {
         Constraints.read(report.cluster());
         var bans = new ArrayList<Element>();

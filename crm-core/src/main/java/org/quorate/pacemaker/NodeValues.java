@@ -14,8 +14,8 @@ import org.quorate.state.Failures;
 import org.quorate.state.NodeStatus;
 
 /**
- * What Pacemaker calls the transient attributes of a node. Failures are among them there, as
- * {@code fail-count-RESOURCE#OPERATION_INTERVAL}; here they are counted apart and shown so.
+ * The transient attributes of a node as Pacemaker shows them. Quorate stores failures separately, and adds
+ * them here as {@code fail-count-RESOURCE#OPERATION_INTERVAL}.
  */
 final class NodeValues {
 
@@ -25,7 +25,7 @@ final class NodeValues {
 
     private NodeValues() {}
 
-    /** All but the private ones; none of a node that is not there. */
+    /** All attributes except private ones. A node that is not a member has none. */
     static SortedMap<String, String> of(LocalCluster cluster, NodeName node) {
         var values = new TreeMap<String, String>();
         if (!cluster.isMember(node)) {
@@ -58,13 +58,13 @@ final class NodeValues {
                 .orElse(new TreeMap<>());
     }
 
-    /** The newest value, of a private one as well. */
+    /** The newest value of a public or private attribute. */
     static Optional<String> find(LocalCluster cluster, NodeName node, String name) {
         return Attributes.value(stored(cluster, node), name)
                 .or(() -> Optional.ofNullable(of(cluster, node).get(name)));
     }
 
-    /** Taking away a count of failures forgets the failures. */
+    /** Deleting a fail count cleans up the failures. */
     static Step delete(LocalCluster cluster, NodeName node, String name) {
         var counted = name.startsWith(FAIL_COUNT) ? name.substring(FAIL_COUNT.length()) : "";
         var resource = counted.contains("#") ? counted.substring(0, counted.indexOf('#')) : counted;

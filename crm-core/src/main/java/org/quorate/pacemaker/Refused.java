@@ -1,6 +1,6 @@
 package org.quorate.pacemaker;
 
-/** A command cannot do what it was asked; ends it with one line. */
+/** Ends a command with an exit status and a one-line error. */
 final class Refused extends RuntimeException {
 
     private static final long serialVersionUID = 1;

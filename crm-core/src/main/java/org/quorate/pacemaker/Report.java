@@ -24,7 +24,7 @@ record Report(Cluster cluster) {
     /** A role on a node. */
     record Place(Node node, Role role) {}
 
-    /** The resource of that name; an instance of an anonymous clone under the name without a number. */
+    /** The resources of that name. Anonymous clone instances match the name without a number. */
     List<ScheduledResource> named(String name) {
         var found = new ArrayList<ScheduledResource>();
         cluster.resources().forEach(resource -> addNamed(resource, name, found));
@@ -46,7 +46,7 @@ record Report(Cluster cluster) {
         resource.children().forEach(child -> addNamed(child, name, found));
     }
 
-    /** Instances that are not told apart have the name that their agents know. */
+    /** An anonymous clone instance is shown without its number, as its agent sees it. */
     static String name(ScheduledResource resource) {
         return resource.is(Flag.UNIQUE) || resource.parent().isEmpty()
                 ? resource.id()
@@ -66,7 +66,10 @@ record Report(Cluster cluster) {
         return places;
     }
 
-    /** Not promoted before its promotion has ended: the agent that promotes asks whether any instance is. */
+    /**
+     * A pending promote shows as unpromoted, because the promoting agent checks whether any instance is
+     * promoted.
+     */
     static Role role(Primitive primitive) {
         return (primitive.status().role() == Role.STARTED
                 || primitive.status().pendingTask().equals("promote"))

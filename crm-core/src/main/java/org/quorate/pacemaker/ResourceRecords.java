@@ -18,7 +18,9 @@ import org.quorate.state.Progress;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Work.Run;
 
-/** What a node has recorded of a resource, as {@code lrm_resource}: the last result of each operation. */
+/**
+ * Writes the history of a resource on a node as {@code lrm_resource}, with the last result of each operation.
+ */
 final class ResourceRecords {
 
     private static final int OK = 0;
@@ -55,7 +57,8 @@ final class ResourceRecords {
     }
 
     /**
-     * The oldest first. Of what is stopped no operations are kept: the end of them is told in their place.
+     * Adds the results, the oldest first. A stopped resource keeps no operations, so it gets a stop or probe
+     * entry.
      */
     private void add(ResourceOnNode known) {
         var results = new TreeMap<ActionId, Map.Entry<String, OpRecord>>();
@@ -73,7 +76,7 @@ final class ResourceRecords {
         }
     }
 
-    /** What runs was started once, also where no record is left of it. */
+    /** Adds a start and a promote that the role implies, if their records are gone. */
     private void addUntold(ResourceOnNode known) {
         var role = switch (known.activity()) {
             case Activity.Active(var active) -> active;
@@ -125,7 +128,7 @@ final class ResourceRecords {
                 : element.with("exit-reason", record.exitReason()));
     }
 
-    /** What has been ordered and has no result: others wait until nothing of it is left. */
+    /** Adds the first action without a result as pending. Callers wait until none is pending. */
     private void addPending(NodeName node, Progress progress) {
         progress.transition().actions().stream().filter(action -> !progress.hasEnded(action))
                 .sorted(Comparator.comparing(action -> action.id()))

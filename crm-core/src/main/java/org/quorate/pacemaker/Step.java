@@ -9,13 +9,13 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.state.Command;
 
-/** What a command comes to. */
+/** The result of a command, or what it needs next. */
 public sealed interface Step {
 
-    /** It ends; both texts are whole lines. */
+    /** The command exits. Both texts consist of whole lines. */
     record Says(ExitStatus exit, String out, String error) implements Step {
 
-        /** It has done what it was to do, and has nothing to say. */
+        /** Success without output. */
         public static final Says NOTHING = new Says(ExitStatus.OK, "", "");
 
         static Says out(String line) {
@@ -23,13 +23,13 @@ public sealed interface Step {
         }
     }
 
-    /** It cannot say before it knows what is in that file of the caller; then it is to be asked again. */
+    /** The command needs a file of the caller. Run it again with the content. */
     record Reads(String path) implements Step {}
 
-    /** It ends when that file of the caller has this content. */
+    /** Write this file of the caller, then exit. */
     record Writes(String path, String content, Says then) implements Step {}
 
-    /** It ends when the configuration that it was shown has been changed so. */
+    /** Apply these edits to the configuration that the command saw, then exit. */
     record Edits(List<ConfigurationEdit> edits, Says then) implements Step {
 
         public Edits {
@@ -37,14 +37,14 @@ public sealed interface Step {
         }
     }
 
-    /** It ends when the cluster has agreed on that. */
+    /** Commit this change to the log, then exit. */
     record Submits(Change change, Says then) implements Step {}
 
     /**
-     * It ends when these transient attributes are agreed on.
+     * Commit these transient attributes, then exit.
      *
-     * @param values empty ones are removed
-     * @param delay  how long they must have changed on no node before decisions heed them
+     * @param values an empty value removes the attribute
+     * @param delay how long no node must change them before they take effect
      */
     record Attributes(NodeName node, SortedMap<String, String> values, Duration delay, Says then)
             implements
@@ -55,7 +55,7 @@ public sealed interface Step {
         }
     }
 
-    /** It ends when that node has been fenced; it has failed where the limit comes first. */
+    /** Fence the node, then exit. The command fails if the limit passes first. */
     record Fences(NodeName target, Duration limit, Says then) implements Step {}
 
     /** A command for the log that needs a key. */

@@ -10,7 +10,7 @@ import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.state.Fencing;
 import org.quorate.state.Progress.Ending;
 
-/** {@code stonith_admin}: has nodes fenced, and tells what was. */
+/** {@code stonith_admin}: fences nodes and shows the fencing history. */
 final class StonithAdmin {
 
     static final ToolOptions OPTIONS = ToolOptions.common().value("fence", "-F").value("reboot", "-B")
@@ -38,7 +38,7 @@ final class StonithAdmin {
         };
     }
 
-    /** Whether it comes back by itself is the cluster's to say (option {@code fencing-action}). */
+    /** The cluster option {@code fencing-action} decides between reboot and off. */
     private Step fence(NodeName target) {
         var tolerance = duration("tolerance", Duration.ZERO);
         if (fencings(target).stream().anyMatch(done -> done.ending() == Ending.SUCCEEDED

@@ -17,18 +17,18 @@ final class ToolOptions {
     /** Whether a value comes after an option. */
     enum Value {
         NONE, GIVEN,
-        /** What comes next is its value unless it is an option too. */
+        /** The next word is its value, unless that is an option. */
         PERHAPS
     }
 
     private record Option(String name, Value value) {}
 
-    /** By {@code -n} and by {@code --name}. */
+    /** The options by short and long spelling. */
     private final Map<String, Option> options = new TreeMap<>();
 
     private ToolOptions() {}
 
-    /** Those that all commands have. */
+    /** The options that all commands have. */
     static ToolOptions common() {
         return new ToolOptions().with(Value.NONE, "verbose", "-V").with(Value.NONE, "help", "-?")
                 .with(Value.NONE, "version", "-$");
@@ -41,7 +41,7 @@ final class ToolOptions {
                 .collect(Collectors.joining("  "));
     }
 
-    /** An option that stands alone, with its other spellings. */
+    /** An option without a value, with its other spellings. */
     ToolOptions flag(String name, String... spellings) {
         return with(Value.NONE, name, spellings);
     }
@@ -60,7 +60,7 @@ final class ToolOptions {
         return this;
     }
 
-    /** What was given. */
+    /** The parsed command line. */
     record Given(Map<String, List<String>> values, List<String> rest) {
 
         boolean has(String name) {
@@ -121,7 +121,7 @@ final class ToolOptions {
         }
     }
 
-    /** One letter after the other; the first with a value has all that is left. */
+    /** Parses grouped short options. The first one that takes a value gets the rest of the word. */
     private void parseShort(String word, List<String> next, Given given) {
         for (int i = 1; i < word.length(); i++) {
             var name = "-" + word.charAt(i);

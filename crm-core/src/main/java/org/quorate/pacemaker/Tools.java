@@ -8,10 +8,7 @@ import org.quorate.pacemaker.ToolOptions.Given;
 /** Pacemaker's commands by their names. */
 public final class Tools {
 
-    /**
-     * The version of Pacemaker that these commands behave like; the same as the feature set that agents are
-     * told.
-     */
+    /** The version of Pacemaker that these commands emulate. It matches the feature set that agents get. */
     public static final String VERSION = "2.1.7";
 
     @FunctionalInterface
@@ -50,8 +47,8 @@ public final class Tools {
     private Tools() {}
 
     /**
-     * What a call comes to. After {@link Step.Reads} it is to be asked again with the file; after a change
-     * that was not taken because something else changed first, with the cluster as it is then.
+     * Runs a command. After {@link Step.Reads}, call it again with the file. If its change conflicts with
+     * another, call it again with the newer cluster state.
      */
     public static Step run(Invocation call, LocalCluster cluster, Xml xml) {
         try {
@@ -74,7 +71,7 @@ public final class Tools {
         }
     }
 
-    /** Whoever works on a file does not expect the running cluster to change. */
+    /** With {@code CIB_file} set, a command must not change the live cluster. */
     private static Step onlyInFile(Invocation call, Step step) {
         var changesCluster = switch (step) {
             case Step.Edits _,Step.Submits _,Step.Attributes _,Step.Fences _ -> true;

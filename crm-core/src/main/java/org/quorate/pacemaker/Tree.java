@@ -9,8 +9,8 @@ import java.util.function.UnaryOperator;
 import org.quorate.cib.Element;
 
 /**
- * Finds and changes elements inside others, as Pacemaker's {@code cibadmin} does. A way to an element is
- * which child of the root it is in, which child of that, and so on.
+ * Finds and changes nested elements, as Pacemaker's {@code cibadmin} does. The path to an element is the list
+ * of child indexes from the root.
  */
 final class Tree {
 
@@ -24,7 +24,7 @@ final class Tree {
         return element;
     }
 
-    /** The root with another element there, or with none. */
+    /** A copy of the root in which the element at the path is replaced. */
     static Element changed(Element root, List<Integer> way, UnaryOperator<Element> change) {
         if (way.isEmpty()) {
             return change.apply(root);
@@ -43,7 +43,7 @@ final class Tree {
         });
     }
 
-    /** The way to the first element that is wanted, the outer ones before those inside them. */
+    /** The path to the first matching element, in document order. */
     static Optional<List<Integer>> find(Element root, Predicate<Element> wanted) {
         if (wanted.test(root)) {
             return Optional.of(List.of());
@@ -62,7 +62,7 @@ final class Tree {
         return Optional.empty();
     }
 
-    /** Whether both are one object: by name and id. */
+    /** Whether both have the same name and id. */
     static boolean isSame(Element one, Element other) {
         return one.is(other.name()) && one.id().equals(other.id());
     }
@@ -73,7 +73,7 @@ final class Tree {
                 && element.attributes().entrySet().containsAll(sample.attributes().entrySet());
     }
 
-    /** An element with what another says of it: its attributes, and the children merged in the same way. */
+    /** Merges the attributes and, recursively, the children of the second element into the first. */
     static Element merged(Element known, Element said) {
         var merged = known;
         for (Map.Entry<String, String> attribute : said.attributes().entrySet()) {
@@ -92,8 +92,9 @@ final class Tree {
     }
 
     /**
-     * The ids of rules and of their tests are not kept (they are made anew when a configuration is written),
-     * so that an only rule is the same as another only rule, and a test the same as one that tests the same.
+     * The index of the matching child, or -1. The ids of rules and expressions may be generated when a
+     * configuration is written. So a single rule matches a single rule, and an expression matches one with
+     * the same test.
      */
     private static int place(List<Element> children, Element child, Element parent) {
         for (int place = 0; place < children.size(); place++) {

@@ -3,15 +3,15 @@ package org.quorate.pacemaker;
 import java.util.List;
 import org.quorate.cib.Element;
 
-/** What of XML needs a parser that knows all of it. */
+/** The XML operations that need a full parser. */
 public interface Xml {
 
-    /** The outermost element; throws {@link Unreadable} where the text is no document. */
+    /** The root element. Throws {@link Unreadable} if the text is not an XML document. */
     Element read(String text);
 
     /**
-     * The elements that an XPath selects, each by the way to it: which child of the root, which child of
-     * that, and so on. Throws {@link Unreadable} where the text is no XPath, or selects something else.
+     * The elements that an XPath selects, each as the child indexes from the root. Throws {@link Unreadable}
+     * if the XPath is invalid or selects anything but elements.
      */
     List<List<Integer>> select(Element root, String xpath);
 

@@ -1,6 +1,6 @@
 /**
- * Pacemaker's commands, as far as resource agents call them: from a call and the cluster as its node sees it
- * to what the command prints and what it changes.
+ * Emulates the Pacemaker commands that resource agents call. It takes a call and the node's view of the
+ * cluster, and returns the output and the changes.
  *
  * <p>Kind: pure.
  */

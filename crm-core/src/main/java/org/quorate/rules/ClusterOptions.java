@@ -17,11 +17,11 @@ public record ClusterOptions(Membership membership, Fencing fencing, StartFailur
     public record Membership(boolean symmetric, boolean maintenance, boolean stopAll) {}
 
     /**
-     * Whether nodes are fenced.
+     * The fencing options.
      *
-     * @param keepsWithoutQuorum whether nothing but fencing lets others take over from a node without quorum
+     * @param keepsWithoutQuorum whether a takeover from a node without quorum always needs fencing
      * @param timeout how long one attempt may take
-     * @param maxAttempts how many failed attempts on one target end the trying
+     * @param maxAttempts the number of failed attempts on one target after which fencing gives up
      */
     public record Fencing(boolean enabled, Duration timeout, int maxAttempts, boolean keepsWithoutQuorum) {}
 
@@ -47,7 +47,7 @@ public record ClusterOptions(Membership membership, Fencing fencing, StartFailur
                         read.flag("cancel-removed-actions", "stop-orphan-actions", true)));
     }
 
-    /** Option {@code node-action-limit}: how many agents run on a node at once; 0 where it may decide. */
+    /** Option {@code node-action-limit}: how many agents run on a node at once; 0 lets the node decide. */
     public static int nodeActionLimit(Configuration configuration) {
         return new Reader(configuration).count("node-action-limit", "node-action-limit", 0);
     }

@@ -12,12 +12,12 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.Rule;
 
-/** When time alone changes what the rules of a configuration say. */
+/** Finds when the date rules of a configuration next change their result. */
 public final class DateRules {
 
     private DateRules() {}
 
-    /** The first instant after now at which a rule may say something else; {@link Instant#MAX} for never. */
+    /** The first instant after now at which a rule's result may change; {@link Instant#MAX} for never. */
     public static Instant nextChange(Configuration configuration, Instant now) {
         var sets = Stream.concat(
                 Stream.of(configuration.properties(), configuration.rscDefaults(),
@@ -62,7 +62,7 @@ public final class DateRules {
         };
     }
 
-    /** A field changes only when one of these begins. */
+    /** The unit at whose boundaries the field can change. */
     private static ChronoUnit step(Expression.DateField field) {
         return switch (field) {
             case SECONDS -> ChronoUnit.SECONDS;

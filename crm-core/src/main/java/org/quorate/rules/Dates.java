@@ -14,7 +14,7 @@ import org.quorate.model.Expression.DateField;
 import org.quorate.model.Expression.DateUnit;
 import org.quorate.model.Expression.During;
 
-/** Whether an instant is within a range of dates, or matches a recurring time; by the calendar of UTC. */
+/** Evaluates date ranges and date specifications, in UTC. */
 final class Dates {
 
     private Dates() {}

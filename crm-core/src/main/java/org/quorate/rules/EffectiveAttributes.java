@@ -22,13 +22,13 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 
 /**
- * What holds for a resource once defaults, groups and sets with rules are resolved: {@code rsc_defaults <
- * clone < group < resource}, {@code op_defaults < operation}; of several sets of one owner the one with
- * the higher score wins a name, among equals the first.
+ * Resolves the attributes of a resource from defaults, parents and sets with rules. The precedence is
+ * {@code rsc_defaults < clone < group < resource} and {@code op_defaults < operation}. Among the sets of one
+ * owner the highest score wins, and among equal scores the first set.
  */
 public final class EffectiveAttributes {
 
-    /** Stands in for a node where a set is asked for that belongs to none (meta-attributes). */
+    /** A placeholder for sets that are not evaluated per node, such as meta-attributes. */
     private static final NodeFacts NOWHERE = new NodeFacts(new NodeName("nowhere"), new TreeMap<>());
 
     private final Configuration configuration;
@@ -51,7 +51,7 @@ public final class EffectiveAttributes {
         return Collections.unmodifiableSortedMap(result);
     }
 
-    /** The outermost first. */
+    /** The group and clone of a resource, the outermost first. */
     private List<Resource> containers(ResourceId member) {
         var containers = new ArrayList<Resource>();
         for (var outer = configuration.containerOf(member); outer.isPresent(); outer = configuration
@@ -102,18 +102,18 @@ public final class EffectiveAttributes {
         return attributes;
     }
 
-    /** When an operation runs, configured or not. */
+    /** The timing options of an operation. Defaults apply if it is not configured. */
     public OperationTimes times(Primitive primitive, String key) {
         return OperationTimes.configured(attributesOf(primitive, key));
     }
 
-    /** Time from start to forced kill of an operation, configured or not; 20 s where nothing says more. */
+    /** The time from the start of an operation to its forced kill. The default is 20 s. */
     public Duration timeout(Primitive primitive, String key) {
         return Optional.ofNullable(attributesOf(primitive, key).get("timeout")).flatMap(Durations::parse)
                 .filter(d -> d.isPositive()).orElse(Operation.DEFAULT_TIMEOUT);
     }
 
-    /** Adds the sets that hold, the strongest last. */
+    /** Adds the sets whose rules match, the highest score last. */
     private void add(SortedMap<String, String> result, List<NvSet> sets, NodeFacts node) {
         var weakestFirst = new ArrayList<>(sets);
         Collections.reverse(weakestFirst);

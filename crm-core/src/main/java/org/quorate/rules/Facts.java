@@ -5,10 +5,7 @@ import java.util.Optional;
 import org.quorate.model.Durations;
 import org.quorate.model.Expression;
 
-/**
- * What a rule may ask of what it is evaluated for: a node, and the resource or operation that a set of values
- * is for.
- */
+/** The facts that a rule can test: node attributes, and the resource or operation that a set applies to. */
 @FunctionalInterface
 public interface Facts {
 
@@ -34,15 +31,15 @@ public interface Facts {
         }
     }
 
-    /** An attribute of the node; empty where it is not set, or no node is asked for. */
+    /** An attribute of the node; empty if it is not set or there is no node. */
     Optional<String> attribute(String name);
 
-    /** The agent of the resource that is asked for. */
+    /** The agent of the resource, if there is one. */
     default Optional<Agent> agent() {
         return Optional.empty();
     }
 
-    /** The operation that is asked for. */
+    /** The operation, if there is one. */
     default Optional<Operation> operation() {
         return Optional.empty();
     }

@@ -8,8 +8,7 @@ import java.util.Collections;
 import org.quorate.membership.NodeName;
 
 /**
- * What rules may ask of a node: its attributes, with those of the field's built-in names
- * ({@code #uname}, {@code #id}, {@code #kind}).
+ * The attributes of a node for rules, including the built-in {@code #uname}, {@code #id} and {@code #kind}.
  */
 public record NodeFacts(NodeName node, SortedMap<String, String> attributes) implements Facts {
 
@@ -35,7 +34,7 @@ public record NodeFacts(NodeName node, SortedMap<String, String> attributes) imp
         return Optional.ofNullable(attributes.get(name));
     }
 
-    /** Whether the attribute is set to a word for yes. */
+    /** Whether the attribute is set to a true value. */
     public boolean isOn(String name) {
         return attribute(name).map(Words::isTrue).orElse(false);
     }

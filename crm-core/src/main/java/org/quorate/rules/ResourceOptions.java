@@ -9,10 +9,10 @@ import org.quorate.model.Role;
 import org.quorate.model.Score;
 
 /**
- * The meta-attributes of a resource as typed values, with Pacemaker's defaults except for
- * {@code resource-stickiness}, which is 1: nothing moves without a reason.
+ * The meta-attributes of a resource as typed values. The defaults are Pacemaker's, except that
+ * {@code resource-stickiness} is 1, so that nothing moves without a reason.
  *
- * @param critical whether it may pull along what it is colocated with
+ * @param critical whether it can make the primaries of its colocations move
  */
 public record ResourceOptions(Role targetRole, Control control, Score priority, Score stickiness,
         Recovery recovery, Exclusivity exclusivity, Isolation isolation, boolean critical) {
@@ -23,10 +23,10 @@ public record ResourceOptions(Role targetRole, Control control, Score priority, 
     }
 
     /**
-     * What failures lead to.
+     * The response to failures.
      *
-     * @param migrationThreshold failures on a node that ban it; {@link #NO_THRESHOLD}: any number is fine
-     * @param failureTimeout after which failures count no more; zero: they always count
+     * @param migrationThreshold the failures that ban it from a node; {@link #NO_THRESHOLD} for no limit
+     * @param failureTimeout the time after which failures expire; zero for never
      */
     public record Recovery(int migrationThreshold, Duration failureTimeout, MultipleActive multipleActive) {
 
@@ -39,14 +39,13 @@ public record ResourceOptions(Role targetRole, Control control, Score priority, 
     }
 
     /**
-     * What makes the resource harmless on a node that is cut off: as its agent's table says, or as
-     * configured.
+     * What makes the resource harmless on a node that is cut off. BY_AGENT uses the table of killable agents.
      */
     public enum Isolation {
         BY_AGENT, KILL, FENCE
     }
 
-    /** Reads the effective meta-attributes of a resource; what cannot be read has its default. */
+    /** Reads the effective meta-attributes of a resource. An invalid value gives the default. */
     public static ResourceOptions of(SortedMap<String, String> meta, Exclusivity exclusivity) {
         var multipleActive = multipleActive(meta, exclusivity);
         return new ResourceOptions(
@@ -79,7 +78,9 @@ public record ResourceOptions(Role targetRole, Control control, Score priority, 
         return word(meta, "failure-timeout").flatMap(Durations::parse).orElse(Duration.ZERO);
     }
 
-    /** Two instances of an at-least-one resource harm nobody: only the surplus is stopped by default. */
+    /**
+     * Two instances of an at-least-one resource are harmless, so by default only the extra one is stopped.
+     */
     private static MultipleActive multipleActive(SortedMap<String, String> meta, Exclusivity exclusivity) {
         return switch (meta.getOrDefault("multiple-active", "")) {
             case "stop_start" -> MultipleActive.STOP_START;

@@ -15,7 +15,7 @@ import org.quorate.model.LeadingNumber;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
 
-/** Whether a rule holds on a node at an instant, and what it is worth there. */
+/** Evaluates rules and their scores, for a node and an instant. */
 public final class Rules {
 
     private static final Pattern NUMBER = Pattern
@@ -48,8 +48,8 @@ public final class Rules {
     }
 
     /**
-     * What a rule that holds is worth: its score, or the value of its score attribute: -INFINITY where that
-     * is not set (Pacemaker Explained, "score-attribute"), 0 where it begins with no number.
+     * The score of a matching rule, or the value of its score attribute. An unset attribute gives -INFINITY
+     * (Pacemaker Explained, "score-attribute"). A value that does not start with a number gives 0.
      */
     public static Score score(Rule rule, Facts facts) {
         if (rule.scoreAttribute().isEmpty()) {
@@ -59,7 +59,7 @@ public final class Rules {
                 .orElse(Score.MINUS_INFINITY);
     }
 
-    /** What a location is worth on a node. */
+    /** The score of a location on a node. */
     public static Score score(Preference preference, NodeFacts on, Instant now) {
         return switch (preference) {
             case Preference.OfNode(var node, var score) -> node.equals(on.node()) ? score : Score.ZERO;
@@ -97,8 +97,8 @@ public final class Rules {
     }
 
     /**
-     * The sign of the difference. Numbers are read as far as they go, so that 3.6 is 3 as an integer; where
-     * one of the two begins with no number both are compared as strings. Strings ignore case.
+     * Compares two values. Only the leading number is read, so 3.6 is 3 as an integer. If either value has
+     * none, both are compared as strings. Strings ignore case.
      */
     private static int compare(String left, String right, ValueType type) {
         var words = left.compareToIgnoreCase(right);
@@ -119,7 +119,7 @@ public final class Rules {
         return match.lookingAt() ? Optional.of(Double.parseDouble(match.group(1))) : Optional.empty();
     }
 
-    /** Part by part between dots; parts are compared by the number they begin with; a missing part is 0. */
+    /** Compares the parts between dots by their leading numbers. A missing part is 0. */
     private static int compareVersions(String left, String right) {
         var lefts = left.strip().split("\\.", -1);
         var rights = right.strip().split("\\.", -1);

@@ -3,7 +3,10 @@ package org.quorate.rules;
 import java.util.Locale;
 import java.util.Set;
 
-/** The words for yes (Pacemaker Explained, "Boolean"): {@code true on yes y 1}; every other word is a no. */
+/**
+ * Parses booleans (Pacemaker Explained, "Boolean"). {@code true on yes y 1} are true, and anything else is
+ * false.
+ */
 public final class Words {
 
     private static final Set<String> TRUE = Set.of("true", "on", "yes", "y", "1");

@@ -3,12 +3,12 @@ package org.quorate.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names an action for good: the transition that first held it, and its number there. An action that is in
- * flight when a new transition is adopted keeps its id in the new one.
+ * The permanent id of an action: the transition that first held it, and its number there. An action in flight
+ * keeps its id when a new transition is adopted.
  */
 public record ActionId(long transition, int number) implements Comparable<ActionId> {
 
-    // Written out: what a record makes of itself is slow under the compiler that the daemon runs with.
+    // Written by hand, because a record's generated methods are slow under the daemon's JIT compiler.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ActionId same && transition == same.transition && number == same.number;

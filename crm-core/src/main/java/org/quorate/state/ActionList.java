@@ -10,11 +10,11 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.ResourceId;
 
-/** The actions of a transition, sorted by id; those of one resource are found fast. */
+/** The actions of a transition, sorted by id and indexed by resource. */
 final class ActionList extends AbstractList<Action> implements RandomAccess {
 
     private final List<Action> actions;
-    /** Made when it is first asked for, and again if two threads ask at once. */
+    /** Built on first use. Two threads may both build it, which is harmless. */
     private @Nullable Map<ResourceId, List<Action>> byResource;
 
     private ActionList(List<Action> actions) {

@@ -2,10 +2,10 @@ package org.quorate.state;
 
 import org.quorate.model.Role;
 
-/** What is known of a resource on one node of one incarnation. */
+/** The known state of a resource on one incarnation of a node. */
 public sealed interface Activity {
 
-    /** Nothing; a probe must tell. */
+    /** The state is unknown until a probe has run. */
     record Unknown() implements Activity {}
 
     /** It does not run there. */
@@ -15,10 +15,10 @@ public sealed interface Activity {
     record Active(Role role) implements Activity {}
 
     /**
-     * The operation {@code key} failed; the resource may run, in this role at most, and must be recovered.
+     * The operation {@code key} failed. The resource may run, at most in this role, and must be recovered.
      */
     record Failing(Role role, String key) implements Activity {}
 
-    /** It could not be stopped; it may run, and only fencing, or an administrator who cleans up, can tell. */
+    /** Its stop failed, so it may still run. Only fencing or an operator's cleanup resolves that. */
     record StopFailed(Role role) implements Activity {}
 }

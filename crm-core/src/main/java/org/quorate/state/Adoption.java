@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import org.quorate.state.Work.Run;
 
 /**
- * Takes over a transition of the DC. What would be unsafe is refused here, whatever the scheduler thought
- * (see {@link AdoptionCheck}).
+ * Adopts a transition that the DC proposes. {@link AdoptionCheck} refuses an unsafe one, independently of the
+ * scheduler.
  */
 final class Adoption {
 
@@ -26,7 +26,9 @@ final class Adoption {
         return Applied.noted(granted(after));
     }
 
-    /** An action that was in flight before keeps its id, and with it a result that came in the meantime. */
+    /**
+     * An action carried over from the last transition keeps its id, and any result that has arrived since.
+     */
     private static SortedMap<ActionId, Progress.Ending> kept(ClusterState state, Transition transition) {
         var endings = new TreeMap<ActionId, Progress.Ending>();
         for (var action : transition.actions()) {
@@ -42,7 +44,10 @@ final class Adoption {
                 .toList()));
     }
 
-    /** Who may claim it may own it, whatever its exclusivity is now: that can change while it runs. */
+    /**
+     * Makes the node of each claim a possible owner. Exclusivity is ignored, because it can change while the
+     * resource runs.
+     */
     private static ClusterState granted(ClusterState state) {
         var resources = new TreeMap<>(state.resources());
         for (var action : state.progress().transition().actions()) {

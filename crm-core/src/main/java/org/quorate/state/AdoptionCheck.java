@@ -11,9 +11,14 @@ import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
 /**
- * Why a transition must not be adopted: it was computed from an older state; its graph is not one; it drops
- * an action that a node may have begun, so that nobody would learn what became of it; it orders something of
- * an incarnation that is no member; or it starts a resource beside a possible owner that is not lost.
+ * Finds the reasons to refuse a transition:
+ * <ul>
+ * <li>It was computed from an outdated state.
+ * <li>Its graph is invalid.
+ * <li>It drops an action that may have begun, so the result would be lost.
+ * <li>It has an action for an incarnation that is not a member.
+ * <li>It starts a resource while another node that is not lost may still run it.
+ * </ul>
  */
 final class AdoptionCheck {
 
@@ -26,7 +31,7 @@ final class AdoptionCheck {
         this.transition = transition;
     }
 
-    /** All problems, or none. */
+    /** All problems; empty if the transition may be adopted. */
     static List<Problem> problems(ClusterState state, Transition transition) {
         var check = new AdoptionCheck(state, transition);
         check.checkTimeliness();
@@ -116,7 +121,9 @@ final class AdoptionCheck {
         }
     }
 
-    /** Where it arrives is a possible owner from the moment at which that is adopted. */
+    /**
+     * Whether the transition has the matching migrate_from. Its adoption makes the target a possible owner.
+     */
     private boolean isTaken(Run handing) {
         return transition.actions().stream()
                 .anyMatch(action -> action.work() instanceof Run run && handing.handsOverTo(run));
@@ -134,14 +141,15 @@ final class AdoptionCheck {
     }
 
     /**
-     * It was judged when it was first adopted, its node is an owner since, and to refuse it now would not
-     * undo it, only hold up every other decision. Its node starts nothing beside an owner that is not lost.
+     * A carried action was checked at its first adoption, and its node has been an owner since. Refusing it
+     * now would not undo it, and would block every other decision. Its node still starts nothing while
+     * another owner is not lost.
      */
     private boolean isCarried(Action action) {
         return action.id().transition() != transition.id();
     }
 
-    /** A stop or demotion ends the grants made before it; a fence action all of an incarnation. */
+    /** A stop or demote ends the grants made before it. Fencing ends all grants of an incarnation. */
     private static boolean ends(Action earlier, OtherOwner other, Run claim) {
         return switch (earlier.work()) {
             case Run run -> (run.handsOverTo(claim) || other.isEndedBy(run))
@@ -152,7 +160,7 @@ final class AdoptionCheck {
         };
     }
 
-    /** Every action that has succeeded before this one begins. */
+    /** All direct and indirect prerequisites of an action. */
     private Collection<Action> before(Action action) {
         var found = new HashMap<ActionId, Action>();
         var open = new ArrayList<>(action.after());

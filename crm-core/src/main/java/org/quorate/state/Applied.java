@@ -6,7 +6,7 @@ import org.quorate.model.Problem;
 /**
  * The state after a command.
  *
- * @param weight whether decisions made before it still stand
+ * @param weight whether decisions made before the command are still valid
  */
 public record Applied(ClusterState state, Outcome outcome, Weight weight) {
 

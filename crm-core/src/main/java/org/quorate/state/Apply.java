@@ -3,7 +3,8 @@ package org.quorate.state;
 import org.quorate.state.Applied.Weight;
 
 /**
- * How a command changes the state: the only way in which it changes. Deterministic; time is in the command.
+ * Applies a command to the state. Nothing else changes the state. It is deterministic, and takes the time
+ * from the command.
  */
 public final class Apply {
 

@@ -12,13 +12,12 @@ import java.util.regex.Pattern;
 import org.quorate.membership.NodeName;
 
 /**
- * The transient attributes of nodes as {@link NodeStatus#attributes} holds them: by their names, and beside
- * them what no decision sees. That are <i>private</i> ones, and for each that is <i>dampened</i> its delay
- * and the value before it changed.
+ * Reads and writes the transient attributes in {@link NodeStatus#attributes}. That map also has entries that
+ * no decision sees: <i>private</i> attributes, and the delay and old value of each <i>dampened</i> attribute.
  *
- * <p>A dampened attribute counts with its new value when it has changed on no node for its delay, and then on
- * all nodes at once: else a service would leave the first node that loses its way to the outside, for one
- * that is about to lose it too.
+ * <p>A dampened change takes effect once no node has changed the attribute for the delay. It then takes
+ * effect on all nodes at once. Otherwise a service would leave the first node that loses its uplink, for a
+ * node that is about to lose it too.
  */
 public final class Attributes {
 
@@ -28,18 +27,18 @@ public final class Attributes {
     private Attributes() {}
 
     /**
-     * What stands beside a dampened attribute.
+     * The extra entry of a dampened attribute.
      *
-     * @param since when it changed first, after the last value that came into force
-     * @param until when it comes into force, if it changes nowhere any more
-     * @param before the value that counts until then; empty for none
+     * @param since the first change since a value last took effect
+     * @param until when the new value takes effect, unless a node changes it again
+     * @param before the value in force until then; empty for none
      */
     private record Dampened(Duration delay, Instant since, Instant until, Optional<String> before) {
 
         private static final Pattern FORM = Pattern.compile("^\\d{1,9}( -?\\d{1,15}){2}( |$)");
 
         static Optional<Dampened> of(Map<String, String> stored, String name) {
-            // Whatever stands there: an entry of the log must never end a daemon.
+            // Ignore malformed text, because a log entry must never crash a daemon.
             return Optional.ofNullable(stored.get(DAMPENED + name)).filter(FORM.asPredicate()).map(text -> {
                 var parts = text.split(" ", 4);
                 return new Dampened(Duration.ofMillis(Long.parseLong(parts[0])),
@@ -60,7 +59,7 @@ public final class Attributes {
 
         static final Wave NONE = new Wave(Instant.MAX, Instant.MIN);
 
-        /** The last one: each change of it came before the one before it was in force. */
+        /** The latest wave. Each of its changes came before the previous one took effect. */
         static Wave of(ClusterState state, String name) {
             var latestFirst = state.nodes().values().stream().filter(NodeStatus::isMember)
                     .flatMap(node -> Dampened.of(node.attributes(), name).stream())
@@ -88,27 +87,27 @@ public final class Attributes {
         return newest;
     }
 
-    /** The newest value, of a private one as well. */
+    /** The newest value of a public or private attribute. */
     public static Optional<String> value(Map<String, String> stored, String name) {
         return Optional.ofNullable(stored.get(nameIn(stored, name)));
     }
 
-    /** Under which name an attribute stands there: that of the private one where there is one. */
+    /** The key under which an attribute is stored. A private attribute comes first. */
     public static String nameIn(Map<String, String> stored, String name) {
         return stored.containsKey(PRIVATE + name) ? PRIVATE + name : name;
     }
 
-    /** The name under which an attribute is private. */
+    /** The key of a private attribute. */
     public static String privately(String name) {
         return PRIVATE + name;
     }
 
-    /** How long changes of an attribute are dampened if nothing else is said; zero for not at all. */
+    /** The stored dampening delay of an attribute; zero for none. */
     public static Duration delay(Map<String, String> stored, String name) {
         return Dampened.of(stored, name).map(Dampened::delay).orElse(Duration.ZERO);
     }
 
-    /** Those with which decisions are made at that instant; none where a node is no member. */
+    /** The attributes that decisions use at that time. A node that is not a member has none. */
     public static SortedMap<String, String> inForce(ClusterState state, NodeName node, Instant now) {
         var status = state.nodes().get(node);
         if (status == null || !status.isMember()) {
@@ -126,7 +125,7 @@ public final class Attributes {
         return inForce;
     }
 
-    /** Whether nothing has changed that decisions heed. */
+    /** Whether the two states have the same nodes and public attributes. */
     public static boolean areSame(ClusterState one, ClusterState other) {
         return one.nodes().keySet().equals(other.nodes().keySet())
                 && one.nodes().keySet().stream().allMatch(node -> {
@@ -141,7 +140,7 @@ public final class Attributes {
         return status == null ? Map.of() : status.attributes();
     }
 
-    /** When the next dampened change comes into force; {@link Instant#MAX} where none is awaited. */
+    /** When the next dampened change takes effect; {@link Instant#MAX} if none is pending. */
     public static Instant nextChange(ClusterState state, Instant now) {
         return state.nodes().values().stream().filter(NodeStatus::isMember)
                 .flatMap(node -> dampened(node).stream()).distinct().map(name -> Wave.of(state, name).until())
@@ -153,7 +152,7 @@ public final class Attributes {
                 .map(name -> name.substring(DAMPENED.length())).toList();
     }
 
-    /** What a node has after a command; its delay holds for those attributes from then on. */
+    /** The node's attributes after a command. The command's delay is stored for those that it sets. */
     static SortedMap<String, String> after(ClusterState state, NodeStatus node, Command.SetAttributes set) {
         var changed = new TreeMap<>(node.attributes());
         set.values().forEach((name, value) -> {
@@ -181,7 +180,7 @@ public final class Attributes {
                         Optional.ofNullable(node.attributes().get(name))));
     }
 
-    /** While an earlier change is not in force, it is still the value before that one that counts. */
+    /** While an earlier change is pending, the value from before that change stays in force. */
     private static Dampened dampened(ClusterState state, NodeStatus node, Command.SetAttributes set,
             String name) {
         var until = set.at().plus(set.delay());

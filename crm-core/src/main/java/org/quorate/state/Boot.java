@@ -1,21 +1,21 @@
 package org.quorate.state;
 
 /**
- * From one start of a machine to the next: nothing that ran before it runs after it.
+ * Identifies one boot of a machine. Nothing survives from one boot to the next.
  *
- * @param machine which machine it is, as its operating system names it; empty where it does not
- * @param id different for each start of the machine; empty where it is not known
+ * @param machine the machine's id from its operating system; empty if there is none
+ * @param id different for each boot; empty if unknown
  */
 public record Boot(String machine, String id) {
 
-    /** Says nothing: of a log that did not tell it, or of a system that has no name for it. */
+    /** The boot is unknown, because the log did not record it or the system has no such ids. */
     public static final Boot UNKNOWN = new Boot("", "");
 
     public boolean isKnown() {
         return !machine.isEmpty() && !id.isEmpty();
     }
 
-    /** Whether it is certain that between the two the same machine was started anew. */
+    /** Whether the two are certainly different boots of the same machine. */
     public boolean isAnotherThan(Boot other) {
         return isKnown() && other.isKnown() && machine.equals(other.machine) && !id.equals(other.id);
     }

@@ -7,33 +7,31 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
-/**
- * Which actions make a node the owner of a resource, and which end that (docs/decisions/0064-claims.md).
- */
+/** Defines which actions make a node the owner of a resource (docs/design/leases.md). */
 public final class Claims {
 
     private Claims() {}
 
-    /** Whether the action makes its node an owner, or may. */
+    /** Whether the action makes its node a possible owner. */
     public static boolean isMadeBy(ClusterState state, Run run) {
         return isMadeBy(Claim.of(state.configuration(), run.resource()), run.task())
                 || isSolePromotion(state, run);
     }
 
-    /** Whether it promotes one of several instances that are told apart, and no other may be promoted. */
+    /** Whether it promotes an instance of a globally unique clone that allows only one promotion. */
     public static boolean isSolePromotion(ClusterState state, Run run) {
         return run.task() == Task.PROMOTE && hasSolePromotion(state, run.resource());
     }
 
     /**
-     * Whether it is an instance that is told apart from others, of which one may be promoted. Each has one
-     * owner from its start on, and besides, its promotion has to be the only one.
+     * Whether it is an instance of a globally unique clone that allows only one promotion. Such an instance
+     * has one owner from its start. In addition, no other instance may be promoted at the same time.
      */
     public static boolean hasSolePromotion(ClusterState state, ResourceId resource) {
         return resource.isInstance() && isOfPromotion(state, resource.resource());
     }
 
-    /** Whether its node owns it where it is promoted, be it only there or from the start on. */
+    /** Whether a node on which the resource is promoted is always an owner. */
     static boolean isOwnedWherePromoted(ClusterState state, ResourceId resource) {
         return isOfPromotion(state, resource) || hasSolePromotion(state, resource);
     }
@@ -46,17 +44,17 @@ public final class Claims {
         };
     }
 
-    /** Whether the action makes its node the owner of something that must have no other. */
+    /** Whether the action claims an at-most-one resource. */
     public static boolean isSoleMadeBy(ClusterState state, Run run) {
         return isMadeBy(state, run) && isSole(state, run.resource());
     }
 
-    /** Whether it must have one owner at the most. */
+    /** Whether the resource may have at most one owner. */
     public static boolean isSole(ClusterState state, ResourceId resource) {
         return MetaAttributes.exclusivity(state.configuration(), resource) == Exclusivity.AT_MOST_ONE;
     }
 
-    /** Whether running is not owning: only the promoted instance owns. */
+    /** Whether only the promotion makes an owner, and the start does not. */
     public static boolean isOfPromotion(ClusterState state, ResourceId resource) {
         return Claim.of(state.configuration(), resource) == Claim.PROMOTE;
     }

@@ -12,11 +12,11 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
 /**
- * The whole replicated state, one immutable value. Equal index, equal state, on every node.
+ * The whole replicated state, as one immutable value. All nodes have the same state at the same log index.
  *
  * @param fencings the last ended fence actions, oldest first, bounded
- * @param keys idempotence keys of the last requests, bounded
- * @param voters whose word counts
+ * @param keys the idempotency keys of the last requests, bounded
+ * @param voters the nodes that count for quorum
  */
 public record ClusterState(Position position, VersionedConfiguration cib,
         SortedMap<NodeName, NodeStatus> nodes,
@@ -38,8 +38,7 @@ public record ClusterState(Position position, VersionedConfiguration cib,
     }
 
     /**
-     * The definition by which a primitive is run: the configured one, else the last one while it may still
-     * run.
+     * The configured definition of a primitive. For a removed one that may still run, its last definition.
      */
     public Optional<Resource.Primitive> definition(ResourceId id) {
         return configuration().primitive(id)

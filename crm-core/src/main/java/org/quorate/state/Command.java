@@ -13,31 +13,31 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ConfigurationChange.Origin;
 
-/** An entry of the log. Time in it is the proposer's; {@link Apply} never looks at a clock. */
+/** An entry of the log. It carries the proposer's time, because {@link Apply} never reads a clock. */
 public sealed interface Command {
 
-    /** What a command of a version that named no incarnation was agreed to mean: whatever life is there. */
+    /** Matches any incarnation. It stands in for commands from versions that named none. */
     Incarnation WHATEVER = new Incarnation(Long.MAX_VALUE);
 
     Instant at();
 
-    /** Whether it is true for a moment only, so that it is not to be offered for long. */
+    /** Whether the command soon becomes outdated, so that it must not be retried for long. */
     default boolean isOfTheMoment() {
         return this instanceof NodeLost || this instanceof NodeJoined;
     }
 
-    /** A command that a person or a program asked for, once per key. */
+    /** A request of a user or a program. It takes effect once per key. */
     sealed interface Asked extends Command {
 
         String key();
     }
 
     /**
-     * Changes the configuration; all edits or none.
+     * Changes the configuration. All edits are applied, or none.
      *
-     * @param baseVersion the version the edits were made against, or -1 where any will do
-     * @param same what of it is only written another way; nodes below {@link FeatureLevel#SEALED} do not read
-     *        it
+     * @param baseVersion the version that the edits are based on, or -1 for any
+     * @param same parameters whose spelling changes but not their meaning; nodes below
+     *     {@link FeatureLevel#SEALED} do not read it
      */
     record EditConfiguration(String key, Instant at, Origin origin, String message, long baseVersion,
             List<ConfigurationEdit> edits, List<SameParameters> same) implements Asked {
@@ -53,21 +53,21 @@ public sealed interface Command {
         }
     }
 
-    /** A new incarnation of a node is there: one more than the last known one. */
+    /** A node joins with a new incarnation, which is one more than its last. */
     record NodeJoined(NodeName node, Incarnation incarnation, String life, NodeStatus.Traits traits,
             Instant at)
             implements
                 Command {}
 
-    /** A majority has heard nothing of this incarnation for dead-after. */
+    /** A majority has not heard from this incarnation for failure-detection. */
     record NodeLost(NodeName node, Incarnation incarnation, String why, Instant at) implements Command {}
 
-    /** The node wants to stop: its resources are to be moved away. */
+    /** The node is shutting down. Its resources must move away. */
     record NodeLeaving(NodeName node, Incarnation incarnation, Instant at) implements Command {}
 
     /**
-     * The node's daemon is about to be restarted while everything runs on: nothing of it is to be taken over
-     * within the window.
+     * The node's daemon will restart while its resources keep running. No node takes them over within the
+     * window.
      *
      * @param window in (0 s, 10 min]; how much longer than its lease the node's guardian waits
      */
@@ -91,8 +91,8 @@ public sealed interface Command {
                 Command {}
 
     /**
-     * Results that a node tells together, in the order in which it had them: as one after the other. Nodes
-     * below {@link FeatureLevel#RESULTS_TOGETHER} do not read it.
+     * A batch of results from one node, applied in the order in which they occurred. Nodes below
+     * {@link FeatureLevel#RESULTS_TOGETHER} cannot read it.
      */
     record ActionResults(List<ActionResult> results, Instant at) implements Command {
 
@@ -110,12 +110,12 @@ public sealed interface Command {
             long sequence, OpRecord result, Instant at) implements Command {}
 
     /**
-     * Sets (empty value: removes) transient attributes of a node.
+     * Sets transient attributes of a node. An empty value removes the attribute.
      *
-     * @param incarnation whose attributes they are: of an earlier life they change nothing, and no transition
-     *        computed before them becomes void; {@link #WHATEVER} for whatever life is there, and then both
-     *        is as feature level 1 has it
-     * @param delay how long they must have changed on no node before they come into force; in [0 s, 1 h]
+     * @param incarnation the incarnation that they belong to. The command has no effect for an earlier one,
+     *     and never invalidates a transition. {@link #WHATEVER} gives the behaviour of feature level 1: it
+     *     applies to any incarnation, and invalidates transitions computed before it
+     * @param delay how long no node must change them before they take effect; in [0 s, 1 h]
      */
     record SetAttributes(String key, NodeName node, Incarnation incarnation, SortedMap<String, String> values,
             Duration delay, Instant at) implements Asked {
@@ -126,15 +126,15 @@ public sealed interface Command {
             values = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(values));
         }
 
-        /** Of whatever life is there, and at once. */
+        /** For any incarnation, without dampening. */
         public SetAttributes(String key, NodeName node, SortedMap<String, String> values, Instant at) {
             this(key, node, WHATEVER, values, Duration.ZERO, at);
         }
     }
 
     /**
-     * Forgets failures (CLEANUP), or all that is known so that it is probed again (REFRESH). No nodes: on
-     * all.
+     * CLEANUP clears failures. REFRESH clears the whole history, which causes a probe. An empty node list
+     * means all nodes.
      */
     record Forget(String key, What what, List<ResourceId> resources, List<NodeName> nodes, Instant at)
             implements
@@ -157,19 +157,19 @@ public sealed interface Command {
     record ClearRequests(String key, ResourceId resource, Instant at) implements Asked {}
 
     /**
-     * An operator vouches that a lost node is off.
+     * An operator confirms that a lost node is off.
      *
-     * @param incarnation the last that was known when it was said: of a later life nothing was said
+     * @param incarnation the last one known at that time; the confirmation does not cover a later one
      */
     record ConfirmDead(String key, NodeName node, Incarnation incarnation, Origin origin, Instant at)
             implements
                 Asked {}
 
     /**
-     * Changes who votes, by one voter.
+     * Changes the voter list by one voter.
      *
-     * @param baseVersion the version of the list that it was asked of, or -1 where any will do
-     * @param atSetUp the voters of the settings; what counts while the log says nothing of voters
+     * @param baseVersion the version of the list that the request is based on, or -1 for any
+     * @param atSetUp the voters from the settings, used while the log has no voter list
      */
     record ChangeVoters(String key, Instant at, Origin origin, long baseVersion, List<Voter> atSetUp,
             VoterChange change) implements Asked {
@@ -183,16 +183,16 @@ public sealed interface Command {
     record VoterAdmitted(long baseVersion, NodeName voter, int number, Instant at) implements Command {}
 
     /**
-     * Majorities of the former and of the present list have applied this version of it, and since then the DC
-     * has waited, on its own clock, until nobody can hold anything by an earlier list than the former one. No
-     * two clocks are compared for it.
+     * A change of voters has settled. Majorities of the former and the present list have applied this
+     * version. The DC has then waited until no node can hold a resource under a list older than the former
+     * one. It waits on its own clock, so no clocks are compared.
      */
     record VotersSettled(long version, Instant at) implements Command {}
 
     /**
-    * Asks one run of a daemon whether its node could make these calls. The log only carries it there: it
-    * changes no state. Nodes below {@link FeatureLevel#LOCKS_AND_INQUIRIES} do not read it.
-    */
+     * Asks one daemon process whether its node can make these agent calls. The log only delivers it, and the
+     * state does not change. Nodes below {@link FeatureLevel#LOCKS_AND_INQUIRIES} cannot read it.
+     */
     record Inquiry(String id, String life, List<AgentCall> calls, Instant at) implements Command {
 
         public Inquiry {

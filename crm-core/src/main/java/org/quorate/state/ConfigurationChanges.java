@@ -11,7 +11,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.Validation;
 
-/** Changes of the configuration: whole, valid, or not at all. */
+/** Applies a configuration change completely if it is valid, and otherwise not at all. */
 final class ConfigurationChanges {
 
     private ConfigurationChanges() {}
@@ -48,7 +48,7 @@ final class ConfigurationChanges {
         return Applied.relevant(SameParameters.taken(Owners.reconfigured(state, after), edit.same()));
     }
 
-    /** What was defined before and no longer is; {@link Removed} forgets those that run nowhere. */
+    /** The primitives that are no longer configured. {@link Removed} drops those that run nowhere. */
     private static List<Resource.Primitive> removed(ClusterState before, Configuration after) {
         var now = before.configuration().instances().stream()
                 .filter(primitive -> after.primitive(primitive.id()).isEmpty())
@@ -58,7 +58,9 @@ final class ConfigurationChanges {
         return Stream.concat(now, earlier).toList();
     }
 
-    /** An agent that ran as part of a clone is still told of it when it stops without one. */
+    /**
+     * Keeps the clone's meta-attributes, because the agent of a removed instance still needs them to stop.
+     */
     private static Resource.Primitive alone(ClusterState state, Resource.Primitive primitive) {
         var facts = CloneFacts.of(state.configuration(), primitive.id(), primitive.id().value(),
                 state.resourceNodes().size());

@@ -3,9 +3,9 @@ package org.quorate.state;
 import java.time.Instant;
 
 /**
- * How often an operation of a resource failed on a node. Count 1,000,000 is INFINITY.
+ * How often an operation of a resource failed on a node. A count of 1,000,000 is INFINITY.
  *
- * @param last what the last failure was; it outlives the stop that recovers from it
+ * @param last the last failure; it is kept after the stop that recovers from it
  */
 public record Failures(int count, OpRecord last) {
 

@@ -10,21 +10,21 @@ import org.quorate.model.Instances;
 import org.quorate.model.SealedValues;
 
 /**
- * What all versions in a cluster understand: the least of what its nodes say when they join. What needs more
- * is refused until the last node has been upgraded, so that no two nodes read one entry of the log two ways;
- * and a node that understands less than what is in use does not become a member.
+ * The feature level of a cluster is the lowest that its nodes report when they join. A feature of a higher
+ * level is refused until the last node is upgraded, so all nodes read each log entry the same way. A node
+ * below the level in use cannot join.
  */
 public final class FeatureLevel {
 
     /** Primitives and groups. */
     public static final int PRIMITIVES = 1;
-    /** Clones, promotion, notifications, and all that a configuration can say of them. */
+    /** Clones, promotion and notifications, with all their options. */
     public static final int CLONES = 2;
     /** Values that only the nodes of the cluster can read. */
     public static final int SEALED = 3;
     /** Several results in one entry of the log. */
     public static final int RESULTS_TOGETHER = 4;
-    /** Instances of clones that are told apart, and of which one is promoted. */
+    /** Globally unique clones with one promoted instance. */
     public static final int PROMOTED_INSTANCES = 5;
     /** Shutdown locks, data positions that outlive an incarnation, and inquiries of nodes. */
     public static final int LOCKS_AND_INQUIRIES = 6;
@@ -34,8 +34,8 @@ public final class FeatureLevel {
     private FeatureLevel() {}
 
     /**
-     * The level at which the cluster works. Nodes that are away count too, as long as they may come back:
-     * they will read what was written meanwhile.
+     * The level of the cluster. Absent nodes count as long as they may return, because they will read the
+     * log.
      */
     public static int of(ClusterState state) {
         return counting(state).values().stream().mapToInt(node -> node.traits().featureLevel()).min()
@@ -49,14 +49,14 @@ public final class FeatureLevel {
         return counting;
     }
 
-    /** The nodes that understand less than that. */
+    /** The nodes below that level. */
     public static List<NodeName> below(ClusterState state, int level) {
         return counting(state).entrySet().stream()
                 .filter(node -> node.getValue().traits().featureLevel() < level)
                 .map(node -> node.getKey()).toList();
     }
 
-    /** What a configuration asks of every node. */
+    /** The level that a configuration requires of every node. */
     public static int neededFor(Configuration configuration) {
         if (Instances.areAnyPromoted(configuration)) {
             return PROMOTED_INSTANCES;

@@ -9,8 +9,9 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * Sorted maps and sets that nobody can change. One that was frozen here is kept as it is: states share most
- * of what they hold. Whoever makes an unmodifiable view must not change what is behind it.
+ * Makes sorted maps and sets unmodifiable. One that is already unmodifiable is not copied, so states share
+ * most of their content. Code that creates an unmodifiable view must therefore never change the collection
+ * behind it.
  */
 public final class Frozen {
 
@@ -26,8 +27,8 @@ public final class Frozen {
     }
 
     /**
-     * For large maps of which entries change one by one: a changed copy shares the rest with this one. Used
-     * where {@link #of} would copy thousands of entries for each that changes.
+     * A persistent map, for large maps that change one entry at a time. A changed copy shares all other
+     * entries. {@link #of} would copy thousands of entries for each change.
      */
     static <K, V> PSortedMap<K, V> shared(SortedMap<K, V> map) {
         return map instanceof PSortedMap<K, V> same ? same : TreePMap.fromSortedMap(map);

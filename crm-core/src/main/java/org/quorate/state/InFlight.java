@@ -7,9 +7,9 @@ import java.util.Map;
 import org.quorate.membership.NodeName;
 
 /**
- * The actions of the adopted transition that may be running: not ended, on a member of that incarnation, and
- * with each prerequisite succeeded, or itself in flight on the same node, which may have run ahead of the
- * log.
+ * Finds the actions of the adopted transition that may be running. Such an action has not ended, and its
+ * incarnation is a member. Each prerequisite has succeeded or is in flight on the same node, because a node
+ * can run ahead of the log.
  */
 public final class InFlight {
 
@@ -20,7 +20,7 @@ public final class InFlight {
         this.state = state;
     }
 
-    /** By id. */
+    /** The actions in flight, sorted by id. */
     public static List<Action> of(ClusterState state) {
         var search = new InFlight(state);
         var result = new ArrayList<Action>();

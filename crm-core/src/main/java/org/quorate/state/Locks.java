@@ -10,8 +10,8 @@ import org.quorate.model.OptionCatalog;
 import org.quorate.model.ResourceId;
 
 /**
- * Option {@code shutdown-lock}: what runs on a node that leaves in good order waits for that node. Clones
- * and fence devices do not.
+ * Implements {@code shutdown-lock}: the resources of a cleanly shut down node wait for it. Clones and fence
+ * devices are exempt.
  */
 public final class Locks {
 
@@ -46,7 +46,7 @@ public final class Locks {
         return after;
     }
 
-    /** The operator has cleaned the resource up on these nodes; none stands for all. */
+    /** Releases the locks after a cleanup on these nodes. An empty list means all nodes. */
     static ClusterState released(ClusterState state, ResourceId resource, List<NodeName> nodes) {
         var top = state.configuration().topOf(resource);
         var status = state.resource(top);

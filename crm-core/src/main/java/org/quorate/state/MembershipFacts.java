@@ -10,15 +10,15 @@ import org.quorate.membership.Standing;
 import org.quorate.membership.Standings;
 import org.quorate.membership.VoterList;
 
-/** What membership must know of a state, and whom the DC looks after. */
+/** Extracts what the membership layer needs from a state, and the members that the DC watches. */
 public final class MembershipFacts {
 
     private MembershipFacts() {}
 
     /**
-     * What became of every node, who votes, and the times in force.
+     * The standing of every node, the voter list, and the timings in force.
      *
-     * @param atSetUp the voters of the settings, for as long as the log says nothing of voters
+     * @param atSetUp the voters from the settings, used while the log has no voter list
      */
     public static Standings standings(ClusterState state, SortedSet<NodeName> atSetUp) {
         var nodes = new TreeMap<NodeName, NodeStanding>();
@@ -32,8 +32,8 @@ public final class MembershipFacts {
     }
 
     /**
-     * For how long somebody may have something after a majority of voters has answered it for the last time.
-     * One that keeps it without quorum is not ended by waiting, whatever the list of voters.
+     * The longest time that a node may hold a resource after its last answer from a majority. Owners that
+     * keep resources without quorum are skipped, because no wait ends them under any voter list.
      */
     private static Duration longestHold(ClusterState state) {
         var longest = Owners.timings(state.configuration()).takeoverWait();

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.quorate.model.Role;
 
 /**
- * What recurring monitors tell after their first result: each change counts once, in the order of its
- * sequence.
+ * Applies the changes that recurring monitors report after their first result. Each counts once, in sequence
+ * order.
  */
 final class MonitorResults {
 
@@ -43,20 +43,26 @@ final class MonitorResults {
                 .relevant(keyed(state, changed).with(changed.resource(), owned.with(changed.node(), next)));
     }
 
-    /** Somebody has promoted it behind the cluster's back: its node is an owner, and has to be recovered. */
+    /** Whether it was promoted outside the cluster. Its node is then an owner, and it must be recovered. */
     private static boolean isUnexpectedlyPromoted(ClusterState state, ResourceOnNode known,
             Command.MonitorChanged changed) {
         return Claims.isOwnedWherePromoted(state, changed.resource()) && Results.isPromoted(changed.result())
                 && Results.roleBefore(known) != Role.PROMOTED;
     }
 
-    /** It recurs as long as its first result stands; another action has begun it anew since a stop. */
+    /**
+     * Whether the change is from the current monitor. A monitor that was started again after a stop has
+     * another action id.
+     */
     private static boolean isOfRecurring(ResourceOnNode known, Command.MonitorChanged changed) {
         var last = known.operations().get(changed.operation());
         return last != null && last.action().equals(changed.result().action());
     }
 
-    /** A monitor has one key, that of its newest change: an older one that comes late counts no more. */
+    /**
+     * The key prefix of a monitor. Only the key of its newest change is kept, so an older change that arrives
+     * late is ignored.
+     */
     private static String prefix(Command.MonitorChanged changed) {
         return "monitor/" + changed.node() + "/" + changed.incarnation() + "/" + changed.resource() + "/"
                 + changed.operation() + "/";
@@ -68,7 +74,7 @@ final class MonitorResults {
                 .mapToLong(key -> sequence(key.substring(prefix.length()))).max().orElse(0);
     }
 
-    /** A key of an operator may look like one of ours; it counts for nothing. */
+    /** An operator's key may have the same prefix. Without a valid number it counts as 0. */
     private static long sequence(String text) {
         return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
@@ -81,7 +87,7 @@ final class MonitorResults {
         return state.withKeys(new RecentKeys(keys));
     }
 
-    /** The failure that a recurring monitor has told of, as long as it has not told of anything else. */
+    /** The failure that a recurring monitor reported, if that is still its last result. */
     static Optional<Activity> standing(ResourceOnNode known) {
         return known.activity() instanceof Activity.Failing(var role, var operation) && isRecurring(operation)
                 && known.operations().containsKey(operation)
@@ -114,8 +120,8 @@ final class MonitorResults {
     }
 
     /**
-     * Whether a monitor has found an instance promoted that the cluster left unpromoted. Its monitors still
-     * expect it unpromoted, and it is recovered whatever they say next.
+     * Whether a monitor found an instance promoted that the cluster left unpromoted. Its monitors still
+     * expect it unpromoted. It is recovered whatever they report next.
      */
     private static boolean wasFoundPromoted(ResourceOnNode known) {
         return known.activity() instanceof Activity.Failing(var role, var failed) && role == Role.PROMOTED
@@ -127,7 +133,7 @@ final class MonitorResults {
                         .isPresent();
     }
 
-    /** A change does not repeat with which definition the monitor runs. */
+    /** A change has no digest, so it takes that of the monitor's last record. */
     private static OpRecord withDigestOf(ResourceOnNode known, Command.MonitorChanged changed) {
         var result = changed.result();
         var last = known.operations().get(changed.operation());

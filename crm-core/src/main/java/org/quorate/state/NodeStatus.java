@@ -8,18 +8,24 @@ import org.quorate.membership.Incarnation;
 /**
  * What the cluster knows of a node.
  *
- * <p>Legal changes of presence: any to MEMBER (a new incarnation joined); MEMBER to LEAVING (it asked to
- * leave) to LEFT (everything is stopped there); MEMBER to RESTARTING (its daemon goes and comes, what it runs
- * stays); MEMBER, LEAVING or RESTARTING to LOST; LOST, or LEFT where an earlier life may have left something,
- * to FENCED (fenced, or confirmed dead by an operator).
+ * <p>The legal changes of presence are:
+ * <ul>
+ * <li>any to MEMBER: a new incarnation joined;
+ * <li>MEMBER to LEAVING: it asked to leave;
+ * <li>LEAVING to LEFT: all its resources have stopped;
+ * <li>MEMBER to RESTARTING: its daemon restarts while its resources keep running;
+ * <li>MEMBER, LEAVING or RESTARTING to LOST;
+ * <li>LOST to FENCED: it was fenced, or an operator confirmed it dead;
+ * <li>LEFT to FENCED: the same, if an earlier incarnation may have left a resource running.
+ * </ul>
  *
- * @param life names the run of the daemon; two lives with one name at one time are two machines
- * @param traits what the node said of itself when it joined
- * @param attributes transient attributes, gone with the incarnation
- * @param changedAt index of the last change of presence
- * @param longestHold the longest takeover wait that was in force since this incarnation joined: it may not
- *        have learned yet that it is shorter now; {@link Owner#FOR_EVER} where it may not know that it must
- *        let go of something at all
+ * @param life identifies the daemon process; two at once under one node name mean two machines
+ * @param traits what the node reported when it joined
+ * @param attributes transient attributes, which end with the incarnation
+ * @param changedAt the log index of the last change of presence
+ * @param longestHold the longest takeover wait in force since this incarnation joined, because it may not
+ *     know yet of a shorter one; {@link Owner#FOR_EVER} if it may not know that it must release a resource at
+ *     all
  */
 public record NodeStatus(Incarnation incarnation, String life, Presence presence, Traits traits,
         SortedMap<String, String> attributes, Instant since, long changedAt, Duration longestHold) {
@@ -52,23 +58,23 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
                 : new NodeStatus(incarnation, life, presence, traits, attributes, since, changedAt, hold);
     }
 
-    /** Whether a node is there. */
+    /** The membership state of a node. */
     public enum Presence {
         MEMBER, LEAVING, RESTARTING, LEFT, LOST, FENCED
     }
 
     /**
-     * What a node says of itself.
+     * What a node reports when it joins.
      *
      * @param isolation what makes its resources harmless when the daemon cannot act
-     * @param featureLevel what its version understands; the cluster works at the lowest
-     * @param boot the start of its machine in which this daemon runs
-     * @param resetTakes from when its watchdog is told nothing new until it has reset the machine, at the
-     *        most; zero where it has none
+     * @param featureLevel the level of its version; the cluster works at the lowest
+     * @param boot the boot of its machine in which this daemon runs
+     * @param resetTakes the longest time from the last feeding of its watchdog to the reset; zero without a
+     *     watchdog
      */
     public record Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes) {
 
-        /** Of a machine without a watchdog that does not say when it was started. */
+        /** For a machine without a watchdog and with an unknown boot. */
         public Traits(Kind kind, Isolation isolation, int featureLevel) {
             this(kind, isolation, featureLevel, Boot.UNKNOWN);
         }

@@ -7,21 +7,21 @@ import org.quorate.agent.ExitCode;
 /**
  * The last result of one operation of a resource on a node.
  *
- * @param exit the exit code of the agent (0 to 9, 190, 191); 1 where it did not exit by itself
+ * @param exit the exit code of the agent (0 to 9, 190, 191); 1 if it did not exit by itself
  * @param status how it ended
- * @param digest of the parameters it ran with, empty where not recorded
- * @param reloadable of a start: which of them need no restart when they change
+ * @param digest the digest of its parameters; empty if not recorded
+ * @param reloadable for a start, the parameters that can change without a restart
  */
 public record OpRecord(ActionId action, int exit, Status status, Instant at, Duration took, String exitReason,
         String digest, Reloadable reloadable) {
 
-    /** One whose parameters need a restart when they change. */
+    /** A record without reloadable parameters. */
     public OpRecord(ActionId action, int exit, Status status, Instant at, Duration took, String exitReason,
             String digest) {
         this(action, exit, status, at, took, exitReason, digest, Reloadable.NOTHING);
     }
 
-    /** The same with what was given to the agent since. */
+    /** A copy with other digests. */
     public OpRecord with(String newDigest, Reloadable newReloadable) {
         return new OpRecord(action, exit, status, at, took, exitReason, newDigest, newReloadable);
     }

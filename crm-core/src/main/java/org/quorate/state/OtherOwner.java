@@ -8,18 +8,17 @@ import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
 /**
- * A possible owner that must have ended before an action makes its node one.
+ * A possible owner that must end before a claim may run.
  *
- * @param resource what it may have: the same resource, or another instance of it that may be promoted
- * @param since the action that gave it what is in the way
+ * @param resource the claimed resource, or another instance of it that may be promoted
+ * @param since the action that granted the conflicting start or promotion
  * @param isEndedByDemotion whether it may keep the resource, unpromoted
  */
 public record OtherOwner(ResourceId resource, Owner owner, ActionId since, boolean isEndedByDemotion) {
 
     /**
-     * All of them, wherever somebody asks for them. Of instances that are told apart each is a resource of
-     * its own; where one of them is promoted, those that may have another promoted are in the way too, be it
-     * on the same node.
+     * All owners that conflict with a claim. Each instance of a globally unique clone is a separate resource.
+     * Its promotion also conflicts with the promotion of any other instance, even on the same node.
      */
     public static List<OtherOwner> of(ClusterState state, Run claim) {
         var others = new ArrayList<OtherOwner>();
@@ -35,7 +34,7 @@ public record OtherOwner(ResourceId resource, Owner owner, ActionId since, boole
         return others;
     }
 
-    /** Those that may have another instance promoted, also one that is no longer configured. */
+    /** The owners that may have another instance promoted, including a removed instance. */
     static List<OtherOwner> promoted(ClusterState state, ResourceId instance) {
         var others = new ArrayList<OtherOwner>();
         var prefix = instance.resource() + ":";
@@ -48,7 +47,7 @@ public record OtherOwner(ResourceId resource, Owner owner, ActionId since, boole
         return others;
     }
 
-    /** Whether another node may own what this one has, or has promoted. */
+    /** Whether another node may own this resource, or a promotion that conflicts with it. */
     public static boolean isAnyElsewhere(ClusterState state, ResourceId resource, NodeName node) {
         var owners = state.resource(resource).owners();
         return owners.stream().anyMatch(owner -> !owner.node().equals(node))
@@ -57,7 +56,7 @@ public record OtherOwner(ResourceId resource, Owner owner, ActionId since, boole
                                 .anyMatch(other -> !other.owner().node().equals(node)));
     }
 
-    /** Whether the success of that run shows that it has ended. */
+    /** Whether the success of that run ends this ownership. */
     public boolean isEndedBy(Run run) {
         return run.resource().equals(resource)
                 && (run.task() == Task.STOP || (isEndedByDemotion && run.task() == Task.DEMOTE));

@@ -3,7 +3,7 @@ package org.quorate.state;
 import java.util.List;
 import org.quorate.model.Problem;
 
-/** What a command came to. */
+/** The result of applying a command. */
 public sealed interface Outcome {
 
     /** It took effect at this index. */

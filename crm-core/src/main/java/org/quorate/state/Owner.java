@@ -8,35 +8,33 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 
 /**
- * A possible owner of an at-most-one resource: an incarnation for which a start was adopted and that has not
- * been shown to run it no more.
+ * A possible owner of an at-most-one resource. It is an incarnation with an adopted start, and without proof
+ * that the resource has stopped there.
  *
- * @param grantedBy the action whose adoption made it an owner; for a reattached resource its probe
- * @param grantedAt the index at which that was; 0 when it is not known
- * @param takeoverWait lease plus isolation budget, in force when the start was adopted, with the drift
- *        margin;
- *        {@link #FOR_EVER} where its node keeps it without quorum, or may believe that it shall, so that no
- *        waiting ends it
- * @param lostAt the index of its NodeLost; 0 while it is not lost
- * @param isolation what makes it harmless when its daemon cannot act, as that incarnation said when it
- *        joined; a later one may say something else
- * @param promotion of an instance that is told apart from others of which one is promoted: what may have
- *        promoted it there last, or found it so; empty when it has been shown not to be promoted
+ * @param grantedBy the action whose adoption made it an owner; for a reattached resource, the probe
+ * @param grantedAt the log index of the grant; 0 if unknown
+ * @param takeoverWait lease plus isolation budget plus drift margin, as in force at the adoption. It is
+ *     {@link #FOR_EVER} if the node keeps the resource without quorum, or may believe that it should
+ * @param lostAt the log index of its NodeLost; 0 while it is not lost
+ * @param isolation what makes it harmless when its daemon cannot act, as this incarnation reported when it
+ *     joined; a later incarnation may differ
+ * @param promotion for a globally unique clone with one promotion, the last action that may have promoted the
+ *     instance or found it promoted; empty once it is proven unpromoted
  */
 public record Owner(NodeName node, Incarnation incarnation, ActionId grantedBy, long grantedAt,
         Duration takeoverWait, long lostAt, NodeStatus.Isolation isolation, Optional<Promotion> promotion) {
 
     /**
-     * That it is promoted, or may be, beside the grant by which its node has it.
+     * A possible promotion, recorded in addition to the grant of the start.
      *
-     * @param at the index at which the action was adopted, or told of it
+     * @param at the log index at which the action was adopted or reported
      */
     public record Promotion(ActionId by, long at) {}
 
     /** As good as for ever: a hundred years. */
     public static final Duration FOR_EVER = Duration.ofDays(36_500);
 
-    /** Of what is owned by its start, or promoted by itself. */
+    /** An owner without a separate promotion: its grant is its only claim. */
     public Owner(NodeName node, Incarnation incarnation, ActionId grantedBy, long grantedAt,
             Duration takeoverWait, long lostAt, NodeStatus.Isolation isolation) {
         this(node, incarnation, grantedBy, grantedAt, takeoverWait, lostAt, isolation, Optional.empty());
@@ -55,7 +53,9 @@ public record Owner(NodeName node, Incarnation incarnation, ActionId grantedBy, 
         return node.equals(someNode) && incarnation.equals(someIncarnation);
     }
 
-    /** The later of two grants to the same incarnation; of the same grant, as it was first made. */
+    /**
+     * Merges two grants to the same incarnation. The later one wins. For the same action, the first is kept.
+     */
     Owner laterGrant(Owner other) {
         var later = other.grantedBy.compareTo(grantedBy) > 0 ? other : this;
         return later.with(Stream.concat(promotion.stream(), other.promotion.stream())
@@ -68,7 +68,7 @@ public record Owner(NodeName node, Incarnation incarnation, ActionId grantedBy, 
                 || promotion.filter(promoted -> promoted.by().compareTo(action) > 0).isPresent();
     }
 
-    /** That action has shown that it is not promoted there: that ends what promoted it before. */
+    /** Clears a promotion that is older than the action, which has shown the instance unpromoted. */
     Owner demotedBy(ActionId action) {
         return with(promotion.filter(promoted -> promoted.by().compareTo(action) > 0));
     }
@@ -77,7 +77,7 @@ public record Owner(NodeName node, Incarnation incarnation, ActionId grantedBy, 
         return new Owner(node, incarnation, grantedBy, grantedAt, takeoverWait, lostAt, isolation, changed);
     }
 
-    /** Never for longer than for ever. */
+    /** A copy with that takeover wait, limited to {@link #FOR_EVER}. */
     Owner waiting(Duration wanted) {
         var wait = wanted.compareTo(FOR_EVER) < 0 ? wanted : FOR_EVER;
         return new Owner(node, incarnation, grantedBy, grantedAt, wait, lostAt, isolation, promotion);

@@ -19,25 +19,25 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Work.Run;
 
-/** The bookkeeping of possible owners (design: "Taking over"). */
+/** Adds and removes the possible owners of resources (docs/design/leases.md). */
 public final class Owners {
 
     private Owners() {}
 
-    /** The times of membership that the configuration asks for: option {@code failure-detection}. */
+    /** The membership timings that follow from the option {@code failure-detection}. */
     public static Timings timings(Configuration configuration) {
         return configuration.property("failure-detection").flatMap(Durations::parse)
                 .map(Owners::withinLimits).map(Timings::from).orElse(Timings.DEFAULT);
     }
 
-    /** Beyond these {@link Timings} refuses; an entry of the log must not make that fail. */
+    /** {@link Timings} throws outside these limits, and a log entry must never cause that. */
     private static Duration withinLimits(Duration wanted) {
         return wanted.compareTo(Timings.SHORTEST) < 0
                 ? Timings.SHORTEST
                 : wanted.compareTo(Timings.LONGEST) > 0 ? Timings.LONGEST : wanted;
     }
 
-    /** For ever where nodes without quorum keep their resources; but not where nobody is to be fenced. */
+    /** The wait is endless if nodes keep their resources without quorum, unless fencing is disabled. */
     static Duration takeoverWait(ClusterState state) {
         return isKept(state) && OptionCatalog.isOn(state.configuration(), "fencing-enabled")
                 ? Owner.FOR_EVER
@@ -50,12 +50,14 @@ public final class Owners {
                 || (policy.needsFencing() && FeatureLevel.of(state) >= FeatureLevel.CLONES);
     }
 
-    /** For ever for what its node keeps whatever happens: no lease ends it, and no guardian. */
+    /** The wait is endless for an at-least-one resource, because neither lease nor guardian ends it. */
     static Duration takeoverWait(ClusterState state, ResourceId resource) {
         return Claims.isSole(state, resource) ? takeoverWait(state) : Owner.FOR_EVER;
     }
 
-    /** What an incarnation that found a resource running may hold it for; it knows what held as it joined. */
+    /**
+     * The wait for an incarnation that found a resource running. It may still use any timing since it joined.
+     */
     static Duration holdOf(ClusterState state, Run run) {
         var now = takeoverWait(state, run.resource());
         var node = state.nodes().get(run.node());
@@ -65,8 +67,8 @@ public final class Owners {
     }
 
     /**
-     * What makes its resources harmless, as this incarnation said. Nothing does that for what is handed over
-     * to it: that may have arrived before its daemon knows, or has armed a watchdog.
+     * The isolation that this incarnation reported. It does not cover an incoming migration, which may arrive
+     * before the daemon knows of it or has armed a watchdog.
      */
     static Isolation isolationOf(ClusterState state, Run run) {
         if (run.task() == Work.Task.MIGRATE_FROM) {
@@ -78,7 +80,7 @@ public final class Owners {
                 : Isolation.NONE;
     }
 
-    /** Its node has taken over what was handed to it, and can end that like anything that it has started. */
+    /** Applies a successful migrate_from. The node's usual isolation now covers the resource. */
     static ResourceStatus arrived(ClusterState state, Run run, ActionId by) {
         var status = withoutCleared(state, run, by);
         var node = state.nodes().get(run.node());
@@ -90,9 +92,9 @@ public final class Owners {
     }
 
     /**
-     * The configuration was changed. Where owners may hold what they have for longer from now on, a takeover
-     * must wait longer too. Where it is shorter nothing changes for them, because nobody knows when they
-     * learn of it; so it does where it was changed whether a resource may be active twice.
+     * Updates the waits after a configuration change. If owners may now hold resources longer, a takeover
+     * must wait longer too. A wait never shrinks, because it is unknown when an owner learns of the change.
+     * For the same reason a change of exclusivity makes the wait endless.
      */
     static ClusterState reconfigured(ClusterState before, ClusterState after) {
         var changed = new TreeMap<>(after.resources());
@@ -109,8 +111,8 @@ public final class Owners {
     }
 
     /**
-     * It became part of a clone: what has only been started owns nothing there. The other way, and from one
-     * clone to another kind, {@link WhileRunning} takes no change while anything runs.
+     * Whether the resource became part of a clone, where a start makes no owner. {@link WhileRunning} refuses
+     * the reverse change, and a change of the kind of clone, while the resource runs.
      */
     private static boolean isClaimedOtherwise(ClusterState before, ClusterState after, ResourceId id) {
         return after.configuration().primitive(id).isPresent()
@@ -131,13 +133,13 @@ public final class Owners {
                 : wait;
     }
 
-    /** Whether something that is configured must run once only from now on. */
+    /** Whether any resource has become at-most-one. */
     private static boolean bindsMore(ClusterState before, ClusterState after) {
         return after.configuration().instances().stream().map(Resource.Primitive::id)
                 .anyMatch(id -> !Claims.isSole(before, id) && Claims.isSole(after, id));
     }
 
-    /** That incarnation may hold what it has for so much longer after its lease. */
+    /** Extends the waits for all resources of that incarnation by the window. */
     static ClusterState prolonged(ClusterState state, NodeName node, Incarnation incarnation,
             Duration window) {
         var more = Timings.withDrift(window);
@@ -163,16 +165,13 @@ public final class Owners {
         return status.withOwners(owners);
     }
 
-    /** It was found promoted there, by nobody's order. */
+    /** Records a promotion that the cluster did not schedule. */
     static ResourceStatus promoted(ClusterState state, ResourceId resource, Owner owner) {
         var status = state.resource(resource);
         return Claims.hasSolePromotion(state, resource) ? promoted(status, owner) : granted(status, owner);
     }
 
-    /**
-     * The owner of an instance that is told apart may have it promoted from now on. It was given the instance
-     * by its start, and that grant stands.
-     */
+    /** Records the possible promotion of a globally unique instance. The grant of its start is kept. */
     static ResourceStatus promoted(ResourceStatus status, Owner promoting) {
         var promotion = new Owner.Promotion(promoting.grantedBy(), promoting.grantedAt());
         var owner = status.owners().stream()
@@ -187,8 +186,8 @@ public final class Owners {
     }
 
     /**
-     * A stop, a demotion or a probe has shown that it owns nothing: that ends every grant of that incarnation
-     * made before the action. Not one by a start or promotion that may still run.
+     * Applies a stop, demote or probe that showed that the node owns nothing. It ends every earlier grant to
+     * that incarnation, except that of a start or promote that may still run.
      */
     static ResourceStatus released(ClusterState state, Run run, ActionId by) {
         var status = state.resource(run.resource());
@@ -206,8 +205,8 @@ public final class Owners {
     }
 
     /**
-     * A demotion or a probe has shown that an instance which is told apart is not promoted there: that ends
-     * every promotion made before the action, and its node keeps the instance. Not while one may still run.
+     * Applies a demote or probe that showed a globally unique instance unpromoted. It ends every earlier
+     * promotion, unless one may still run. The node keeps the instance.
      */
     static ResourceStatus demoted(ClusterState state, Run run, ActionId by) {
         var status = state.resource(run.resource());
@@ -222,14 +221,14 @@ public final class Owners {
                         .toList());
     }
 
-    /** What ran before has stopped; what is to start is under the terms that held when that was adopted. */
+    /** After a stop, a later start needs only the takeover wait that was in force at its adoption. */
     private static Owner anew(ClusterState state, Run run, Owner owner, ActionId by) {
         return owner.grantedBy().compareTo(by) > 0 && state.position().relevant() <= owner.grantedAt()
                 ? owner.waiting(takeoverWait(state, run.resource()))
                 : owner;
     }
 
-    /** Those that may still run and make it an owner. */
+    /** The unfinished claims of that resource and incarnation. */
     private static List<ActionId> claimsToCome(ClusterState state, Run run) {
         var progress = state.progress();
         return progress.transition().with(run.resource()).stream()
@@ -239,7 +238,7 @@ public final class Owners {
                 .map(Action::id).toList();
     }
 
-    /** Whether that node, in this life or an earlier one, was given it before that action. */
+    /** Whether any incarnation of the node was granted the resource before that action. */
     static boolean mayHave(ResourceStatus status, Run run, ActionId before) {
         return status.owners().stream().anyMatch(owner -> owner.node().equals(run.node())
                 && (!owner.incarnation().equals(run.incarnation())
@@ -247,10 +246,11 @@ public final class Owners {
     }
 
     /**
-     * A start, or promotion, has succeeded. Its node had asked whether the possible owners that were lost by
-     * then can still be active, and they could not: they are owners no more. It knew at least of those lost
-     * before the action was adopted, however often that was carried on since. One that may have been started
-     * at-least-once has asked nobody.
+     * Removes lost owners after a successful start or promote. Before the action, its node had the voters
+     * confirm that the lost owners were no longer active.
+     *
+     * <p>That covers at least those lost before the action's first adoption, however often it was carried
+     * over. A start that may have run as at-least-one asked nothing, and removes none.
      */
     static ResourceStatus withoutCleared(ClusterState state, Run run, ActionId claim) {
         var status = state.resource(run.resource());
@@ -263,8 +263,8 @@ public final class Owners {
     }
 
     /**
-     * As {@link #withoutCleared}, of an instance that is told apart: where others of them were promoted that
-     * were lost by then, they are no more. Their nodes may still have the instances.
+     * Like {@link #withoutCleared}, for a globally unique clone. It clears the promotions of other instances
+     * whose owners were lost by then. Those nodes remain possible owners of their instances.
      */
     static ClusterState withoutClearedPromotions(ClusterState state, Run run, ActionId claim) {
         if (!Claims.isSolePromotion(state, run)) {
@@ -287,7 +287,7 @@ public final class Owners {
         return after;
     }
 
-    /** A later incarnation of the node has seen for itself: the earlier ones own nothing. */
+    /** Removes the earlier incarnations of a node, after a later one has checked the resource. */
     static ResourceStatus withoutEarlier(ResourceStatus status, NodeName node, Incarnation incarnation) {
         return status.withOwners(status.owners().stream().filter(
                 owner -> !owner.node().equals(node) || owner.incarnation().compareTo(incarnation) >= 0)
@@ -295,8 +295,8 @@ public final class Owners {
     }
 
     /**
-     * The node was off, some time after it was to be fenced in that incarnation: what that one and those
-     * before it had is gone. A later one may have begun after it, and counts by itself.
+     * Removes the fenced incarnation and all earlier ones. A later one is kept, because it may have started
+     * after the fencing.
      */
     static ClusterState withoutUpTo(ClusterState state, NodeName node, Incarnation incarnation) {
         return everywhere(state, status -> withoutEarlier(status, node,

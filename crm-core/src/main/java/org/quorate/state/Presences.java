@@ -43,7 +43,7 @@ final class Presences {
                 Owners.takeoverWait(state))));
     }
 
-    /** What a node's disk holds is still there in its next life. */
+    /** The data positions are kept for the next incarnation, because the data on disk survives. */
     private static SortedMap<String, String> lasting(ClusterState state, Command.NodeJoined joined) {
         var lasting = new TreeMap<String, String>();
         var known = state.nodes().get(joined.node());
@@ -54,7 +54,7 @@ final class Presences {
         return lasting;
     }
 
-    /** Of what the earlier lives had, nothing is left where the machine has been started anew since. */
+    /** Ends the previous incarnation. If the machine has rebooted since, its resources have ended too. */
     private static ClusterState over(ClusterState state, NodeStatus known, Command.NodeJoined joined) {
         var after = gone(state, joined.node(), known.incarnation());
         return joined.traits().boot().isAnotherThan(known.traits().boot())
@@ -82,7 +82,10 @@ final class Presences {
                 known.withPresence(Presence.LEAVING, leaving.at(), state.position().index())));
     }
 
-    /** Who takes over from it waits for the window too: so long may its guardian leave things running. */
+    /**
+     * A takeover must also wait for the restart window, because the guardian leaves the resources running
+     * that long.
+     */
     static Applied restarting(ClusterState state, Command.NodeRestarting restarting) {
         var known = state.nodes().get(restarting.node());
         if (known == null || !known.incarnation().equals(restarting.incarnation())
@@ -95,9 +98,9 @@ final class Presences {
     }
 
     /**
-     * The node itself says that nothing runs on it any more, and it starts nothing after: while it is leaving
-     * no start is adopted for it. It says so for this life; what an earlier one left running, and this one
-     * has not looked at, may be there yet.
+     * The node reports that nothing runs on it. It starts nothing later, because no start is adopted for a
+     * leaving node. The report covers only this incarnation. A resource that an earlier one left, and that
+     * was not probed, may still run.
      */
     static Applied left(ClusterState state, Command.NodeLeft left) {
         var known = state.nodes().get(left.node());
@@ -137,8 +140,8 @@ final class Presences {
     }
 
     /**
-     * Attributes that say whose they are void no transition that was computed before them: agents write them
-     * all the time, and the DC looks again because of them anyway.
+     * A command that names its incarnation does not invalidate transitions. Agents write attributes all the
+     * time, and the DC decides again after a change anyway.
      */
     static Applied attributes(ClusterState state, Command.SetAttributes set) {
         var known = state.nodes().get(set.node());
@@ -163,7 +166,7 @@ final class Presences {
         return isOfAnyLife ? Applied.relevant(after) : Applied.noted(after);
     }
 
-    /** The node is off for certain: its resources have no owner there. */
+    /** The node is certainly off, so it owns nothing. */
     static ClusterState fenced(ClusterState state, NodeName node, NodeStatus known, Fencing fencing) {
         var after = Owners.without(gone(state, node, known.incarnation()), node).with(node,
                 known.withPresence(Presence.FENCED, fencing.at(), state.position().index()));
@@ -178,7 +181,7 @@ final class Presences {
                         fencings.subList(Math.max(0, fencings.size() - Fencing.HISTORY), fencings.size())));
     }
 
-    /** The incarnation is over: its actions are abandoned, what was known of its resources is void. */
+    /** Ends an incarnation. Its actions are abandoned, and its resource histories are dropped. */
     private static ClusterState gone(ClusterState state, NodeName node, Incarnation incarnation) {
         var after = Owners.lost(state, node, incarnation, state.position().index());
         after = Owners.everywhere(after, status -> Requests.withoutMovesTo(status.without(node), node));

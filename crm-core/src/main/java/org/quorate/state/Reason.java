@@ -19,7 +19,7 @@ public record Reason(Kind kind, Map<String, String> facts) {
         return new Reason(kind, TextMap.of(namesAndValues));
     }
 
-    /** The kinds of reasons; what each means in words is said by {@code scheduler}. */
+    /** The kinds of reasons. The package {@code decision} turns them into text. */
     public enum Kind {
         /** The resource should run and runs nowhere. */
         NOT_RUNNING,
@@ -27,7 +27,7 @@ public record Reason(Kind kind, Map<String, String> facts) {
         FAILED,
         /** The node that ran it is lost. */
         NODE_LOST,
-        /** The node is to run nothing: standby, shutdown. */
+        /** The node is in standby or shutting down. */
         NODE_STANDBY, NODE_LEAVING,
         /** The administrator wants it stopped (target-role). */
         TARGET_ROLE,
@@ -37,7 +37,7 @@ public record Reason(Kind kind, Map<String, String> facts) {
         LOCATION, COLOCATION, ORDER,
         /** The group it belongs to. */
         GROUP,
-        /** A better score elsewhere than stickiness holds. */
+        /** Another node scores higher, despite stickiness. */
         BETTER_NODE,
         /** No node may run it. */
         NO_NODE,
@@ -47,9 +47,9 @@ public record Reason(Kind kind, Map<String, String> facts) {
         TOO_MANY,
         /** It, or an operation of it, is no longer in the configuration. */
         REMOVED,
-        /** It runs and is to be watched. */
+        /** It runs and needs a recurring monitor. */
         WATCH,
-        /** The resource holds where it is. */
+        /** Stickiness keeps it on its node. */
         STICKINESS,
         /** The definition changed; it must restart. */
         CHANGED,
@@ -65,29 +65,29 @@ public record Reason(Kind kind, Map<String, String> facts) {
         BLOCKED,
         /** A possible owner could still run it. */
         POSSIBLE_OWNER,
-        /** The node can take it; the node is no member (it left, was fenced, or never joined). */
+        /** NODE_FREE: the node can take it. NODE_ABSENT: the node left, was fenced or never joined. */
         NODE_FREE, NODE_ABSENT,
-        /** The cluster takes resources only where a location says so (symmetric-cluster=false). */
+        /** Resources run only where a location allows it (symmetric-cluster=false). */
         ASYMMETRIC,
         /** The node's health attributes ({@code node-health-strategy}). */
         HEALTH,
         /** A ticket that is not granted, or on standby; fact {@code ticket}. */
         TICKET,
-        /** The node has not enough left of what it needs (utilization); fact {@code attribute}. */
+        /** The node lacks capacity (utilization); fact {@code attribute}. */
         CAPACITY,
         /** It is locked to a node that was shut down (shutdown-lock); fact {@code to}. */
         SHUTDOWN_LOCK,
-        /** It is looked for on some nodes alone (resource-discovery=exclusive). */
+        /** It is limited to the nodes with resource-discovery=exclusive. */
         DISCOVERY,
         /** Enough instances of the clone or bundle run there, or in the cluster; fact {@code limit}. */
         INSTANCE_LIMIT,
-        /** How much its agent wants to be promoted there (promotion score). */
+        /** The promotion score that its agent set on the node. */
         PROMOTION_SCORE,
         /** It lives in a guest or a container; fact {@code container}. */
         CONTAINER,
         /** The {@code node} {@code lacks} transactions of a {@code holder}, or a position is unknown. */
         DATA_LOSS,
-        /** It is to have another role. */
+        /** Its role must change. */
         ROLE
     }
 }

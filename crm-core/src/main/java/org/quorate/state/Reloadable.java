@@ -5,10 +5,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What an agent that was started can be given anew while its service goes on.
+ * The parameters that a started agent can reload without a restart.
  *
- * @param parameters their names; empty where any change needs a restart
- * @param others digest of all other parameters that it was started with
+ * @param parameters their names; empty if any change needs a restart
+ * @param others the digest of all other parameters of the start
  */
 public record Reloadable(SortedSet<String> parameters, String others) {
 

@@ -6,9 +6,7 @@ import java.util.TreeMap;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/**
- * Forgets resources that left the configuration, once they are known to run nowhere and nothing is under way.
- */
+/** Drops a removed resource from the state, once it runs nowhere and has no pending action. */
 final class Removed {
 
     private Removed() {}
@@ -37,7 +35,7 @@ final class Removed {
                         new VersionedConfiguration(cib.version(), cib.current(), cib.history(), definitions));
     }
 
-    /** What an action may still be run on, for which its definition is needed. */
+    /** The resources with a pending action, which still need their definitions. */
     private static Set<ResourceId> underWay(ClusterState state) {
         var ids = new HashSet<ResourceId>();
         var progress = state.progress();

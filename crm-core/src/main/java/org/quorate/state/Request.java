@@ -7,17 +7,20 @@ import org.quorate.membership.NodeName;
 public sealed interface Request {
 
     /**
-     * When it was asked: for a move, and the stay after it, the index of the entry, for a restart the
-     * transition adopted then.
+     * When it was requested. For a move or stay it is a log index. For a restart it is the id of the adopted
+     * transition.
      */
     long asked();
 
-    /** Be on that node; when it is active there it is to stay, and when it has failed there this ends. */
+    /**
+     * Move to that node. It becomes a {@link Stay} when the resource is active there, and ends if it fails
+     * there.
+     */
     record Move(NodeName to, long asked, Instant until) implements Request {}
 
     /**
-     * It was moved there and is to stay, whatever other nodes are worth. Ends when something that weighs more
-     * has taken it elsewhere, or the node is gone. Of feature level 2.
+     * Keeps a moved resource on its node, whatever other nodes score. It ends when a stronger rule has moved
+     * the resource, or the node is gone. It needs feature level 2.
      */
     record Stay(NodeName on, long asked) implements Request {}
 

@@ -11,8 +11,7 @@ import org.quorate.model.Suggestion;
 import org.quorate.state.Progress.Ending;
 
 /**
- * What operators ask of resources: to be moved, restarted, forgotten. A member of a group stands for its
- * group.
+ * Applies operators' requests to move, restart or clean up resources. Moving a group member moves its group.
  */
 final class Requests {
 
@@ -119,7 +118,7 @@ final class Requests {
         return after;
     }
 
-    /** What was moved is to stay there; versions before level 2 forgot the move at once. */
+    /** A successful move becomes a stay. Below feature level 2 it just ends. */
     private static Stream<Request> next(ClusterState state, Request request, Ending how) {
         return request instanceof Request.Move(var to, var asked, _) && how == Ending.SUCCEEDED
                 && FeatureLevel.of(state) >= FeatureLevel.CLONES
@@ -127,7 +126,7 @@ final class Requests {
                         : Stream.empty();
     }
 
-    /** That node is gone; nothing can be moved there, or stay. */
+    /** Drops the moves and stays for a node that is gone. */
     static ResourceStatus withoutMovesTo(ResourceStatus status, NodeName node) {
         return status.withRequests(status.requests().stream()
                 .filter(request -> switch (request) {
@@ -156,7 +155,7 @@ final class Requests {
         return status != null && status.presence() == NodeStatus.Presence.LEAVING;
     }
 
-    /** A clone was, when each of its instances that runs was. */
+    /** A clone counts as restarted when all its active instances are. */
     private static boolean wasStartedAfter(ClusterState state, ResourceId id, long transition) {
         var nodes = state.resource(id).nodes().values();
         var isAny = nodes.stream().anyMatch(known -> wasStartedAfter(known, transition));

@@ -4,10 +4,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * History of a resource on one node.
+ * The history of a resource on one node.
  *
- * @param operations the last result of each operation since the start, by key ({@code monitor_10000}); a
- *        recurring monitor recurs on the node as long as it stands here
+ * @param operations the last result of each operation since the start, by key ({@code monitor_10000}); the
+ *     node runs a recurring monitor as long as it is listed here
  * @param failures by operation key
  */
 public record ResourceOnNode(Activity activity, SortedMap<String, OpRecord> operations,

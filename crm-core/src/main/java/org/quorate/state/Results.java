@@ -15,8 +15,8 @@ import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
 /**
- * What results of actions and monitors mean (OCF resource agent API 1.1, "Return codes"; which of them count
- * as failures: Pacemaker Explained, "Resource Operations").
+ * Applies the results of actions. For exit codes see OCF resource agent API 1.1, "Return codes". For which of
+ * them are failures see Pacemaker Explained, "Resource Operations".
  */
 final class Results {
 
@@ -64,7 +64,7 @@ final class Results {
         };
     }
 
-    /** As one after the other; what has no effect keeps none of the others from having theirs. */
+    /** Applies a batch in order. A refused or duplicate result does not affect the others. */
     static Applied ended(ClusterState before, Command.ActionResults several) {
         var state = before;
         boolean isRelevant = false;
@@ -96,9 +96,9 @@ final class Results {
     }
 
     /**
-     * Monitors ordered earlier, and ended by a stop or a cancel before they had a first result in the log,
-     * have none any more. They count as done: their node may have had that result and gone on with what
-     * comes after.
+     * Ends the earlier monitor actions that a stop or cancel overtook before their first result reached the
+     * log. They count as succeeded, because their node may have seen that result and run the following
+     * actions.
      */
     private static ClusterState withoutMonitors(ClusterState state, ResourceId resource, ActionId by,
             Predicate<Run> which) {
@@ -135,7 +135,7 @@ final class Results {
         var status = state.resource(run.resource());
         var known = status.on(run.node());
         if (run.task() == Task.MIGRATE_TO && result.result().status() == OpRecord.Status.COULD_NOT_RUN) {
-            // Nothing was handed over, and it runs on; its monitors may have been ended for it.
+            // The migration did not begin, so the resource still runs. Its monitors may have been cancelled.
             var after = state.with(run.resource(), status.with(run.node(), unwatched(known)));
             return Applied.relevant(
                     after.withProgress(after.progress().with(result.action(), Ending.FAILED)));
@@ -174,7 +174,7 @@ final class Results {
             case MONITOR -> status.with(run.node(), known.withOperation(run.key(), record));
             case NOTIFY -> status;
             case RELOAD -> status.with(run.node(), reloaded(known, record));
-            // It stays a possible owner until what is left of it there has been stopped.
+            // The source stays a possible owner until its stop.
             case MIGRATE_TO -> status.with(run.node(), foundInactive(known, result.action()));
             case STOP ->
                 Owners.released(state, run, result.action()).with(run.node(),
@@ -182,14 +182,14 @@ final class Results {
         };
     }
 
-    /** An instance that is told apart stays with its node. */
+    /** A globally unique instance keeps its owner after a demote. */
     private static ResourceStatus demoted(ClusterState state, Run run, ActionId by) {
         return Claims.isOfPromotion(state, run.resource())
                 ? Owners.released(state, run, by)
                 : Owners.demoted(state, run, by);
     }
 
-    /** It is as if it had been started with what it was given now. */
+    /** The start record takes the digests of the reload. */
     private static ResourceOnNode reloaded(ResourceOnNode known, OpRecord record) {
         var start = known.operations().get(START);
         return start == null
@@ -197,7 +197,7 @@ final class Results {
                 : known.withOperation(START, start.with(record.digest(), record.reloadable()));
     }
 
-    /** In another role other monitors recur: the node has ended those of the former one. */
+    /** Records a change of role. The node has cancelled the monitors of the old role. */
     private static ResourceOnNode inRole(ResourceOnNode known, Run run, OpRecord record) {
         return unwatched(known).withActivity(new Activity.Active(run.role())).withOperation(run.key(),
                 record);
@@ -209,14 +209,14 @@ final class Results {
         return known.withOperations(operations);
     }
 
-    /** Unless a later action has told more: as with grants, what it told is no news of this one's. */
+    /** Records the resource as stopped, unless a later action already has a result. */
     private static ResourceOnNode foundInactive(ResourceOnNode known, ActionId by) {
         return known.operations().values().stream().anyMatch(later -> later.action().compareTo(by) > 0)
                 ? known
                 : known.withActivity(new Activity.Inactive()).withOperations(new TreeMap<>());
     }
 
-    /** What was taken over from another node has been started as far as anybody asks later. */
+    /** A migrate_from is recorded as a start too. */
     private static ResourceOnNode started(ResourceOnNode known, Run run, OpRecord record) {
         var operations = new TreeMap<String, OpRecord>();
         operations.put(START, record);
@@ -249,11 +249,12 @@ final class Results {
     }
 
     /**
-     * A later incarnation, or a refresh, looked: what it finds replaces what was thought. A probe that finds
-     * something active ends as FAILED, so that nothing planned for an inactive resource goes on.
+     * Applies a probe of a new incarnation or after a refresh. Its finding replaces the known state. A probe
+     * that finds the resource active ends as FAILED, which blocks the actions planned for an inactive
+     * resource.
      *
-     * <p>An agent that cannot look, since it or its software is not there, is no witness: it is not active
-     * where it has not been, but what this node, or an earlier life of it, may have is to be stopped.
+     * <p>An agent that is missing, or lacks its software, proves nothing. The resource then counts as stopped
+     * if the node never had it. If any incarnation of the node may have it, it must be stopped.
      */
     private static Applied probed(ClusterState state, Run run, Command.ActionResult result) {
         var status = state.resource(run.resource());
@@ -292,8 +293,9 @@ final class Results {
     }
 
     /**
-     * Running, and nobody else may own it: it is given to this incarnation. Else it is to be stopped. What a
-     * recurring monitor has told stands, for it tells changes alone, and the probe may have looked before.
+     * Handles a resource that was found running. This incarnation keeps it if no other node may own it.
+     * Otherwise it must be stopped. A failure from a recurring monitor is kept, because a monitor reports
+     * only changes and the probe may be older.
      */
     private static ResourceStatus reattached(ClusterState state, ResourceStatus status, Run run,
             Activity.Active active, Command.ActionResult result) {
@@ -319,7 +321,7 @@ final class Results {
         return owned.with(run.node(), known);
     }
 
-    /** Of instances that are told apart, where one may be. */
+    /** Whether another instance may be promoted, in a globally unique clone with one promotion. */
     private static boolean isAnotherPromoted(ClusterState state, ResourceId instance) {
         return Claims.hasSolePromotion(state, instance) && !OtherOwner.promoted(state, instance).isEmpty();
     }
@@ -337,7 +339,7 @@ final class Results {
         return record.exit() == OK || record.exit() == DEGRADED;
     }
 
-    /** It runs, or may run, under this incarnation now. */
+    /** Makes this incarnation a possible owner, in place of the node's earlier ones. */
     private static ResourceStatus taken(ClusterState state, ResourceStatus status, Run run,
             Command.ActionResult result) {
         var owner = new Owner(run.node(), run.incarnation(), result.action(),
@@ -348,7 +350,9 @@ final class Results {
                 : granted;
     }
 
-    /** The agent, its software or its parameters are not as they must be for it to look. */
+    /**
+     * Whether the agent could not check, because it or its software is missing or its parameters are invalid.
+     */
     private static boolean isBlind(OpRecord record) {
         return record.status() == OpRecord.Status.NOT_INSTALLED || record.exit() == NOT_INSTALLED
                 || record.exit() == ARGUMENTS;
@@ -371,7 +375,7 @@ final class Results {
         };
     }
 
-    /** What an instance makes of a notification is its own affair. */
+    /** A notification never fails, whatever its exit code. */
     private static boolean isExpected(Run run, int exit) {
         if (!run.isRecurring()) {
             return exit == OK || run.task() == Task.NOTIFY;

@@ -5,12 +5,11 @@ import java.util.TreeMap;
 import org.quorate.model.ResourceId;
 
 /**
- * The parameters of a resource are written another way and say the same: whoever ran with those of the one
- * digest has those of the other.
+ * Declares two digests of a resource as equivalent. Its parameters are written differently but mean the same.
  */
 public record SameParameters(ResourceId resource, String before, String after) {
 
-    /** The state in which nothing that runs seems to run with another definition because of these. */
+    /** Replaces the old digests in the state, so that no running resource appears changed. */
     static ClusterState taken(ClusterState state, List<SameParameters> same) {
         var after = state;
         for (var one : same) {

@@ -13,7 +13,7 @@ import org.quorate.model.SealedValues;
 import org.quorate.model.SealedValues.Place;
 import org.quorate.model.Secrets;
 
-/** Of a value that is sealed by now the history keeps the sealed text, and not what stood there before. */
+/** Replaces the clear text of newly sealed values in the configuration history with the sealed text. */
 final class SealedHistory {
 
     private final Configuration before;
@@ -24,7 +24,10 @@ final class SealedHistory {
         this.sealed = sealed;
     }
 
-    /** The changes without what a change from one configuration to the other seals. */
+    /**
+     * The history without the clear text of the values that are sealed in {@code after} but not in
+     * {@code before}.
+     */
     static List<ConfigurationChange> of(List<ConfigurationChange> history, Configuration before,
             Configuration after) {
         var known = new HashSet<>(SealedValues.of(before));

@@ -6,10 +6,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 
-/**
- * Where a resource serves: all that it consists of runs there; of a promotable clone the promoted instance
- * does.
- */
+/** Checks whether a resource serves on a node: all its primitives run there, promoted if it is promotable. */
 public final class Serving {
 
     private Serving() {}
@@ -19,7 +16,7 @@ public final class Serving {
                 || !Claims.isOwnedWherePromoted(state, instance));
     }
 
-    /** Whether all that it consists of runs there without being promoted. */
+    /** Whether all its primitives run unpromoted on the node. */
     public static boolean isReplicaOn(ClusterState state, ResourceId resource, NodeName node) {
         return isActive(state, resource, node, (_, role) -> role == Role.UNPROMOTED);
     }
@@ -31,7 +28,7 @@ public final class Serving {
                         .activity() instanceof Activity.Active(var role) && isMeant.test(instance, role)));
     }
 
-    /** Where one of several instances is promoted, any of them will do. */
+    /** In a globally unique clone with one promotion, any instance counts. */
     private static List<ResourceId> part(ClusterState state, ResourceId one) {
         return Claims.hasSolePromotion(state, one)
                 ? state.configuration().primitivesOf(one.resource())

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.quorate.model.ResourceId;
 
 /**
- * The actions that bring the cluster from what is to what should be, each with its prerequisites.
+ * The actions that bring the cluster to the desired state, each with its prerequisites.
  *
  * @param id grows by one with each adopted transition
  * @param basedOn the index of the state it was computed from
@@ -20,12 +20,12 @@ public record Transition(long id, long basedOn, Instant computedAt, List<Action>
         actions = ActionList.of(actions);
     }
 
-    /** What is done with a resource, sorted by id. */
+    /** The actions of a resource, sorted by id. */
     public List<Action> with(ResourceId resource) {
         return ActionList.of(actions).with(resource);
     }
 
-    /** By binary search. */
+    /** Finds an action by binary search. */
     public Optional<Action> action(ActionId wanted) {
         var low = 0;
         var high = actions.size() - 1;

@@ -4,11 +4,12 @@ import java.util.List;
 import org.quorate.membership.NodeName;
 
 /**
- * One voter: a node or the arbiter, in one of its lives on disk.
+ * One voter: a node or the arbiter, with one replica of the log.
  *
- * @param number of its replica of the log: 1 at set-up, one more each time the node returns as a new voter
- * @param log where it takes the log's traffic, {@code host:port}
- * @param heartbeats where it takes heartbeats, one per link
+ * @param number the number of its replica: 1 at set-up, and one more each time the node returns as a new
+ *     voter
+ * @param log its address for log traffic, {@code host:port}
+ * @param heartbeats its heartbeat addresses, one per link
  */
 public record Voter(NodeName name, NodeStatus.Kind kind, int number, String log, List<String> heartbeats) {
 

@@ -3,12 +3,12 @@ package org.quorate.state;
 import java.util.List;
 import org.quorate.membership.NodeName;
 
-/** What an operator wants of the list of voters: one voter that comes, goes or returns. */
+/** An operator's request to add, remove or replace one voter. */
 public sealed interface VoterChange {
 
     NodeName voter();
 
-    /** A node or an arbiter comes. Its number is that after the last one used under its name. */
+    /** Adds a node or an arbiter. It gets the next unused number for its name. */
     record Add(NodeName voter, NodeStatus.Kind kind, String log, List<String> heartbeats)
             implements
                 VoterChange {
@@ -21,11 +21,11 @@ public sealed interface VoterChange {
     record Remove(NodeName voter) implements VoterChange {}
 
     /**
-     * A voter whose data folder is lost returns under the next number: the old one goes, and when that has
-     * settled the new one comes.
+     * Replaces a voter that has lost its data folder. The old voter is removed. When that has settled, the
+     * new one is added with the next number.
      *
-     * @param log where it will be; empty: where it was
-     * @param heartbeats the same; empty: where they were
+     * @param log its new log address; empty to keep the old one
+     * @param heartbeats its new heartbeat addresses; empty to keep the old ones
      */
     record Replace(NodeName voter, String log, List<String> heartbeats) implements VoterChange {
 

@@ -10,14 +10,15 @@ import org.quorate.model.Problem;
 import org.quorate.model.Suggestion;
 
 /**
- * How the list of voters changes (design: "Membership"). One voter at a time, and the next only when the last
- * change has settled: else two lists could be in force whose majorities share no voter.
+ * Applies changes to the voter list (docs/design/membership.md). The list changes by one voter, and only
+ * after the last change has settled. Otherwise two lists could be in force whose majorities share no voter.
  */
 final class VoterChanges {
 
     /**
-     * A change settles when majorities of the former and of the present list have applied it. Of two voters
-     * both are a majority: without the one that went nobody could ever settle it, and no voter could come.
+     * A list of two cannot shrink. A change settles when majorities of both the former and the present list
+     * have applied it. The majority of two needs the removed voter, so the change would never settle and no
+     * voter could be added.
      */
     private static final int LEAST = 2;
 
@@ -40,7 +41,7 @@ final class VoterChanges {
         };
     }
 
-    /** Why no change can be made now, whichever. */
+    /** The reasons why the list cannot change at all now. */
     private static List<Problem> unready(Voters voters, Command.ChangeVoters asked) {
         var problems = new ArrayList<Problem>();
         if (asked.baseVersion() >= 0 && asked.baseVersion() != voters.version()) {
@@ -62,7 +63,7 @@ final class VoterChanges {
         return problems;
     }
 
-    /** One that is missing may keep the awaited one from coming; then it must be able to go. */
+    /** A missing voter can block the admission of the awaited one, so its removal must be allowed. */
     private static boolean isRemovalOfListed(Voters voters, VoterChange change) {
         return change instanceof VoterChange.Remove(var name) && voters.listed().containsKey(name);
     }
@@ -136,9 +137,8 @@ final class VoterChanges {
     }
 
     /**
-     * What keeps a voter from going: it must have stopped, and no resource may be its own any more that runs
-     * on one machine at most. One that may run on several it can keep for ever, as far as anybody knows:
-     * nobody takes that over from it.
+     * The reasons why a voter cannot be removed. It must have stopped, and must own no at-most-one resource.
+     * At-least-one resources do not count: no takeover clears their owner, so it could remain one for ever.
      */
     private static List<Problem> staying(ClusterState state, Voters voters, NodeName name) {
         var problems = new ArrayList<Problem>();
@@ -174,7 +174,7 @@ final class VoterChanges {
                         + " voter first"));
     }
 
-    /** What is wrong with where a voter is to be. */
+    /** The problems with a new voter's addresses. */
     private static List<Problem> misplaced(Voters voters, Voter comes) {
         var path = "voter " + comes.name();
         var problems = new ArrayList<Problem>();

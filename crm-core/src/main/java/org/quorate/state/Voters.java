@@ -15,17 +15,17 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.VoterList;
 
 /**
- * Who votes. A list follows the one before it by one voter that came or went, and is followed by the next
- * only when it has settled ({@link Command.VotersSettled}). A voter that is to come is awaited until its
- * replica of the log is complete ({@link Command.VoterAdmitted}).
+ * The voter list. Each version differs from the last by one voter. The next version follows only when this
+ * one has settled ({@link Command.VotersSettled}). A new voter is awaited until its replica of the log is
+ * complete ({@link Command.VoterAdmitted}).
  *
- * @param version 1 for the list of the set-up; 0 while the log says nothing of voters: then the list is that
- *        of the settings, as version 1
- * @param listed those whose word counts
- * @param former the names of the list before; empty when the last change has settled
- * @param awaited one to come, or none
- * @param retired the highest number ever used by those that are neither listed nor awaited
- * @param changedAt when the list was last changed
+ * @param version 1 for the list of the set-up. It is 0 while the log has no list; the list from the settings
+ *     then counts as version 1
+ * @param listed the current voters
+ * @param former the names in the previous list; empty when the last change has settled
+ * @param awaited at most one new voter
+ * @param retired the highest number ever used by each name that is neither listed nor awaited
+ * @param changedAt when the list last changed
  */
 public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet<NodeName> former,
         List<Voter> awaited, SortedMap<NodeName, Integer> retired, Instant changedAt) {
@@ -33,16 +33,16 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
     public static final Voters NONE = new Voters(0, new TreeMap<>(), new TreeSet<>(), List.of(),
             new TreeMap<>(), Instant.EPOCH);
 
-    /** The version that the list of the settings has. */
+    /** The version of the list from the settings. */
     public static final long AT_SET_UP = 1;
 
-    /** More would make each decision slower and none safer. */
+    /** More voters would make each commit slower, and not safer. */
     public static final int MOST = 7;
 
     /**
-     * A voter of the list.
+     * A voter in the list.
      *
-     * @param since the version with which it came
+     * @param since the version that added it
      */
     public record Listed(Voter voter, long since) {}
 
@@ -73,12 +73,12 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         return new TreeSet<>(listed.keySet());
     }
 
-    /** Whether a node is in the list; every node is while the log says nothing of voters. */
+    /** Whether a node is in the list. While the log has no list, every node is. */
     public boolean allow(NodeName node) {
         return !areKnown() || listed.containsKey(node);
     }
 
-    /** All that keep the log, or shall: those of the list and the one that is awaited. */
+    /** The listed voters and the awaited one. */
     public List<Voter> all() {
         var all = new ArrayList<Voter>();
         listed.values().forEach(each -> all.add(each.voter()));
@@ -90,7 +90,7 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         return awaited.stream().filter(voter -> voter.name().equals(name)).findFirst();
     }
 
-    /** The number under which a node that is not listed comes. */
+    /** The number that an unlisted node gets when it is added. */
     int nextNumber(NodeName name) {
         return awaited(name).map(Voter::number).orElse(retired.getOrDefault(name, 0)) + 1;
     }
@@ -105,14 +105,14 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         return new Voters(version, listed, former, List.of(voter), retired, changedAt);
     }
 
-    /** Nobody is awaited any more; the number that was is used up. */
+    /** Drops the awaited voter. Its number is not used again. */
     Voters awaitingNobody() {
         var used = new TreeMap<>(retired);
         awaited.forEach(voter -> used.put(voter.name(), voter.number()));
         return new Voters(version, listed, former, List.of(), used, changedAt);
     }
 
-    /** The next list: with the one that was awaited. */
+    /** The next list, with the awaited voter added. */
     Voters admitted(Voter voter, Instant at) {
         var next = new TreeMap<>(listed);
         next.put(voter.name(), new Listed(voter, version + 1));
@@ -121,7 +121,7 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         return new Voters(version + 1, next, names(), List.of(), used, at);
     }
 
-    /** The next list: without that one. */
+    /** The next list, with that voter removed. */
     Voters without(Voter voter, Instant at) {
         var next = new TreeMap<>(listed);
         next.remove(voter.name());

@@ -10,12 +10,13 @@ import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 
-/** What of the configuration must not be changed while something runs that depends on it. */
+/** Refuses configuration changes that are unsafe while the affected resources run. */
 final class WhileRunning {
 
     /**
-     * A lease is asked for every D / 5 and holds for 0.6 D. Under two fifths of D one that was asked for just
-     * before still holds for a fifth of a period longer than until it is asked for again.
+     * One step may lower failure-detection (D) to two fifths. A lease is renewed every D / 5 and lasts 0.6 D.
+     * At two fifths, a lease requested just before the change still outlasts its renewal by a fifth of a
+     * period.
      */
     private static final int PARTS = 2;
     private static final int OF = 5;
@@ -35,8 +36,8 @@ final class WhileRunning {
     }
 
     /**
-     * Only the agent that started something can stop it: another one would find nothing, and say that it is
-     * stopped. A fence device holds nothing.
+     * Only the agent that started a resource can stop it. Another agent would find nothing and report it
+     * stopped. Fence devices are exempt, because they hold nothing.
      */
     private static Optional<Problem> exchanged(ClusterState state, Primitive after) {
         return state.definition(after.id()).filter(before -> !before.agent().equals(after.agent()))
@@ -47,8 +48,8 @@ final class WhileRunning {
     }
 
     /**
-     * What may run on several nodes must be stopped before it becomes something that runs on one, or of which
-     * one instance is promoted. A primitive that becomes a clone runs on.
+     * A resource that may run on several nodes must stop before it becomes single-node or promotable. A
+     * primitive that becomes a clone keeps running.
      */
     private static Optional<Problem> claimed(ClusterState state, Configuration after, ResourceId id) {
         var was = Claim.of(state.configuration(), id.resource());
@@ -59,7 +60,7 @@ final class WhileRunning {
                         + " (crm resource stop " + state.configuration().topOf(id) + ")"));
     }
 
-    /** Where instances come to be told apart, or not any more, the same service would have two names. */
+    /** A change of globally-unique would give a running service two names. */
     private static Optional<Problem> named(ClusterState state, Configuration after, ResourceId id) {
         var resource = id.resource();
         boolean isTheSame = after.primitivesOf(resource).getFirst().isInstance() == id.isInstance();
@@ -77,7 +78,7 @@ final class WhileRunning {
                 });
     }
 
-    /** Leases that were asked for under a much longer D would be over the moment it is lowered. */
+    /** Leases requested under a much longer failure-detection would end as soon as it is lowered. */
     private static Optional<Problem> tooShort(ClusterState state, Configuration after) {
         var least = Owners.timings(state.configuration()).failureDetection().multipliedBy(PARTS)
                 .dividedBy(OF);

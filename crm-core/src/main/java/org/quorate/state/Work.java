@@ -14,7 +14,7 @@ import org.quorate.model.TextMap;
 /** What an action does. */
 public sealed interface Work {
 
-    /** The resource that it is done with; none for fencing. */
+    /** The resource of the action; empty for fencing. */
     default Optional<ResourceId> subject() {
         return switch (this) {
             case Run run -> Optional.of(run.resource());
@@ -24,18 +24,18 @@ public sealed interface Work {
     }
 
     /**
-     * Runs an operation of a resource on a node. A monitor without interval is a probe. A monitor with an
-     * interval starts to recur; it is done with its first result.
+     * Runs an operation of a resource on a node. A monitor without an interval is a probe. A monitor with an
+     * interval starts to recur, and its action ends with the first result.
      *
-     * @param role the role that the resource has when all is well: STARTED, UNPROMOTED or PROMOTED after a
-     *        start, promote, demote or recurring monitor, STOPPED after a stop; of no meaning for a probe
-     * @param told what the agent is told of the other instances of its clone, by name
-     *        ({@code notify_promote_uname}, ...), or where a migration leads; empty for most
+     * @param role the role after success: STARTED, UNPROMOTED or PROMOTED after a start, promote, demote or
+     *     recurring monitor, and STOPPED after a stop; unused for a probe
+     * @param told extra meta attributes for the agent: notify variables such as {@code notify_promote_uname},
+     *     or the nodes of a migration; usually empty
      */
     record Run(NodeName node, Incarnation incarnation, ResourceId resource, Task task, Duration interval,
             Role role, Duration timeout, Map<String, String> told) implements Work {
 
-        /** What both halves of a migration are told: the nodes between which it is. */
+        /** The meta attributes that name the nodes of a migration. Both halves get them. */
         public static final String SOURCE = "migrate_source";
         public static final String TARGET = "migrate_target";
 
@@ -43,30 +43,30 @@ public sealed interface Work {
             told = TextMap.sorted(told);
         }
 
-        /** Told nothing. */
+        /** A run without extra meta attributes. */
         public Run(NodeName node, Incarnation incarnation, ResourceId resource, Task task, Duration interval,
                 Role role, Duration timeout) {
             this(node, incarnation, resource, task, interval, role, timeout, TextMap.NONE);
         }
 
-        /** The same as far as it changes something: others may have changed meanwhile. */
+        /** A copy without the notify variables, which change with the other instances. */
         public Run untold() {
             return told.isEmpty() || isMigration()
                     ? this
                     : new Run(node, incarnation, resource, task, interval, role, timeout);
         }
 
-        /** Whether its node has the service from then on: started there, or taken over from another. */
+        /** Whether it brings the service to its node: start or migrate_from. */
         public boolean isStart() {
             return task == Task.START || task == Task.MIGRATE_FROM;
         }
 
-        /** One half of a live migration; what it is told is where from and where to. */
+        /** Whether it is migrate_to or migrate_from. */
         public boolean isMigration() {
             return task == Task.MIGRATE_TO || task == Task.MIGRATE_FROM;
         }
 
-        /** Whether this is the half of a migration that hands over what the other one takes. */
+        /** Whether this is the migrate_to that matches the other run's migrate_from. */
         public boolean handsOverTo(Run other) {
             return task == Task.MIGRATE_TO && other.task == Task.MIGRATE_FROM
                     && resource.equals(other.resource)
@@ -78,7 +78,7 @@ public sealed interface Work {
             return task == Task.MONITOR && interval.isZero();
         }
 
-        /** What its agent ends with when all is as planned. */
+        /** The exit code that the plan expects. */
         public ExitCode expected() {
             if (isProbe()) {
                 return ExitCode.NOT_RUNNING;
@@ -103,7 +103,7 @@ public sealed interface Work {
     record Fence(NodeName target, Incarnation incarnation, NodeName by, ResourceId device, Duration timeout,
             FenceKind kind) implements Work {
 
-        /** One that turns the node on again. */
+        /** A fence action that reboots the node. */
         public Fence(NodeName target, Incarnation incarnation, NodeName by, ResourceId device,
                 Duration timeout) {
             this(target, incarnation, by, device, timeout, FenceKind.REBOOT);
@@ -118,17 +118,17 @@ public sealed interface Work {
         OFF
     }
 
-    /** The operations that a transition orders. */
+    /** The operations that a transition can contain. */
     enum Task {
 
         START("start"), STOP("stop"), MONITOR("monitor"), PROMOTE("promote"), DEMOTE("demote"),
         /** Tells an instance of a clone what is about to happen to the others, or has happened. */
         NOTIFY("notify"),
-        /** Hands a service over to another node while it goes on. */
+        /** The first half of a live migration, on the source. */
         MIGRATE_TO("migrate_to"),
-        /** Takes over what another node has handed over. */
+        /** The second half of a live migration, on the target. */
         MIGRATE_FROM("migrate_from"),
-        /** Gives the agent changed parameters while its service goes on. */
+        /** Applies changed parameters without a restart. */
         RELOAD("reload-agent");
 
         private final String word;
@@ -137,7 +137,7 @@ public sealed interface Work {
             this.word = word;
         }
 
-        /** Whether the node ends the monitors that recur, before it begins. */
+        /** Whether the node cancels the recurring monitors before it runs this task. */
         public boolean endsMonitors() {
             return switch (this) {
                 case STOP, PROMOTE, DEMOTE, MIGRATE_TO -> true;
@@ -145,7 +145,7 @@ public sealed interface Work {
             };
         }
 
-        /** As operations are named in a configuration. */
+        /** The name of the operation in a configuration. */
         public String word() {
             return word;
         }
