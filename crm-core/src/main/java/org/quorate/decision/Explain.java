@@ -168,7 +168,7 @@ public final class Explain {
         }
         var isEqual = best.get().equals(candidate.score());
         return new Explanation.Other(candidate.node(), isEqual
-                ? "it is as good, but has more to do, or comes later in order"
+                ? "it has the same score, but runs more resources or sorts later"
                 : "its score is lower than that of the chosen node", move);
     }
 }

@@ -28,7 +28,7 @@ final class Remedies {
                     : "change or delete constraint "
                             + facts.getOrDefault("constraint", facts.getOrDefault("group", "?")));
             case GROUP -> Optional.of("see crm resource why " + facts.getOrDefault("with", "?"));
-            case THRESHOLD, BLOCKED, FAILED -> Optional.of("mend it, then crm resource cleanup " + named + " "
+            case THRESHOLD, BLOCKED, FAILED -> Optional.of("fix the cause, then crm resource cleanup " + named + " "
                     + node);
             case FENCING -> Optional.of(fencing(facts.getOrDefault("why", ""), node));
             case UNMANAGED -> Optional.of(switch (facts.getOrDefault("scope", "node")) {
@@ -37,7 +37,7 @@ final class Remedies {
                 default -> "crm node ready " + node;
             });
             case ASYMMETRIC -> Optional.of("crm configure location with a score for " + node);
-            case HEALTH -> Optional.of("mend node " + node + ", or set allow-unhealthy-nodes for " + named);
+            case HEALTH -> Optional.of("repair node " + node + ", or set allow-unhealthy-nodes for " + named);
             case DATA_LOSS -> Optional.of((facts.containsKey("unknown")
                     ? "let ocf:quorate:MysqlPosition run on " + facts.get("unknown")
                     : "let " + node + " catch up, or bring " + facts.get("holder") + " back")

@@ -40,7 +40,7 @@ public final class Sentences {
                     : "node " + of("node") + " is in standby";
             case NODE_LEAVING -> "node " + of("node") + " is shutting down";
             case NODE_ABSENT -> "node " + of("node") + " is not in the cluster";
-            case NODE_FREE -> "node " + of("node") + " can take it and has the least to do";
+            case NODE_FREE -> "node " + of("node") + " can run it and has the fewest resources";
             case TARGET_ROLE -> facts.containsKey("option")
                     ? "the cluster option " + of("option") + " is set"
                     : "it is meant to be stopped (target-role)";
@@ -51,16 +51,16 @@ public final class Sentences {
             case ORDER -> ordered();
             case GROUP -> "it follows " + of("with") + " in group " + of("group");
             case BETTER_NODE -> "node " + of("to") + " has a better score than " + of("from")
-                    + ", by more than stickiness holds";
+                    + ", even with stickiness";
             case NO_NODE -> noNode();
-            case UNKNOWN_STATE -> "node " + of("node") + " has still to say whether " + of("resource")
+            case UNKNOWN_STATE -> "node " + of("node") + " has not yet reported whether " + of("resource")
                     + " runs there (probe)";
             case TOO_MANY -> "it runs on more nodes than it may"
                     + (facts.containsKey("nodes") ? ": " + of("nodes") : "");
             case REMOVED -> facts.containsKey("operation")
                     ? "operation " + operation() + " is no longer configured"
                     : of("resource") + " is no longer configured";
-            case WATCH -> "it is to be watched by " + operation();
+            case WATCH -> "it needs its recurring " + operation();
             case STICKINESS -> "it runs there already (stickiness " + of("score") + ")";
             case CHANGED -> facts.containsKey("operation")
                     ? "the definition of " + operation() + " has changed"
@@ -70,16 +70,16 @@ public final class Sentences {
             case FENCING -> fencing();
             case UNMANAGED -> unmanaged();
             case BLOCKED -> "its " + operation() + " failed on " + of("node")
-                    + " and blocks it until an operator has looked";
-            case POSSIBLE_OWNER -> "node " + of("node") + " was given it and has not said that it is stopped"
+                    + " and blocks it until a cleanup";
+            case POSSIBLE_OWNER -> "node " + of("node") + " may still run it and has not reported a stop"
                     + (facts.containsKey("why") ? "; " + of("why") : "");
             case ASYMMETRIC -> "no location names node " + of("node") + " (symmetric-cluster=false)";
-            case ROLE -> "it is to have another role";
-            case HEALTH -> "the health of node " + of("node") + " says so (node-health-strategy)";
+            case ROLE -> "its role must change";
+            case HEALTH -> "the health of node " + of("node") + " affects its score (node-health-strategy)";
             case TICKET -> "ticket " + of("ticket") + " is not granted";
-            case CAPACITY -> "node " + of("node") + " has not enough " + of("attribute") + " left";
+            case CAPACITY -> "node " + of("node") + " does not have enough " + of("attribute") + " left";
             case SHUTDOWN_LOCK -> "it is kept for node " + of("to") + ", which was shut down (shutdown-lock)";
-            case DISCOVERY -> "it is looked for on other nodes alone (resource-discovery=exclusive)";
+            case DISCOVERY -> "it is limited to other nodes (resource-discovery=exclusive)";
             case INSTANCE_LIMIT -> "enough instances run already (" + of("limit") + ")";
             case DATA_LOSS -> dataLoss() + " (data-loss=" + of("data-loss") + ")";
             case PROMOTION_SCORE -> promotion();
@@ -97,7 +97,7 @@ public final class Sentences {
 
     private String colocated() {
         if (facts.containsKey("dependent")) {
-            return of("dependent") + ", which is to run with it, "
+            return of("dependent") + ", which is colocated with it, "
                     + (of("score").equals("-INFINITY")
                             ? "cannot run there"
                             : "gives it the score " + of("score"));
@@ -131,7 +131,7 @@ public final class Sentences {
                                 + " stopped before, and the cluster may not touch that"
                         : "order " + of("constraint") + " puts " + of("first") + " before " + of("then")
                                 + ", and " + of("first")
-                                + (facts.containsKey("again") ? " starts anew" : " does not run");
+                                + (facts.containsKey("again") ? " restarts" : " does not run");
     }
 
     private String failed() {
@@ -159,7 +159,7 @@ public final class Sentences {
                     + (facts.containsKey("why") ? ": " + of("why") : "");
         }
         return "node " + of("node") + " is lost and may still run it; " + of("why")
-                + ", and nothing on that node ends it for certain (isolation " + of("isolation") + ")";
+                + ", and nothing on that node is certain to stop it (isolation " + of("isolation") + ")";
     }
 
     private String unmanaged() {

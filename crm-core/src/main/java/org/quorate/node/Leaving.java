@@ -30,7 +30,7 @@ final class Leaving {
         }
         if (known.presence() == Presence.LEFT) {
             turn.state = turn.state.withPhase(new Phase.Gone());
-            turn.add(new NodeEffect.Exit("left the cluster in good order"));
+            turn.add(new NodeEffect.Exit("left the cluster cleanly"));
             return;
         }
         if (!turn.holdsLease()) {

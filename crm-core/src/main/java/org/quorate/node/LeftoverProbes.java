@@ -52,7 +52,7 @@ final class LeftoverProbes {
                 && intent == Intent.RESTART;
         if (isAwaited || isRestarting) {
             Isolation.begin(turn, Isolation.Scope.OWNED_BY_ANY_LIFE,
-                    "what an earlier run of the daemon left here cannot be told, and its deadline is over");
+                    "an earlier daemon left resources in an unknown state, and their deadline has passed");
         }
     }
 

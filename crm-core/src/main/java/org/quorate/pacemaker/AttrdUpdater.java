@@ -83,7 +83,7 @@ final class AttrdUpdater {
         return Durations.parse(text)
                 .filter(delay -> delay.compareTo(Command.SetAttributes.LONGEST_DELAY) <= 0)
                 .orElseThrow(() -> new Refused(ExitStatus.USAGE, "the delay '" + text
-                        + "' is no time such as 5s, of an hour at most"));
+                        + "' is not a duration of up to 1 hour, such as 5s"));
     }
 
     private Step set(String value, Duration delay) {

@@ -49,7 +49,7 @@ final class CibAdmin {
             case "replace" -> files.change(root, replace(root, input()));
             case "delete", "delete-all" -> files.change(root, delete(root, what.equals("delete-all")));
             case "patch" -> files.change(root, CibPatch.apply(root, input()));
-            default -> throw new Refused(ExitStatus.NOT_IMPLEMENTED, "--" + what + " is not done here");
+            default -> throw new Refused(ExitStatus.NOT_IMPLEMENTED, "--" + what + " is not supported");
         };
     }
 

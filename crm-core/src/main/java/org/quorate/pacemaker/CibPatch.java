@@ -75,7 +75,7 @@ final class CibPatch {
     /** Refuses a patch that was made for another version of the configuration. */
     static Element apply(Element root, Element diff) {
         if (!diff.is("diff") || !diff.attribute("format", "").equals("2")) {
-            throw new Refused(ExitStatus.DATA, "this is no difference of format 2, as crm_diff makes it");
+            throw new Refused(ExitStatus.DATA, "this is not a patch in format 2, as crm_diff creates");
         }
         var source = diff.child("version").flatMap(version -> version.child("source"))
                 .map(version -> version.attribute("epoch", "")).orElse("");
@@ -104,7 +104,7 @@ final class CibPatch {
             }
             case "modify" -> way.isEmpty() ? root : Tree.changed(root, way, known -> modified(known, change));
             default -> throw new Refused(ExitStatus.NOT_IMPLEMENTED,
-                    "a change '" + change.attribute("operation", "") + "' is not done here");
+                    "a change '" + change.attribute("operation", "") + "' is not supported");
         };
     }
 

@@ -17,7 +17,7 @@ final class CrmDiff {
     /** Exits with 1 if there is a difference, as {@code diff} does. */
     static Step run(Given given, Files files) {
         if (given.has("patch")) {
-            throw new Refused(ExitStatus.NOT_IMPLEMENTED, "--patch is not done here; cibadmin --patch is");
+            throw new Refused(ExitStatus.NOT_IMPLEMENTED, "--patch is not supported; cibadmin --patch is");
         }
         var difference = CibPatch.between(cib(given, files, "original"), cib(given, files, "new"));
         return difference.children().size() == 1

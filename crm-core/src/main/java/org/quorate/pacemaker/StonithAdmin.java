@@ -54,7 +54,7 @@ final class StonithAdmin {
     private Duration duration(String option, Duration otherwise) {
         return given.text(option).map(text -> Durations.parse(text)
                 .filter(time -> time.compareTo(LONGEST) <= 0).orElseThrow(() -> new Refused(ExitStatus.USAGE,
-                        "--" + option + " '" + text + "' is no time such as 5s, of 10 min at most")))
+                        "--" + option + " '" + text + "' is not a duration of up to 10 min, such as 5s")))
                 .orElse(otherwise);
     }
 

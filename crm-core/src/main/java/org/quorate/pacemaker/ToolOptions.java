@@ -82,7 +82,7 @@ final class ToolOptions {
             var given = List.of(names).stream().filter(this::has).toList();
             if (given.size() > 1) {
                 throw new Refused(ExitStatus.USAGE, "--" + String.join(" and --", given)
-                        + " do not go together");
+                        + " cannot be combined");
             }
             return given.isEmpty() ? names[0] : given.getFirst();
         }

@@ -33,7 +33,7 @@ public final class Tools {
             entry("crm_ticket", CrmTicket.OPTIONS, ofCluster(CrmTicket::run)),
             entry("crmadmin", CrmAdmin.OPTIONS, ofCluster(CrmAdmin::run)),
             entry("pacemakerd", ToolOptions.common(), (_, _) -> {
-                throw new Refused(ExitStatus.NOT_IMPLEMENTED, "the daemon is quorated; this tells a version");
+                throw new Refused(ExitStatus.NOT_IMPLEMENTED, "the daemon is quorated; only --version works");
             }), entry("stonith_admin", StonithAdmin.OPTIONS, ofCluster(StonithAdmin::run))));
 
     private static Map.Entry<String, Tool> entry(String name, ToolOptions options, Work work) {

@@ -55,7 +55,7 @@ final class AdoptionCheck {
                     + state.position().relevant() + " changed it since"));
         } else if (transition.basedOn() > state.position().index()) {
             problems.add(new Problem(path,
-                    "computed from state " + transition.basedOn() + ", which is yet to come"));
+                    "computed from state " + transition.basedOn() + ", which does not exist yet"));
         }
     }
 
@@ -64,11 +64,11 @@ final class AdoptionCheck {
         var seen = new HashSet<ActionId>();
         for (var action : transition.actions()) {
             if (!seen.add(action.id())) {
-                refuse(action, "stands twice");
+                refuse(action, "occurs twice");
             }
             for (var prerequisite : action.after()) {
                 if (transition.action(prerequisite).isEmpty()) {
-                    refuse(action, "waits for " + prerequisite + ", not there");
+                    refuse(action, "waits for " + prerequisite + ", which is missing");
                 } else if (prerequisite.compareTo(action.id()) >= 0) {
                     refuse(action, "waits for " + prerequisite + ", which does not come before it");
                 }
@@ -135,7 +135,7 @@ final class AdoptionCheck {
             if (!other.owner().isLost()
                     && before.stream().noneMatch(earlier -> ends(earlier, other, run))) {
                 refuse(action, run.task().word() + "s " + run.resource() + " on " + run.node()
-                        + " beside its possible owner " + other.owner().node());
+                        + " while it may still run on " + other.owner().node());
             }
         }
     }

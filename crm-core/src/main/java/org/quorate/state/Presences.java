@@ -152,7 +152,7 @@ final class Presences {
         var isThere = known.isMember() || known.presence() == Presence.LOST;
         if (!isOfAnyLife && !(isThere && known.incarnation().equals(set.incarnation()))) {
             return Applied.refused(state, "node " + set.node(), "incarnation " + set.incarnation()
-                    + " is over, and its transient attributes with it");
+                    + " has ended, so its transient attributes cannot be set");
         }
         var changed = Attributes.after(state, known, set);
         if (changed.equals(known.attributes())) {
@@ -160,7 +160,7 @@ final class Presences {
         }
         if (!isOfAnyLife && changed.size() > NodeStatus.MOST_ATTRIBUTES) {
             return Applied.refused(state, "node " + set.node(),
-                    "has " + NodeStatus.MOST_ATTRIBUTES + " transient attributes, and more are not kept");
+                    "has " + NodeStatus.MOST_ATTRIBUTES + " transient attributes, which is the limit");
         }
         var after = state.with(set.node(), known.withAttributes(changed));
         return isOfAnyLife ? Applied.relevant(after) : Applied.noted(after);

@@ -79,7 +79,7 @@ final class VoterChanges {
         }
         if (voters.listed().size() >= Voters.MOST) {
             problems.add(
-                    problem("voter " + name, "there are " + Voters.MOST + " voters, and no more may be"));
+                    problem("voter " + name, "there are " + Voters.MOST + " voters, which is the limit"));
         }
         var comes = new Voter(name, add.kind(), voters.nextNumber(name), add.log(), add.heartbeats());
         problems.addAll(misplaced(voters, comes));
@@ -170,7 +170,7 @@ final class VoterChanges {
         return voters.listed().size() > LEAST
                 ? List.of()
                 : List.of(problem("voter " + name, "none of " + voters.listed().size()
-                        + " voters can go: both of two must agree to it, and one has stopped; add another"
+                        + " voters can be removed: both must agree, and one has stopped; add another"
                         + " voter first"));
     }
 

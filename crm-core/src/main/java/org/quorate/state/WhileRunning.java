@@ -56,7 +56,7 @@ final class WhileRunning {
         return was == Claim.START || was == Claim.of(after, id.resource()) || !mayRun(state.resource(id))
                 ? Optional.empty()
                 : Optional.of(new Problem("resource " + id, "runs as part of "
-                        + state.configuration().topOf(id) + ", on more than one node perhaps: stop that first"
+                        + state.configuration().topOf(id) + ", possibly on several nodes: stop that first"
                         + " (crm resource stop " + state.configuration().topOf(id) + ")"));
     }
 

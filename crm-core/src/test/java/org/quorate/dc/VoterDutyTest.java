@@ -58,7 +58,7 @@ class VoterDutyTest {
         return VoterDuty.next(state.voters(), peers, new VoterDuty.Seen(settled, answering), NOON);
     }
 
-    /** Does whatever is to be done, as DCs would that come and go, until nothing is left. */
+    /** Runs all remaining steps, as a series of changing DCs would. */
     private void carryThrough() {
         for (int i = 0; i < 20; i++) {
             switch (next(state.voters().version())) {

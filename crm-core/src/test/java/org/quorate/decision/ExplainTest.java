@@ -48,7 +48,7 @@ class ExplainTest {
                 failed a n2 monitor_10000 count=2
                 """);
 
-        assertThat(lines).contains("not on n2: it failed too often on n2 (monitor x2) -> mend it, then "
+        assertThat(lines).contains("not on n2: it failed too often on n2 (monitor x2) -> fix the cause, then "
                 + "crm resource cleanup a n2");
     }
 
@@ -57,7 +57,7 @@ class ExplainTest {
         var failed = Reason.of(Reason.Kind.FAILED, "node", "n2");
 
         assertThat(Remedies.of(failed, new ResourceId("disk:1")))
-                .contains("mend it, then crm resource cleanup disk n2");
+                .contains("fix the cause, then crm resource cleanup disk n2");
     }
 
     @Test
@@ -100,7 +100,7 @@ class ExplainTest {
                 runs a n1
                 """;
         var nodes = "node n1\nnode n2\nprimitive a ocf:heartbeat:Dummy\nprimitive b ocf:heartbeat:Dummy\n";
-        var line = "not on n2: b, which is to run with it, cannot run there -> see crm resource why b n2";
+        var line = "not on n2: b, which is colocated with it, cannot run there -> see crm resource why b n2";
 
         assertThat(why(nodes + "colocation with inf: b a\n" + rest)).contains(line);
         assertThat(why(nodes + "group g a b\n" + rest)).contains(line);
@@ -133,8 +133,8 @@ class ExplainTest {
                 runs a n1
                 """);
 
-        assertThat(lines).contains("not on n2: the health of node n2 says so (node-health-strategy) -> "
-                + "mend node n2, or set allow-unhealthy-nodes for a");
+        assertThat(lines).contains("not on n2: the health of node n2 affects its score (node-health-strategy) -> "
+                + "repair node n2, or set allow-unhealthy-nodes for a");
     }
 
     @Test

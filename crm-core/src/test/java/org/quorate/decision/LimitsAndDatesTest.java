@@ -28,7 +28,7 @@ class LimitsAndDatesTest {
 
     private final Story story = Story.ofUpgraded(3);
 
-    /** Carries out all that is planned, one action at a time; the most of a kind that were ready at once. */
+    /** Runs the plan one action at a time. Returns the most actions of that kind that were ready at once. */
     private long widest(Predicate<Work.Run> kind) {
         long widest = 0;
         for (int step = 0; step < 200; step++) {

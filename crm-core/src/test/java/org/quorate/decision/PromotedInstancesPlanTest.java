@@ -20,7 +20,7 @@ import org.quorate.state.Request;
 import org.quorate.state.Story;
 import org.quorate.state.Work;
 
-/** Instances that are told apart, and one of them promoted. */
+/** A globally unique clone with one promoted instance. */
 class PromotedInstancesPlanTest {
 
     private static final int PROMOTED = 8;

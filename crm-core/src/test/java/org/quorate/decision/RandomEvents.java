@@ -30,7 +30,7 @@ final class RandomEvents {
         this.random = random;
     }
 
-    /** An event that fits the state; empty when the dice fell on one that does not. */
+    /** A random event; empty if it does not fit the state. */
     Optional<Command> next(ClusterState state, World world, Instant now) {
         sequence++;
         return switch (random.nextInt(10)) {

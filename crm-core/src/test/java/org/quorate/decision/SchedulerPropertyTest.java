@@ -71,7 +71,7 @@ class SchedulerPropertyTest {
         assertThat(Readiness.isComplete(playback.state().progress())).as("seed %s\n%s", seed, text).isTrue();
     }
 
-    /** What the cluster never started and never saw is not its to answer for. */
+    /** The cluster is not responsible for a resource that it never started and never saw. */
     private void happen(Playback playback, Command event) {
         readyIsInOrder(playback);
         Readiness.inFlight(playback.state()).forEach(action -> underWay.add(action.id()));
@@ -119,7 +119,7 @@ class SchedulerPropertyTest {
         }
     }
 
-    /** It runs nowhere else, but on a lost node where the wait has made an end of it. */
+    /** It runs nowhere else, except on a lost node whose takeover wait has ended it. */
     private static void startIsSafe(Playback playback, Work.Run run) {
         var state = playback.state();
         if (MetaAttributes.exclusivity(state.configuration(), run.resource()) == Exclusivity.AT_LEAST_ONE) {

@@ -18,9 +18,9 @@ final class Settling {
     private Settling() {}
 
     /**
-     * What was done, without monitors.
+     * The executed actions, without monitors.
      *
-     * @param exits with what an agent ends
+     * @param exits the exit code of each run
      */
     static List<Work.Run> settle(Story story, ToIntFunction<Work.Run> exits) {
         var done = new ArrayList<Work.Run>();

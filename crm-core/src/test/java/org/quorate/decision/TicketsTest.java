@@ -19,7 +19,7 @@ import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Story;
 import org.quorate.state.Work;
 
-/** What needs a ticket runs where this site holds it. */
+/** A resource that needs a ticket runs only while this site holds it. */
 class TicketsTest {
 
     private final Story story = Story.ofMembers(3);

@@ -17,7 +17,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
 
-/** Instances that are told apart are resources of their own: each runs on one node. */
+/** Globally unique instances are separate resources. Each runs on one node. */
 class UniqueClonesTest {
 
     private final Story story = Story.ofMembers(3);

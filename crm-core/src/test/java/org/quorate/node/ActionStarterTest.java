@@ -326,7 +326,7 @@ class ActionStarterTest {
         return stopped;
     }
 
-    /** The log would take the one that it has last for what is. */
+    /** The last result in the log sets the state, so the order matters. */
     @Test
     void ofAResourceOneResultAfterTheOtherIsTold() {
         var stopped = stoppedAndStartedAgain();

@@ -20,7 +20,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.state.Command;
 
-/** What agents are told beside their parameters. */
+/** The meta attributes that agents get. */
 class CallsTest {
 
     private final OneNode node = OneNode.member();
@@ -62,7 +62,7 @@ class CallsTest {
         assertThat(told()).containsEntry("clone_max", "2").containsEntry("promoted_max", "1");
     }
 
-    /** What it could not have been given would be thought to be in force. */
+    /** Otherwise values that the agent never got would count as in force. */
     @Test
     void whatCanBeReloadedIsKnownOfTheDefinitionThatItWasStartedWith() {
         node.story.adopt(fresh(start("n1", 1, "db")));

@@ -20,16 +20,16 @@ import org.quorate.state.Command;
 import org.quorate.state.Story;
 import org.quorate.state.Work;
 
-/** What a life may hold for how long when another was before it, or when leases have become shorter. */
+/** The guardian deadlines of a daemon that inherits leftovers, or whose lease has become shorter. */
 class HeirTest {
 
     private static final long GUARD = OneNode.BUDGET.toNanos() * 9 / 10;
-    /** So long after it began that it can look at everything, with a lease renewed once. */
+    /** A deadline that leaves time to probe everything, with one renewal of the lease. */
     private static final long SOON = 1_000_000_000L + OneNode.LEASE.toNanos();
     private static final long STEP = Duration.ofMillis(100).toNanos();
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
-    /** {@code db} runs on it, and {@code slow} has not been looked at. */
+    /** {@code db} runs on it, and {@code slow} is not probed yet. */
     private static OneNode surveying(long guardedUntil) {
         var heir = OneNode.heir(guardedUntil);
         heir.story.configure(primitive("slow"));
@@ -38,7 +38,9 @@ class HeirTest {
         return heir;
     }
 
-    /** The next node waits for this life's lease and budget, not for what was announced of the one before. */
+    /**
+     * A takeover waits for this incarnation's lease and budget, not for the previous one's restart window.
+     */
     @Test
     void whatItFindsIsGuardedByItsOwnLeaseThoughMuchIsLeftOfAPlannedRestart() {
         var heir = surveying(MINUTE);
@@ -77,7 +79,7 @@ class HeirTest {
         assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
     }
 
-    /** Instances of clones ask nobody: they start right after their probe, in the same transition. */
+    /** Clone instances need no takeover. They start right after their probe, in the same transition. */
     @Test
     void aStartThatWaitsForALookIsNone() {
         var heir = OneNode.heir(MINUTE);
@@ -92,7 +94,7 @@ class HeirTest {
         assertThat(heir.hands.self().leftover()).isEqualTo(Leftover.NOTHING);
     }
 
-    /** The longer deadline would be for all that runs here, and the log knows of it for its own alone. */
+    /** The longer deadline would cover leftovers too, but the log extends only this incarnation's waits. */
     @Test
     void asksForNoRestartBeforeItHasLookedAtEverything() {
         var heir = surveying(MINUTE);
@@ -104,8 +106,8 @@ class HeirTest {
     }
 
     /**
-     * Seed 58521789: {@code db} is another's, whose stop failed, and it is not stopped here. The guardian has
-     * ended it long since; the start of {@code slow} would wait for ever.
+     * Seed 58521789: {@code db} belongs to another node, whose stop failed, and gets no stop here. The
+     * guardian killed it long ago. The start of {@code slow} would wait for ever.
      */
     private static OneNode stuck() {
         var heir = OneNode.heir(SOON);
@@ -123,7 +125,7 @@ class HeirTest {
         return heir;
     }
 
-    /** With a lease all the time; ends where something is isolated. */
+    /** Advances time while the lease is held, until something is isolated. */
     private static void passTheDeadline(OneNode heir) {
         long limit = SOON + OneNode.LEASE.plus(OneNode.BUDGET).toNanos();
         while (heir.now < limit && heir.isolated().isEmpty()) {
@@ -159,7 +161,7 @@ class HeirTest {
         assertThat(heir.isolated()).isEqualTo("db | web");
     }
 
-    /** No killing demotes a device. */
+    /** Killing processes does not demote a device. */
     @Test
     void whatAnEarlierLifeMayHavePromotedIsDemoted() {
         var heir = OneNode.heir(SOON);

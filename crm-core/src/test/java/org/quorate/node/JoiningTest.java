@@ -158,7 +158,7 @@ class JoiningTest {
         assertThat(node.commands()).singleElement().isInstanceOf(Command.NodeLeft.class);
     }
 
-    /** The log answers before this node has applied what it answers for: its state may lag for long. */
+    /** The log answers before this node has applied the entry. The local state may lag for a long time. */
     @Test
     void whatItHasAskedForIsNotAskedForAgainBeforeItsOwnStateShowsIt() {
         var node = OneNode.member();

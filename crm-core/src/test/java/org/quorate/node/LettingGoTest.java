@@ -49,7 +49,7 @@ class LettingGoTest {
         assertThat(node.hands.phase()).isInstanceOf(Phase.Isolating.class);
     }
 
-    /** Membership asks for the longer lease as soon as it knows, which may be before this is told. */
+    /** The membership layer may request the longer lease before the controller learns of the change. */
     @Test
     void keepsWhatItHasWhenALongerLeaseComesBeforeTheChangeThatAllowsIt() {
         node.running("db");

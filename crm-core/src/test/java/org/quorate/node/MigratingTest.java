@@ -56,7 +56,7 @@ class MigratingTest {
                 result -> assertThat(result.result().status()).isEqualTo(OpRecord.Status.COULD_NOT_RUN));
     }
 
-    /** The other node is an owner until what is left there has been stopped, which comes after. */
+    /** The source is an owner until its stop, which comes later. */
     @Test
     void takesWhatAnotherNodeHasHandedOver() {
         handedOver();

@@ -35,7 +35,7 @@ class MonitorsTest {
         node.running("db");
     }
 
-    /** Begins to watch db; the ticket. */
+    /** Starts a monitor of db, and returns its ticket. */
     private long begin() {
         story.adopt(fresh(monitor("n1", 1, "db")));
         node.look();

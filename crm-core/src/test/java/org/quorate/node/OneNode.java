@@ -19,7 +19,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
 
-/** The hands of n1 and a story that they are told of, one step at a time. */
+/** The controller of n1, fed step by step with the states of a {@link Story}. */
 final class OneNode {
 
     static final Duration LEASE = Duration.ofMillis(300);
@@ -50,7 +50,7 @@ final class OneNode {
         return member(new OneNode(new Story(), leftover, Long.MIN_VALUE), Story.TRAITS);
     }
 
-    /** One whose earlier life left resources, guarded until then. */
+    /** A node whose previous daemon left resources with that guardian deadline. */
     static OneNode heir(long guardedUntil) {
         return member(new OneNode(new Story(), Leftover.GUARDED_RESOURCES, guardedUntil), Story.TRAITS);
     }
@@ -111,7 +111,7 @@ final class OneNode {
         tell(new NodeEvent.Answered(submit, outcome));
     }
 
-    /** Runs db here, known to all, without its start in the transition any more. */
+    /** Makes the resource run here, with its start committed and no longer in the transition. */
     OneNode running(String resource) {
         story.adopt(Story.fresh(Story.start("n1", 1, resource)));
         look();

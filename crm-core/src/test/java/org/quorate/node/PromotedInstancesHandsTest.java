@@ -18,7 +18,7 @@ import org.quorate.state.Story;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Task;
 
-/** What a node does with instances that are told apart, of which one is promoted. */
+/** How a node handles a globally unique clone with one promoted instance. */
 class PromotedInstancesHandsTest {
 
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();

@@ -16,14 +16,14 @@ import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
 
-/** Many results at once: an entry of the log for each would keep the log busier than the agents are. */
+/** Batches of results. One entry per result would keep the log busier than the agents. */
 class TellingTogetherTest {
 
     private static final int MANY = 30;
 
     private final OneNode node = OneNode.upgraded();
 
-    /** Probes of many resources end, all before the log has taken note of one. */
+    /** Many probes end before any result is in the log. */
     private List<Submit> probed() {
         node.story.configure(IntStream.range(0, MANY).mapToObj(number -> Story.primitive("p" + number))
                 .toArray(Resource[]::new));

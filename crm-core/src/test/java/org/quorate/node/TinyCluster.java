@@ -30,9 +30,9 @@ import org.quorate.state.Outcome;
 import org.quorate.state.Story;
 
 /**
- * Three nodes in one thread: the real hands, controller, scheduler and apply, on one log that answers within
- * a millisecond whoever is not cut off, with agents that do as they are told. Time is virtual. After each
- * event no at-most-one resource may be active twice.
+ * Three nodes in one thread, with the real node controller, DC, scheduler and apply. They share one log,
+ * which answers connected nodes within a millisecond. Agents and time are simulated. After each event, no
+ * at-most-one resource may be active twice.
  */
 final class TinyCluster {
 
@@ -140,7 +140,7 @@ final class TinyCluster {
         assertThat(outcome).isInstanceOf(Outcome.Accepted.class);
     }
 
-    /** Offers a command for a node that is there; the answer comes when it is in the log, or not at all. */
+    /** Submits a command for a connected node. The answer comes when it is in the log, or never. */
     void offer(TinyNode from, Command command, java.util.function.Consumer<Outcome> answered,
             Runnable unanswered) {
         at(now + COMMIT, () -> {

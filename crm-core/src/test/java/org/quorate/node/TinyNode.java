@@ -70,7 +70,7 @@ final class TinyNode {
         look(life);
     }
 
-    /** Is told who leads. */
+    /** Tells the node who leads. */
     private void follow() {
         lead(cluster.leader().equals(name)
                 ? new Leadership.Leads(1)

@@ -271,7 +271,7 @@ class PlanRulesTest {
         return steps(CibXml.read(xml.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Whatever another node records first: the order on the node that fails counts. */
+    /** The order of the histories on the failing node counts, not the order on another node. */
     @ParameterizedTest
     @CsvSource({"db, web, FENCING", "web, db, FAILED"})
     void whatFailedOnANodeThatMustBeFencedIsForgivenFromThenOn(String first, String second, String why) {

@@ -70,7 +70,7 @@ class PlanStepsTest {
         assertThat(still).isEmpty();
     }
 
-    /** A stop that is implied by a fencing is told of once, as that. */
+    /** A stop that fencing implies is notified once, after the fencing. */
     @Test
     void instancesAreToldThatAnotherWasFenced() throws IOException {
         var history = "<lrm id='%1$s'><lrm_resources>" + running("web")

@@ -26,7 +26,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.play.Simulation;
 
-/** What holds for every decision, whatever the cluster; each seed is a cluster in trouble. */
+/** Invariants of every decision. Each seed is a cluster with faults. */
 class PolicyLawsTest {
 
     /** Two resources that each move away from where the other was (docs/differences.md). */
@@ -131,7 +131,7 @@ class PolicyLawsTest {
                         .toList());
     }
 
-    /** Names that stand in the same order as before. */
+    /** Renames resources and nodes without changing their sort order. */
     private static String renamed(String text) {
         return text.replaceAll("(?<![A-Za-z0-9])([rn])(\\d+)(?![a-z0-9])", "other-$1$2");
     }

@@ -35,7 +35,7 @@ final class RandomCib {
         fences = random.nextBoolean();
     }
 
-    /** Settled as far as it comes to rest, and then one or two troubles. */
+    /** A settled cluster, with one or two faults added. */
     static Cib inTrouble(int seed) {
         var made = new RandomCib(seed);
         var cib = settled(made.cold());

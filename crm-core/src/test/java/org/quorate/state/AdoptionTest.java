@@ -85,7 +85,7 @@ class AdoptionTest {
         var action = new Action(new ActionId(1, 2), start("n1", 1, "db"), List.of(new ActionId(1, 1)),
                 Reason.of(Reason.Kind.NOT_RUNNING));
 
-        assertRefused(adopted(action), "waits for 1.1, not there");
+        assertRefused(adopted(action), "waits for 1.1, which is missing");
     }
 
     @Test
@@ -116,7 +116,7 @@ class AdoptionTest {
     void startsNothingBesideALivePossibleOwner() {
         story.started("n1", 1, "db");
 
-        assertRefused(story.adopt(fresh(start("n2", 1, "db"))), "beside its possible owner n1");
+        assertRefused(story.adopt(fresh(start("n2", 1, "db"))), "while it may still run on n1");
     }
 
     @Test
@@ -144,7 +144,7 @@ class AdoptionTest {
         var outcome = story.adopt(carried(story.action(1)), carried(story.action(2), 1),
                 fresh(start("n2", 1, "db"), 1));
 
-        assertRefused(outcome, "beside its possible owner n1");
+        assertRefused(outcome, "while it may still run on n1");
     }
 
     @Test
@@ -190,7 +190,7 @@ class AdoptionTest {
         story.started("n1", 1, "db");
         story.configure(primitive("db"));
 
-        assertRefused(story.adopt(fresh(start("n2", 1, "db"))), "beside its possible owner n1");
+        assertRefused(story.adopt(fresh(start("n2", 1, "db"))), "while it may still run on n1");
     }
 
     @Test
@@ -245,7 +245,7 @@ class AdoptionTest {
                 .isEqualTo(Duration.ofMillis(2060));
     }
 
-    /** The node may not have heard of the change when it is cut off, and keep what it has. */
+    /** A node that is cut off may not know of the change, and keep its resources. */
     @Test
     void anOwnerThatMayKeepItsResourcesIsEndedByFencingAlone() {
         story.apply(story.edit(property("no-quorum-policy", "freeze")));

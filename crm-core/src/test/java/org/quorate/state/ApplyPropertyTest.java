@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.codec.StateCodec;
 import org.quorate.state.Work.Task;
 
-/** What holds of every sequence of commands. */
+/** Invariants for every sequence of commands. */
 class ApplyPropertyTest {
 
     private static final int TRIES = 5;

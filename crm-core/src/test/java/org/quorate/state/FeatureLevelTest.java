@@ -12,7 +12,7 @@ class FeatureLevelTest {
 
     @Test
     void theManualSaysWithWhichCommitEachLevelBegan() throws IOException {
-        var rows = Files.readString(Path.of("../docs/decisions/0031-unknown-fields.md")).lines()
+        var rows = Files.readString(Path.of("../docs/design/log.md")).lines()
                 .filter(line -> line.matches("\\| \\d+ \\|.*\\| [0-9a-f]{7,8} \\|"))
                 .map(line -> Integer.parseInt(line.split(" ", -1)[1])).toList();
 

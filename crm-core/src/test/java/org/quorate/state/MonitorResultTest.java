@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.Role;
 
-/** What recurring monitors tell after their first result. */
+/** The changes that recurring monitors report after their first result. */
 class MonitorResultTest {
 
     private static final String KEY = "monitor_10000";
@@ -64,7 +64,7 @@ class MonitorResultTest {
         assertThat(failures(KEY)).isEqualTo(1);
     }
 
-    /** The monitor tells changes alone: it would not say it again. */
+    /** A monitor reports only changes, so it would not repeat the failure. */
     @Test
     void aProbeThatLookedBeforeDoesNotUndoAFailure() {
         story.adopt(fresh(probe("n1", 1, "db")));

@@ -20,8 +20,8 @@ import org.quorate.membership.Incarnation;
 import org.quorate.model.ConfigurationEdit;
 
 /**
- * For how long an owner may hold what it has, when what that depends on is changed while it runs. A node that
- * is cut off lives by what it last knew; who takes over must not count on more.
+ * The takeover wait when the configuration changes while a resource runs. A node that is cut off follows the
+ * last configuration that it saw, and a takeover must allow for that.
  */
 class OwnerTermsTest {
 
@@ -135,7 +135,7 @@ class OwnerTermsTest {
         assertThat(owner(story).takeoverWait()).isEqualTo(USUAL);
     }
 
-    /** Asked to leave before it had looked, it knows nothing of what the life before left running. */
+    /** It leaves before its probes, so it does not know what the previous incarnation left running. */
     @Test
     void aLifeThatLeavesSpeaksForItselfAlone() {
         var story = Story.ofMembers(2).started("n1", 1, "db");

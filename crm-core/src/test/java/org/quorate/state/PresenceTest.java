@@ -198,7 +198,7 @@ class PresenceTest {
                 new Fencing(n("n1"), "confirmed by root", Ending.SUCCEEDED, NOON));
     }
 
-    /** It was said of a machine that was off then, and came late: the next life may run the service. */
+    /** The confirmation arrives late. The machine was off, but its next incarnation may run the service. */
     @Test
     void whatWasSaidOfOneLifeIsNotSaidOfTheNext() {
         story.apply(lost("n1", 1));

@@ -21,7 +21,7 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Role;
 import org.quorate.state.Work.Task;
 
-/** Instances that are told apart, of which one may be promoted in the whole cluster. */
+/** A globally unique clone with at most one promoted instance. */
 class PromotedInstancesTest {
 
     private static final int PROMOTED = 8;
@@ -72,7 +72,7 @@ class PromotedInstancesTest {
         assertThat(story.adopt(fresh(claim))).isInstanceOfSatisfying(Outcome.Refused.class,
                 refused -> assertThat(refused.problems())
                         .anyMatch(
-                                problem -> problem.message().contains("beside its possible owner " + owner)));
+                                problem -> problem.message().contains("while it may still run on " + owner)));
     }
 
     @Test

@@ -15,9 +15,7 @@ import org.quorate.membership.Incarnation;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.decision.Scheduler;
 
-/**
- * Commands from a seed, likely and unlikely ones, valid and invalid ones, about few names, so that they meet.
- */
+/** Random commands from a seed, valid and invalid. They use few names, so that they interact. */
 final class RandomCommands {
 
     private static final List<Integer> EXITS = List.of(0, 0, 0, 0, 7, 7, 1, 5, 8, 9, 190);
@@ -29,7 +27,7 @@ final class RandomCommands {
         random = new Random(seed);
     }
 
-    /** So many commands, each made up with a look at what the ones before have led to. */
+    /** Generates commands, each from the state after the previous ones. */
     List<Command> next(int count) {
         var commands = new ArrayList<Command>();
         for (var made = 0; made < count; made++) {
@@ -80,7 +78,7 @@ final class RandomCommands {
                 List.of(edit));
     }
 
-    /** What a DC decides, now or from a state that it has not seen the end of. */
+    /** A DC's decision, from the current or an outdated state. */
     private Command decision() {
         var state = story.state();
         return new Command.AdoptTransition(Scheduler.schedule(state, NOON).transition(), NOON);
@@ -103,7 +101,7 @@ final class RandomCommands {
                 new Transition(good.id(), good.basedOn() - random.nextInt(2), NOON, actions), NOON);
     }
 
-    /** Mostly of an action that may run. */
+    /** A result, usually of an action in flight. */
     private Command result() {
         var inFlight = InFlight.of(story.state());
         var all = story.state().progress().transition().actions();
@@ -138,7 +136,7 @@ final class RandomCommands {
         return List.of("db", "web", "ip", "site").get(random.nextInt(4));
     }
 
-    /** That of the node, or so much later; now and then another. */
+    /** The node's incarnation plus {@code later}; sometimes a wrong one. */
     private long incarnation(int later) {
         var wrong = random.nextInt(12) == 0 ? random.nextInt(3) : 0;
         var known = story.state().nodes().get(n(node()));

@@ -25,8 +25,8 @@ import org.quorate.state.NodeStatus.Traits;
 import org.quorate.state.Work.Task;
 
 /**
- * A cluster in the making: applies commands one after the other, as the log does, and has short words for
- * them.
+ * Builds a cluster state by applying commands in order, as the log does. It has shortcuts for common
+ * commands.
  */
 public final class Story {
 
@@ -108,7 +108,7 @@ public final class Story {
         return new Command.AdoptTransition(new Transition(id, state.position().index(), NOON, actions), NOON);
     }
 
-    /** One action to come. */
+    /** An action of the next transition. */
     public record Draft(Work work, @Nullable ActionId carried, List<Integer> after) {}
 
     public static Draft fresh(Work work, int... after) {

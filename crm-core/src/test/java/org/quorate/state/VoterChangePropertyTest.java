@@ -50,7 +50,7 @@ class VoterChangePropertyTest {
         assertThat(numbers).as("no number returns").doesNotHaveDuplicates().isNotEmpty();
     }
 
-    /** Of two lists any two majorities meet when together they are more than all voters there are. */
+    /** Two majorities overlap if their sizes add up to more than the voters of both lists. */
     private static void assertMajoritiesMeet(Voters one, Voters other) {
         var all = new TreeSet<>(identities(one));
         all.addAll(identities(other));
@@ -58,7 +58,7 @@ class VoterChangePropertyTest {
         assertThat(majorities).isGreaterThan(all.size());
     }
 
-    /** Who returns under a name is another one. */
+    /** A replaced voter has the same name but another identity. */
     private static List<String> identities(Voters voters) {
         return voters.listed().values().stream()
                 .map(each -> each.voter().name() + "/" + each.voter().number() + "@" + each.since()).toList();

@@ -14,7 +14,7 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ResourceId;
 import org.quorate.state.NodeStatus.Kind;
 
-/** Who votes: one comes, goes or returns at a time, and each change waits until the last one has settled. */
+/** The voter list changes by one voter at a time, and only after the last change has settled. */
 class VoterChangeTest {
 
     private static final NodeName N1 = new NodeName("n1");
@@ -179,7 +179,7 @@ class VoterChangeTest {
         accepted(ask(remove("n3")));
     }
 
-    /** Nothing starts it elsewhere while it runs there, so nothing would ever take it from the lost one. */
+    /** No takeover clears the owner of such a resource, so the lost node would stay one for ever. */
     @Test
     void whatMayRunOnSeveralNodesKeepsNobody() {
         story.started("n3", 1, "db");

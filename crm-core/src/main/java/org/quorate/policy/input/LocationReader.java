@@ -88,7 +88,7 @@ final class LocationReader {
             }).filter(target -> (target.match() == null) == isInverted).toList();
         } catch (PatternSyntaxException e) {
             cluster.warnings().add("constraint " + constraint.id() + ": '" + pattern
-                    + "' is no regular expression: " + e.getDescription());
+                    + "' is not a regular expression: " + e.getDescription());
             return List.of();
         }
     }

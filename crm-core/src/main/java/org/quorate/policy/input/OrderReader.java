@@ -141,7 +141,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         var undoThen = inverse(constraint.attribute("then-action", firstAction));
         if (undoFirst.isEmpty() || undoThen.isEmpty()) {
             cluster.warnings().add("constraint " + constraint.id()
-                    + " has no inverse for its actions: say symmetrical=false, and write the inverse down");
+                    + " has no inverse for its actions: set symmetrical=false, and add the inverse order");
             return;
         }
         add(constraint, Ordering.End.of(then, undoThen.get()), Ordering.End.of(first, undoFirst.get()),

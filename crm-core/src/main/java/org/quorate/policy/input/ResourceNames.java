@@ -85,7 +85,7 @@ final class ResourceNames {
         var found = resource(name);
         if (found.isEmpty()) {
             cluster.warnings().add("constraint " + constraint + " names '" + name
-                    + "', which is no resource; it has no effect on it");
+                    + "', which is not a resource; that name is ignored");
         }
         return found;
     }

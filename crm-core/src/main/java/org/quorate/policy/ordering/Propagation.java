@@ -51,7 +51,7 @@ final class Propagation {
         while (!waiting.isEmpty()) {
             if (left-- <= 0) {
                 throw new IllegalStateException(
-                        "the consequences of the orderings come to no end at " + waiting.getFirst());
+                        "the propagation of orderings does not end at " + waiting.getFirst());
             }
             var next = waiting.removeFirst();
             queued.clear(next.id());
