@@ -68,7 +68,7 @@ final class Guard {
     }
 
     private static long until(LocalState state) {
-        if (!(state.phase() instanceof Phase.In(var mine, _)) || !Holdings.endsWithTheLease(state)
+        if (!(state.phase() instanceof Phase.In(var mine, _)) || !state.holdings().endsWithTheLease()
                 || !state.lease().mine().equals(mine)) {
             return NodeEffect.GuardUntil.NOTHING;
         }

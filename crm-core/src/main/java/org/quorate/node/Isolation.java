@@ -6,50 +6,34 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.agent.AgentCall;
-import org.quorate.model.ResourceId;
 import org.quorate.membership.Incarnation;
-import org.quorate.node.LocalState.Actions;
-import org.quorate.node.LocalState.Leftover;
+import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.LeaseClock;
+import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.LocalState.Phase;
-import org.quorate.state.Claims;
+import org.quorate.node.isolation.Chains;
+import org.quorate.node.isolation.IsolationScope;
 import org.quorate.state.Owners;
-import org.quorate.state.Work.Task;
 
 /** Releases this node's resources when its lease has ended, without waiting for the cluster. */
 final class Isolation {
 
     private Isolation() {}
 
-    /** Which resources an isolation releases. */
-    enum Scope {
-        /** The at-most-one resources. The others keep running. */
-        OWNED,
-        /**
-         * Those, and the unprobed resources that an earlier daemon may have left. No leftovers remain
-         * afterwards.
-         */
-        OWNED_BY_ANY_LIFE, EVERYTHING
-    }
-
     /** Begins an isolation if the node holds an at-most-one resource without a lease. */
     static void look(NodeStep turn) {
         if (turn.state.phase() instanceof Phase.In && !turn.holdsLease()
-                && Holdings.endsWithTheLease(turn.state)) {
-            begin(turn, Scope.OWNED, "no lease is held");
+                && turn.state.holdings().endsWithTheLease()) {
+            begin(turn, IsolationScope.OWNED, "no lease is held");
         }
     }
 
-    static void begin(NodeStep turn, Scope scope, String why) {
+    static void begin(NodeStep turn, IsolationScope scope, String why) {
         if (!(turn.state.phase() instanceof Phase.In(var mine, var intent))) {
             return;
         }
-        var held = switch (scope) {
-            case OWNED -> Holdings.owned(turn.state);
-            case OWNED_BY_ANY_LIFE -> Holdings.ownedByAnyLife(turn.state);
-            case EVERYTHING -> Holdings.here(turn.state);
-        };
+        var held = turn.state.holdings().in(scope);
         turn.say("isolating resources=" + held + " why=\"" + why + "\"");
         turn.state.actions().begun().forEach(action -> turn.add(new NodeEffect.KillAction(action)));
         turn.state.monitors().keySet().forEach(ticket -> turn.add(new NodeEffect.CancelMonitor(ticket)));
@@ -64,29 +48,20 @@ final class Isolation {
         if (!calls.isEmpty()) {
             turn.add(new NodeEffect.Isolate(calls, deadline));
         }
-        var leftover = scope == Scope.OWNED_BY_ANY_LIFE
+        var leftover = scope == IsolationScope.OWNED_BY_ANY_LIFE
                 ? Leftover.NOTHING
                 : turn.state.self().leftover();
         turn.state = turn.state.withPhase(new Phase.Isolating(mine, left, intent, leftover))
                 .withLease(LeaseClock.NONE)
-                .withActions(Actions.NONE).withMonitors(new TreeMap<>()).withOutbox(Outbox.EMPTY);
+                .withActions(LocalActions.NONE).withMonitors(new TreeMap<>()).withOutbox(Outbox.EMPTY);
         finishIfDone(turn);
     }
 
-    /**
-     * A promoted instance is demoted. It is also stopped if the scope is EVERYTHING or it is globally unique.
-     */
-    private static List<AgentCall> calls(NodeStep turn, List<ResourceId> chain, Scope scope) {
+    private static List<AgentCall> calls(NodeStep turn, List<ResourceId> chain, IsolationScope scope) {
         var calls = new ArrayList<AgentCall>();
         for (var id : chain) {
-            var isPromotable = Claims.isOfPromotion(turn.cluster(), id);
-            boolean isHeldPromoted = isPromotable
-                    && (scope == Scope.OWNED_BY_ANY_LIFE || Holdings.isOwned(turn.state, id));
-            if (isHeldPromoted || Holdings.isPromotedInstance(turn.state, id)) {
-                Calls.lettingGo(turn.state, id, Task.DEMOTE).ifPresent(calls::add);
-            }
-            if (!isPromotable || scope == Scope.EVERYTHING) {
-                Calls.lettingGo(turn.state, id, Task.STOP).ifPresent(calls::add);
+            for (var task : turn.state.holdings().releasingTasks(id, scope)) {
+                Calls.lettingGo(turn.state, id, task).ifPresent(calls::add);
             }
         }
         return calls;

@@ -6,6 +6,7 @@ import org.quorate.model.Durations;
 import org.quorate.model.OptionCatalog;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.IsolationScope;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
@@ -34,12 +35,12 @@ final class Leaving {
             return;
         }
         if (!turn.holdsLease()) {
-            Isolation.begin(turn, Isolation.Scope.EVERYTHING, "leaving, and no lease is held");
+            Isolation.begin(turn, IsolationScope.EVERYTHING, "leaving, and no lease is held");
             return;
         }
         if (known.presence() == Presence.LEAVING
                 && !turn.now.wall().isBefore(escalation(turn.state, known))) {
-            Isolation.begin(turn, Isolation.Scope.EVERYTHING,
+            Isolation.begin(turn, IsolationScope.EVERYTHING,
                     "leaving, and not everything was stopped within shutdown-escalation");
             return;
         }
@@ -59,7 +60,7 @@ final class Leaving {
     private static boolean isIdle(NodeStep turn) {
         var mine = turn.mine();
         var progress = turn.cluster().progress();
-        return turn.state.actions().begun().isEmpty() && Holdings.here(turn.state).isEmpty()
+        return turn.state.actions().begun().isEmpty() && turn.state.holdings().here().isEmpty()
                 && progress.transition().actions().stream().noneMatch(action -> !progress.hasEnded(action)
                         && ActionStarter.isFor(action.work(), turn.self(), mine));
     }

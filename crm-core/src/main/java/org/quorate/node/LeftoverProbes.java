@@ -1,13 +1,11 @@
 package org.quorate.node;
 
-import java.util.Collections;
 import java.util.OptionalLong;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.quorate.model.ResourceId;
-import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.LocalState.Intent;
+import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.IsolationScope;
 import org.quorate.state.Activity;
 import org.quorate.state.OtherOwner;
 import org.quorate.state.Work;
@@ -51,7 +49,7 @@ final class LeftoverProbes {
         boolean isRestarting = turn.state.phase() instanceof Phase.In(_, var intent)
                 && intent == Intent.RESTART;
         if (isAwaited || isRestarting) {
-            Isolation.begin(turn, Isolation.Scope.OWNED_BY_ANY_LIFE,
+            Isolation.begin(turn, IsolationScope.OWNED_BY_ANY_LIFE,
                     "an earlier daemon left resources in an unknown state, and their deadline has passed");
         }
     }
@@ -63,18 +61,6 @@ final class LeftoverProbes {
                 && deadline != NodeEffect.GuardUntil.NOTHING
                         ? OptionalLong.of(deadline + Isolation.holdOff(state).toNanos())
                         : OptionalLong.empty();
-    }
-
-    /** The resources that this node has not probed. */
-    static SortedSet<ResourceId> unseen(LocalState state) {
-        var unseen = new TreeSet<ResourceId>();
-        for (var primitive : state.cluster().configuration().instances()) {
-            if (state.cluster().resource(primitive.id()).on(state.self().name())
-                    .activity() instanceof Activity.Unknown) {
-                unseen.add(primitive.id());
-            }
-        }
-        return Collections.unmodifiableSortedSet(unseen);
     }
 
     /**
@@ -92,7 +78,7 @@ final class LeftoverProbes {
                 .noneMatch(id -> switch (state.cluster().resource(id).on(self).activity()) {
                     case Activity.Unknown() -> !isToBeStarted(state, id);
                     case Activity.Active _,Activity.Failing _,Activity.StopFailed _ ->
-                        Holdings.isOwned(state, id)
+                        state.holdings().isOwned(id)
                                 && OtherOwner.isAnyElsewhere(state.cluster(), id, self);
                     case Activity.Inactive() -> false;
                 });

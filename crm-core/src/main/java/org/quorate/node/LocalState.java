@@ -4,15 +4,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.Holdings;
 import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Frozen;
@@ -32,7 +31,7 @@ import org.quorate.state.Owner;
  * @param outbox commands for the log
  * @param counters the last numbers used
  */
-public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseClock lease, Actions actions,
+public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseClock lease, LocalActions actions,
         SortedMap<Long, RunningMonitor> monitors, Outbox outbox, Counters counters) {
 
     public LocalState {
@@ -42,7 +41,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
     public static LocalState initial(Self self) {
         return new LocalState(self, new Phase.Joining(Incarnation.NONE, 0), ClusterState.EMPTY,
                 LeaseClock.NONE,
-                Actions.NONE, new TreeMap<>(), Outbox.EMPTY, new Counters(0, 0));
+                LocalActions.NONE, new TreeMap<>(), Outbox.EMPTY, new Counters(0, 0));
     }
 
     /**
@@ -150,134 +149,6 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         RESTART
     }
 
-    /**
-     * The actions of this incarnation.
-     *
-     * @param begun started here and not ended
-     * @param succeeded succeeded here, but not yet ended in the log
-     * @param failed failed here, but not yet ended in the log
-     * @param questions the open takeover questions, by the action that waits for them
-     * @param cleared the answered takeover questions, by action
-     * @param digests the definition digests of those begun actions that record one
-     * @param started the resources that this node started or found running, with their parameters at that
-     *     time; an entry stays until the log shows the resource stopped
-     */
-    public record Actions(Set<ActionId> begun, Set<ActionId> succeeded, Set<ActionId> failed,
-            SortedMap<ActionId, Asked> questions, SortedMap<ActionId, Asked> cleared,
-            SortedMap<ActionId, String> digests,
-            SortedMap<ResourceId, SortedMap<String, String>> started) {
-
-        public static final Actions NONE = new Actions(Set.of(), Set.of(), Set.of(), new TreeMap<>(),
-                new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
-
-        public Actions {
-            begun = Frozen.of(begun);
-            succeeded = Frozen.of(succeeded);
-            failed = Frozen.of(failed);
-            questions = Frozen.of(questions);
-            cleared = Frozen.of(cleared);
-            digests = Frozen.of(digests);
-            started = Frozen.of(started);
-        }
-
-        boolean hasSeen(ActionId id) {
-            return begun.contains(id) || succeeded.contains(id) || failed.contains(id);
-        }
-
-        /** Whether any action is running, or has a result that is not yet in the log. */
-        boolean isAnyOnItsWay() {
-            return !begun.isEmpty() || !succeeded.isEmpty() || !failed.isEmpty();
-        }
-
-        Actions begin(ActionId id, String digest) {
-            return new Actions(with(begun, id), succeeded, failed, questions, withoutKey(cleared, id),
-                    digest.isEmpty() ? digests : withKey(digests, id, digest), started);
-        }
-
-        Actions end(ActionId id, boolean well) {
-            return new Actions(without(begun, id), well ? with(succeeded, id) : succeeded,
-                    well ? failed : with(failed, id), questions, cleared, withoutKey(digests, id), started);
-        }
-
-        Actions ask(ActionId id, Asked question) {
-            return new Actions(begun, succeeded, failed, withKey(questions, id, question),
-                    withoutKey(cleared, id), digests, started);
-        }
-
-        Actions clear(ActionId id) {
-            var question = questions.get(id);
-            return question == null
-                    ? this
-                    : new Actions(begun, succeeded, failed, withoutKey(questions, id),
-                            withKey(cleared, id, question), digests, started);
-        }
-
-        /** Treats the action as not begun, so that it runs again when it is ready. */
-        Actions forget(ActionId id) {
-            return new Actions(without(begun, id), succeeded, failed, questions, cleared,
-                    withoutKey(digests, id), started);
-        }
-
-        Actions withdraw(ActionId id) {
-            return new Actions(begun, succeeded, failed, withoutKey(questions, id), withoutKey(cleared, id),
-                    digests, started);
-        }
-
-        Actions startedWith(ResourceId resource, SortedMap<String, String> parameters) {
-            var changed = new TreeMap<>(started);
-            changed.put(resource, parameters);
-            return new Actions(begun, succeeded, failed, questions, cleared, digests, changed);
-        }
-
-        Actions withoutStarted(Set<ResourceId> stopped) {
-            if (stopped.isEmpty()) {
-                return this;
-            }
-            var changed = new TreeMap<>(started);
-            changed.keySet().removeAll(stopped);
-            return new Actions(begun, succeeded, failed, questions, cleared, digests, changed);
-        }
-
-        /** Drops the results that are in the log or no longer matter. */
-        Actions keeping(Predicate<ActionId> open) {
-            return new Actions(begun, only(succeeded, open), only(failed, open), questions, cleared, digests,
-                    started);
-        }
-
-        private static Set<ActionId> only(Set<ActionId> ids, Predicate<ActionId> which) {
-            if (ids.stream().allMatch(which)) {
-                return ids;
-            }
-            var fewer = new TreeSet<>(ids);
-            fewer.removeIf(which.negate());
-            return fewer;
-        }
-
-        private static Set<ActionId> with(Set<ActionId> ids, ActionId id) {
-            var changed = new TreeSet<>(ids);
-            changed.add(id);
-            return changed;
-        }
-
-        private static Set<ActionId> without(Set<ActionId> ids, ActionId id) {
-            var changed = new TreeSet<>(ids);
-            changed.remove(id);
-            return changed;
-        }
-
-        private static <V> SortedMap<ActionId, V> withoutKey(SortedMap<ActionId, V> map, ActionId id) {
-            var changed = new TreeMap<>(map);
-            changed.remove(id);
-            return changed;
-        }
-
-        private static <V> SortedMap<ActionId, V> withKey(SortedMap<ActionId, V> map, ActionId id, V value) {
-            var changed = new TreeMap<>(map);
-            changed.put(id, value);
-            return changed;
-        }
-    }
-
     /** A takeover question and the possible owners it asks about; an answer counts for these alone. */
     public record Asked(long question, List<Owner> owners) {
 
@@ -323,6 +194,10 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         return phase instanceof Phase.In(var mine, _) ? mine : Incarnation.NONE;
     }
 
+    Holdings holdings() {
+        return new Holdings(cluster, self.name(), mine(), actions.started().keySet());
+    }
+
     LocalState withSurveyed() {
         return new LocalState(new Self(self.name(), self.life(), self.traits(), Leftover.NOTHING), phase,
                 cluster,
@@ -341,7 +216,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         return new LocalState(self, phase, cluster, changed, actions, monitors, outbox, counters);
     }
 
-    LocalState withActions(Actions changed) {
+    LocalState withActions(LocalActions changed) {
         return new LocalState(self, phase, cluster, lease, changed, monitors, outbox, counters);
     }
 

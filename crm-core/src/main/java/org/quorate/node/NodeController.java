@@ -6,6 +6,7 @@ import java.util.List;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.IsolationScope;
 import org.quorate.state.Owners;
 
 /**
@@ -62,7 +63,7 @@ public final class NodeController {
                 Reports.settle(turn);
                 Monitors.dropUnwanted(turn);
                 if (Joining.isDisowned(turn)) {
-                    Isolation.begin(turn, Isolation.Scope.EVERYTHING,
+                    Isolation.begin(turn, IsolationScope.EVERYTHING,
                             "the cluster has declared this node lost");
                 }
             }
@@ -80,7 +81,7 @@ public final class NodeController {
             }
             case NodeEvent.DeclaredLost(var mine) -> {
                 if (mine.equals(turn.mine())) {
-                    Isolation.begin(turn, Isolation.Scope.EVERYTHING, "a voter says that this node is lost");
+                    Isolation.begin(turn, IsolationScope.EVERYTHING, "a voter says that this node is lost");
                 }
             }
             case NodeEvent.ActionEnded ended -> Reports.actionEnded(turn, ended);

@@ -29,7 +29,7 @@ final class Restarting {
             turn.offer(new Command.NodeRestarting(turn.self(), mine, Command.NodeRestarting.WINDOW,
                     turn.now.wall()));
         } else if (known.presence() == Presence.RESTARTING && turn.state.actions().begun().isEmpty()) {
-            if (Holdings.endsWithTheLease(turn.state)) {
+            if (turn.state.holdings().endsWithTheLease()) {
                 turn.add(new NodeEffect.GuardUntil(deadline(turn)));
             }
             turn.state = turn.state.withPhase(new Phase.Away());

@@ -51,7 +51,7 @@ final class WakeUps {
 
     private static LongStream leaseEnd(LocalState state) {
         return state.phase() instanceof Phase.In(var mine, _) && state.lease().mine().equals(mine)
-                && Holdings.endsWithTheLease(state)
+                && state.holdings().endsWithTheLease()
                         ? LongStream.of(state.lease().untilBootNanos())
                         : LongStream.empty();
     }

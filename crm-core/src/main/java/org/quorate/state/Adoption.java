@@ -54,7 +54,7 @@ final class Adoption {
             if (action.work() instanceof Run run && Claims.isMadeBy(state, run)
                     && !state.progress().hasEnded(action)) {
                 var owner = new Owner(run.node(), run.incarnation(), action.id(),
-                        state.position().index(), Owners.takeoverWait(state, run.resource()), 0,
+                        state.position().index(), TakeoverWaits.takeoverWait(state, run.resource()), 0,
                         Owners.isolationOf(state, run));
                 var known = resources.getOrDefault(run.resource(), ResourceStatus.NONE);
                 resources.put(run.resource(), Claims.isSolePromotion(state, run)

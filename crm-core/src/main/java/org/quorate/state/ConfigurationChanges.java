@@ -45,7 +45,7 @@ final class ConfigurationChanges {
         var after = state.withCib(new VersionedConfiguration(cib.version() + 1, configuration,
                 SealedHistory.of(history, cib.current(), configuration),
                 removed(state, configuration)));
-        return Applied.relevant(SameParameters.taken(Owners.reconfigured(state, after), edit.same()));
+        return Applied.relevant(SameParameters.taken(TakeoverWaits.reconfigured(state, after), edit.same()));
     }
 
     /** The primitives that are no longer configured. {@link Removed} drops those that run nowhere. */

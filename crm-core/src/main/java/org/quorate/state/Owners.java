@@ -9,12 +9,8 @@ import java.util.function.UnaryOperator;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
-import org.quorate.model.Claim;
 import org.quorate.model.Configuration;
 import org.quorate.model.Durations;
-import org.quorate.model.OptionCatalog;
-import org.quorate.model.QuorumLoss;
-import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Work.Run;
@@ -35,35 +31,6 @@ public final class Owners {
         return wanted.compareTo(Timings.SHORTEST) < 0
                 ? Timings.SHORTEST
                 : wanted.compareTo(Timings.LONGEST) > 0 ? Timings.LONGEST : wanted;
-    }
-
-    /** The wait is endless if nodes keep their resources without quorum, unless fencing is disabled. */
-    static Duration takeoverWait(ClusterState state) {
-        return isKept(state) && OptionCatalog.isOn(state.configuration(), "fencing-enabled")
-                ? Owner.FOR_EVER
-                : timings(state.configuration()).takeoverWait();
-    }
-
-    private static boolean isKept(ClusterState state) {
-        var policy = QuorumLoss.of(state.configuration());
-        return policy.isKeeping()
-                || (policy.needsFencing() && FeatureLevel.of(state) >= FeatureLevel.CLONES);
-    }
-
-    /** The wait is endless for an at-least-one resource, because neither lease nor guardian ends it. */
-    static Duration takeoverWait(ClusterState state, ResourceId resource) {
-        return Claims.isSole(state, resource) ? takeoverWait(state) : Owner.FOR_EVER;
-    }
-
-    /**
-     * The wait for an incarnation that found a resource running. It may still use any timing since it joined.
-     */
-    static Duration holdOf(ClusterState state, Run run) {
-        var now = takeoverWait(state, run.resource());
-        var node = state.nodes().get(run.node());
-        var has = state.resource(run.resource()).owners().stream()
-                .anyMatch(owner -> owner.is(run.node(), run.incarnation()));
-        return node == null || has ? now : longer(now, node.longestHold());
     }
 
     /**
@@ -91,72 +58,13 @@ public final class Owners {
                 .toList());
     }
 
-    /**
-     * Updates the waits after a configuration change. If owners may now hold resources longer, a takeover
-     * must wait longer too. A wait never shrinks, because it is unknown when an owner learns of the change.
-     * For the same reason a change of exclusivity makes the wait endless.
-     */
-    static ClusterState reconfigured(ClusterState before, ClusterState after) {
-        var changed = new TreeMap<>(after.resources());
-        changed.replaceAll((id, status) -> isClaimedOtherwise(before, after, id)
-                ? status.withOwners(List.of())
-                : status.withOwners(status.owners().stream()
-                        .map(owner -> owner.waiting(
-                                longer(owner.takeoverWait(), wait(before, after, id, owner))))
-                        .toList()));
-        var hold = bindsMore(before, after) ? Owner.FOR_EVER : takeoverWait(after);
-        var nodes = new TreeMap<>(after.nodes());
-        nodes.replaceAll((_, node) -> node.isMember() ? node.holdingUpTo(hold) : node);
-        return after.withResources(changed).withNodes(nodes);
-    }
-
-    /**
-     * Whether the resource became part of a clone, where a start makes no owner. {@link WhileRunning} refuses
-     * the reverse change, and a change of the kind of clone, while the resource runs.
-     */
-    private static boolean isClaimedOtherwise(ClusterState before, ClusterState after, ResourceId id) {
-        return after.configuration().primitive(id).isPresent()
-                && Claim.of(before.configuration(), id) != Claim.of(after.configuration(), id);
-    }
-
-    private static Duration wait(ClusterState before, ClusterState after, ResourceId id, Owner owner) {
-        var wait = takeoverWait(after);
-        if (owner.isLost()) {
-            return isKept(before) && wait.equals(Owner.FOR_EVER) ? wait : Duration.ZERO;
-        }
-        if (Claims.isSole(before, id) != Claims.isSole(after, id)) {
-            return Owner.FOR_EVER;
-        }
-        var node = after.nodes().get(owner.node());
-        return node != null && node.presence() == NodeStatus.Presence.RESTARTING
-                ? owner.takeoverWait().plus(longer(Duration.ZERO, wait.minus(takeoverWait(before))))
-                : wait;
-    }
-
-    /** Whether any resource has become at-most-one. */
-    private static boolean bindsMore(ClusterState before, ClusterState after) {
-        return after.configuration().instances().stream().map(Resource.Primitive::id)
-                .anyMatch(id -> !Claims.isSole(before, id) && Claims.isSole(after, id));
-    }
-
-    /** Extends the waits for all resources of that incarnation by the window. */
-    static ClusterState prolonged(ClusterState state, NodeName node, Incarnation incarnation,
-            Duration window) {
-        var more = Timings.withDrift(window);
-        return everywhere(state, status -> status.withOwners(status.owners().stream()
-                .map(owner -> owner.is(node, incarnation) && !owner.isLost()
-                        ? owner.waiting(owner.takeoverWait().plus(more))
-                        : owner)
-                .toList()));
-    }
-
     /** Adds an owner, or renews the grant of the same incarnation; never shortens its wait. */
     static ResourceStatus granted(ResourceStatus status, Owner owner) {
         var owners = new ArrayList<Owner>();
         var grant = owner;
         for (var known : status.owners()) {
             if (known.is(owner.node(), owner.incarnation())) {
-                grant = known.laterGrant(owner).waiting(longer(known.takeoverWait(), owner.takeoverWait()));
+                grant = known.laterGrant(owner).waiting(TakeoverWaits.longer(known.takeoverWait(), owner.takeoverWait()));
             } else {
                 owners.add(known);
             }
@@ -176,13 +84,9 @@ public final class Owners {
         var promotion = new Owner.Promotion(promoting.grantedBy(), promoting.grantedAt());
         var owner = status.owners().stream()
                 .filter(known -> known.is(promoting.node(), promoting.incarnation())).findFirst()
-                .map(known -> known.waiting(longer(known.takeoverWait(), promoting.takeoverWait())))
+                .map(known -> known.waiting(TakeoverWaits.longer(known.takeoverWait(), promoting.takeoverWait())))
                 .orElse(promoting);
         return granted(status, owner.with(Optional.of(promotion)));
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
     }
 
     /**
@@ -224,7 +128,7 @@ public final class Owners {
     /** After a stop, a later start needs only the takeover wait that was in force at its adoption. */
     private static Owner anew(ClusterState state, Run run, Owner owner, ActionId by) {
         return owner.grantedBy().compareTo(by) > 0 && state.position().relevant() <= owner.grantedAt()
-                ? owner.waiting(takeoverWait(state, run.resource()))
+                ? owner.waiting(TakeoverWaits.takeoverWait(state, run.resource()))
                 : owner;
     }
 

@@ -40,7 +40,7 @@ final class Presences {
         var after = known == null ? state : over(state, known, joined);
         return Applied.relevant(after.with(joined.node(), new NodeStatus(joined.incarnation(), joined.life(),
                 Presence.MEMBER, joined.traits(), lasting(state, joined), joined.at(), index,
-                Owners.takeoverWait(state))));
+                TakeoverWaits.takeoverWait(state))));
     }
 
     /** The data positions are kept for the next incarnation, because the data on disk survives. */
@@ -92,7 +92,7 @@ final class Presences {
                 || known.presence() != Presence.MEMBER) {
             return Applied.duplicate(state);
         }
-        var after = Owners.prolonged(state, restarting.node(), restarting.incarnation(), restarting.window());
+        var after = TakeoverWaits.prolonged(state, restarting.node(), restarting.incarnation(), restarting.window());
         return Applied.relevant(after.with(restarting.node(),
                 known.withPresence(Presence.RESTARTING, restarting.at(), state.position().index())));
     }

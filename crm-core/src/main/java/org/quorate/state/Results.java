@@ -4,10 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.quorate.model.Claim;
 import org.quorate.model.Operation;
 import org.quorate.model.Problem;
-import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.state.Progress.Ending;
@@ -20,14 +18,11 @@ import org.quorate.state.Work.Task;
  */
 final class Results {
 
-    private static final int OK = 0;
-    private static final int ARGUMENTS = 2;
-    private static final int NOT_INSTALLED = 5;
-    private static final int NOT_RUNNING = 7;
-    private static final int RUNNING_PROMOTED = 8;
-    private static final int FAILED_PROMOTED = 9;
-    private static final int DEGRADED = 190;
-    private static final int DEGRADED_PROMOTED = 191;
+    static final int OK = 0;
+    static final int RUNNING_PROMOTED = 8;
+    static final int FAILED_PROMOTED = 9;
+    static final int DEGRADED = 190;
+    static final int DEGRADED_PROMOTED = 191;
 
     private static final String START = Operation.key(Task.START.word(), Duration.ZERO);
 
@@ -128,7 +123,7 @@ final class Results {
     }
 
     private static Applied ran(ClusterState state, Run run, Command.ActionResult result) {
-        return run.isProbe() ? probed(state, run, result) : acted(state, run, result);
+        return run.isProbe() ? ProbeResults.probed(state, run, result) : acted(state, run, result);
     }
 
     private static Applied acted(ClusterState state, Run run, Command.ActionResult result) {
@@ -159,7 +154,7 @@ final class Results {
         return Applied.noted(Requests.ended(after, run.resource(), run.node(), Ending.SUCCEEDED));
     }
 
-    private static ResourceStatus succeeded(ClusterState state, ResourceOnNode known, Run run,
+    static ResourceStatus succeeded(ClusterState state, ResourceOnNode known, Run run,
             Command.ActionResult result) {
         var status = state.resource(run.resource());
         var record = result.result();
@@ -210,7 +205,7 @@ final class Results {
     }
 
     /** Records the resource as stopped, unless a later action already has a result. */
-    private static ResourceOnNode foundInactive(ResourceOnNode known, ActionId by) {
+    static ResourceOnNode foundInactive(ResourceOnNode known, ActionId by) {
         return known.operations().values().stream().anyMatch(later -> later.action().compareTo(by) > 0)
                 ? known
                 : known.withActivity(new Activity.Inactive()).withOperations(new TreeMap<>());
@@ -248,88 +243,6 @@ final class Results {
         return known.withFailures(failures);
     }
 
-    /**
-     * Applies a probe of a new incarnation or after a refresh. Its finding replaces the known state. A probe
-     * that finds the resource active ends as FAILED, which blocks the actions planned for an inactive
-     * resource.
-     *
-     * <p>An agent that is missing, or lacks its software, proves nothing. The resource then counts as stopped
-     * if the node never had it. If any incarnation of the node may have it, it must be stopped.
-     */
-    private static Applied probed(ClusterState state, Run run, Command.ActionResult result) {
-        var status = state.resource(run.resource());
-        var record = result.result();
-        var before = status.on(run.node());
-        var isPromotable = isPromotable(state, run.resource());
-        var found = isBlind(record) && Owners.mayHave(status, run, result.action())
-                ? failing(isPromotable)
-                : found(record, isPromotable);
-        return switch (found) {
-            case Activity.Inactive _ -> {
-                var freed = Owners.withoutEarlier(Owners.released(state, run, result.action()), run.node(),
-                        run.incarnation());
-                var known = foundInactive(before, result.action());
-                yield Applied.noted(
-                        succeeded(state.with(run.resource(), freed.with(run.node(), known)),
-                                result.action()));
-            }
-            case Activity.Active active -> foundSomething(
-                    state.with(run.resource(), reattached(state, status, run, active, result)), result);
-            case Activity.Failing failing -> {
-                var known = counted(before, run.key(), record).withActivity(failing)
-                        .withOperation(run.key(), record);
-                var owned = Claim.of(state.configuration(), run.resource()) == Claim.NOTHING
-                        ? status
-                        : taken(state, status, run, result);
-                yield foundSomething(state.with(run.resource(), owned.with(run.node(), known)), result);
-            }
-            case Activity.Unknown _,Activity.StopFailed _ ->
-                throw new IllegalStateException("no probe finds this");
-        };
-    }
-
-    private static Applied foundSomething(ClusterState state, Command.ActionResult result) {
-        return Applied.relevant(state.withProgress(state.progress().with(result.action(), Ending.FAILED)));
-    }
-
-    /**
-     * Handles a resource that was found running. This incarnation keeps it if no other node may own it.
-     * Otherwise it must be stopped. A failure from a recurring monitor is kept, because a monitor reports
-     * only changes and the probe may be older.
-     */
-    private static ResourceStatus reattached(ClusterState state, ResourceStatus status, Run run,
-            Activity.Active active, Command.ActionResult result) {
-        var key = run.key();
-        var owns = switch (Claim.of(state.configuration(), run.resource())) {
-            case START -> true;
-            case PROMOTE -> active.role() == Role.PROMOTED;
-            case NOTHING -> false;
-        };
-        var others = (owns && status.owners().stream().anyMatch(owner -> !owner.node().equals(run.node())))
-                || (active.role() == Role.PROMOTED && isAnotherPromoted(state, run.resource()));
-        var before = status.on(run.node());
-        Activity activity = others
-                ? new Activity.Failing(active.role(), key)
-                : MonitorResults.standing(before).orElse(active);
-        var known = before.withActivity(activity).withOperation(key, result.result());
-        var owned = owns
-                ? taken(state, active.role() == Role.PROMOTED
-                        ? status
-                        : Owners.demoted(state, run, result.action()), run, result)
-                : Owners.withoutEarlier(Owners.released(state, run, result.action()), run.node(),
-                        run.incarnation());
-        return owned.with(run.node(), known);
-    }
-
-    /** Whether another instance may be promoted, in a globally unique clone with one promotion. */
-    private static boolean isAnotherPromoted(ClusterState state, ResourceId instance) {
-        return Claims.hasSolePromotion(state, instance) && !OtherOwner.promoted(state, instance).isEmpty();
-    }
-
-    private static boolean isPromotable(ClusterState state, ResourceId resource) {
-        return state.configuration().cloneOf(resource).filter(Resource.Clone::isPromotable).isPresent();
-    }
-
     static boolean isPromoted(OpRecord record) {
         return record.exit() == RUNNING_PROMOTED || record.exit() == DEGRADED_PROMOTED
                 || record.exit() == FAILED_PROMOTED;
@@ -340,39 +253,14 @@ final class Results {
     }
 
     /** Makes this incarnation a possible owner, in place of the node's earlier ones. */
-    private static ResourceStatus taken(ClusterState state, ResourceStatus status, Run run,
+    static ResourceStatus taken(ClusterState state, ResourceStatus status, Run run,
             Command.ActionResult result) {
         var owner = new Owner(run.node(), run.incarnation(), result.action(),
-                state.position().index(), Owners.holdOf(state, run), 0, Owners.isolationOf(state, run));
+                state.position().index(), TakeoverWaits.holdOf(state, run), 0, Owners.isolationOf(state, run));
         var granted = Owners.granted(Owners.withoutEarlier(status, run.node(), run.incarnation()), owner);
         return Claims.hasSolePromotion(state, run.resource()) && !isUnpromoted(result.result())
                 ? Owners.promoted(granted, owner)
                 : granted;
-    }
-
-    /**
-     * Whether the agent could not check, because it or its software is missing or its parameters are invalid.
-     */
-    private static boolean isBlind(OpRecord record) {
-        return record.status() == OpRecord.Status.NOT_INSTALLED || record.exit() == NOT_INSTALLED
-                || record.exit() == ARGUMENTS;
-    }
-
-    private static Activity failing(boolean isPromotable) {
-        return new Activity.Failing(isPromotable ? Role.UNPROMOTED : Role.STARTED, "monitor_0");
-    }
-
-    private static Activity found(OpRecord record, boolean isPromotable) {
-        if (isBlind(record)) {
-            return new Activity.Inactive();
-        }
-        return switch (record.exit()) {
-            case OK, DEGRADED -> new Activity.Active(isPromotable ? Role.UNPROMOTED : Role.STARTED);
-            case RUNNING_PROMOTED, DEGRADED_PROMOTED -> new Activity.Active(Role.PROMOTED);
-            case NOT_RUNNING -> new Activity.Inactive();
-            case FAILED_PROMOTED -> new Activity.Failing(Role.PROMOTED, "monitor_0");
-            default -> failing(isPromotable);
-        };
     }
 
     /** A notification never fails, whatever its exit code. */
@@ -383,7 +271,7 @@ final class Results {
         return MonitorResults.isFine(run.role(), exit);
     }
 
-    private static ClusterState succeeded(ClusterState state, ActionId action) {
+    static ClusterState succeeded(ClusterState state, ActionId action) {
         return state.withProgress(state.progress().with(action, Ending.SUCCEEDED));
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.node;
+package org.quorate.node.isolation;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +15,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
 /** Orders the stops of an isolation. Resources that depend on each other stop in reverse start order. */
-final class Chains {
+public final class Chains {
 
     private Chains() {}
 
@@ -23,7 +23,7 @@ final class Chains {
      * The resources, in lists that do not depend on each other; within each list the last to start comes
      * first.
      */
-    static List<List<ResourceId>> backwards(Configuration configuration, SortedSet<ResourceId> resources) {
+    public static List<List<ResourceId>> backwards(Configuration configuration, SortedSet<ResourceId> resources) {
         var before = before(configuration);
         var ordered = new ArrayList<ResourceId>();
         var seen = new TreeSet<ResourceId>();
