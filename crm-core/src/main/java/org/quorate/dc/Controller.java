@@ -177,7 +177,7 @@ public final class Controller {
 
     private static boolean isAwaitingTransfer(DcState state) {
         return Readiness.isComplete(state.cluster().progress())
-                && Seat.better(state.cluster(), state.self()).isPresent();
+                && DcPlacement.better(state.cluster(), state.self()).isPresent();
     }
 
     /**
@@ -188,11 +188,11 @@ public final class Controller {
         var effects = new ArrayList<DcEffect>();
         var wake = state.nextLook();
         var better = Readiness.isComplete(state.cluster().progress())
-                ? Seat.better(state.cluster(), state.self())
+                ? DcPlacement.better(state.cluster(), state.self())
                 : java.util.Optional.<org.quorate.membership.NodeName>empty();
         var after = state;
         if (better.isPresent()) {
-            var due = Seat.due(state, now);
+            var due = DcPlacement.due(state, now);
             if (now.isBefore(due)) {
                 wake = due.isBefore(wake) ? due : wake;
             } else {

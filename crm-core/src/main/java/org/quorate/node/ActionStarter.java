@@ -27,21 +27,21 @@ final class ActionStarter {
 
     private ActionStarter() {}
 
-    static void look(NodeStep turn) {
-        if (!(turn.state.phase() instanceof Phase.In(var mine, _))) {
+    static void look(NodeStep step) {
+        if (!(step.state.phase() instanceof Phase.In(var mine, _))) {
             return;
         }
-        LeftoverProbes.look(turn);
-        var actions = turn.state.actions();
-        var ready = Readiness.ready(turn.cluster(), turn.self(), mine, actions.succeeded(), actions.failed());
+        LeftoverProbes.look(step);
+        var actions = step.state.actions();
+        var ready = Readiness.ready(step.cluster(), step.self(), mine, actions.succeeded(), actions.failed());
         boolean isRefused = false;
         for (var action : ready) {
-            if (!turn.state.actions().hasSeen(action.id())) {
-                consider(turn, action);
-                isRefused |= waitsForTheSurvey(turn, action);
+            if (!step.state.actions().hasSeen(action.id())) {
+                consider(step, action);
+                isRefused |= waitsForLeftovers(step, action);
             }
         }
-        LeftoverProbes.endIfStuck(turn, isRefused);
+        LeftoverProbes.endIfStuck(step, isRefused);
     }
 
     static boolean isFor(Work work, NodeName node, Incarnation mine) {
@@ -52,70 +52,70 @@ final class ActionStarter {
         };
     }
 
-    private static void consider(NodeStep turn, Action action) {
+    private static void consider(NodeStep step, Action action) {
         switch (action.work()) {
             case Run run -> {
-                if (mayRun(turn, action, run)) {
-                    begin(turn, action, run);
+                if (mayRun(step, action, run)) {
+                    begin(step, action, run);
                 }
             }
             case Work.Cancel cancel -> {
-                Monitors.cancel(turn, cancel.resource(), cancel.key());
-                turn.state = turn.state
-                        .withActions(turn.state.actions().begin(action.id(), "").end(action.id(), true));
-                Reports.report(turn, action,
-                        new OpRecord(action.id(), 0, OpRecord.Status.DONE, turn.now.wall(),
+                Monitors.cancel(step, cancel.resource(), cancel.key());
+                step.state = step.state
+                        .withActions(step.state.actions().begin(action.id(), "").end(action.id(), true));
+                Reports.report(step, action,
+                        new OpRecord(action.id(), 0, OpRecord.Status.DONE, step.now.wall(),
                                 Duration.ZERO, "", ""));
             }
             case Work.Fence fence -> {
-                if (turn.holdsLease() && isItsTurn(turn, action)) {
-                    turn.state = turn.state.withActions(turn.state.actions().begin(action.id(), ""));
-                    turn.add(new NodeEffect.RunFence(action.id(), fence));
+                if (step.holdsLease() && isItsTurn(step, action)) {
+                    step.state = step.state.withActions(step.state.actions().begin(action.id(), ""));
+                    step.add(new NodeEffect.RunFence(action.id(), fence));
                 }
             }
         }
     }
 
     /** Without {@code concurrent-fencing}, fence actions run one at a time in the whole cluster. */
-    private static boolean isItsTurn(NodeStep turn, Action fence) {
-        var progress = turn.cluster().progress();
-        return OptionCatalog.isOn(turn.cluster().configuration(), "concurrent-fencing")
+    private static boolean isItsTurn(NodeStep step, Action fence) {
+        var progress = step.cluster().progress();
+        return OptionCatalog.isOn(step.cluster().configuration(), "concurrent-fencing")
                 || progress.transition().actions().stream()
                         .filter(other -> other.id().compareTo(fence.id()) < 0)
                         .noneMatch(other -> other.work() instanceof Work.Fence && !progress.hasEnded(other));
     }
 
-    private static void begin(NodeStep turn, Action action, Run run) {
-        if (run.task() == Task.MIGRATE_TO && !isAwaited(turn, run)) {
-            refuse(turn, action, "the node that was to take it over has gone");
+    private static void begin(NodeStep step, Action action, Run run) {
+        if (run.task() == Task.MIGRATE_TO && !isAwaited(step, run)) {
+            refuse(step, action, "the node that was to take it over has gone");
             return;
         }
         if (run.task().endsMonitors()) {
-            Monitors.cancelOf(turn, run.resource());
+            Monitors.cancelOf(step, run.resource());
         }
-        var made = Calls.of(turn.state, run);
+        var made = Calls.of(step.state, run);
         if (made.isEmpty()) {
-            refuse(turn, action, "its definition cannot be given to an agent");
+            refuse(step, action, "its definition cannot be given to an agent");
             return;
         }
         var call = made.get();
         if (Calls.bringsUp(run.task())) {
-            turn.state = turn.state
-                    .withActions(turn.state.actions().startedWith(run.resource(), call.parameters()));
+            step.state = step.state
+                    .withActions(step.state.actions().startedWith(run.resource(), call.parameters()));
         }
-        turn.state = turn.state
-                .withActions(turn.state.actions().begin(action.id(), Calls.digest(turn.state, run)));
-        turn.say(run.key() + " resource=" + run.resource() + " action=" + action.id());
+        step.state = step.state
+                .withActions(step.state.actions().begin(action.id(), Calls.digest(step.state, run)));
+        step.say(run.key() + " resource=" + run.resource() + " action=" + action.id());
         if (run.isRecurring()) {
-            Monitors.begin(turn, action, run, call);
+            Monitors.begin(step, action, run, call);
         } else {
-            turn.add(new NodeEffect.RunAction(action.id(), call));
+            step.add(new NodeEffect.RunAction(action.id(), call));
         }
     }
 
-    private static void refuse(NodeStep turn, Action action, String why) {
-        turn.state = turn.state.withActions(turn.state.actions().begin(action.id(), ""));
-        Reports.actionEnded(turn,
+    private static void refuse(NodeStep step, Action action, String why) {
+        step.state = step.state.withActions(step.state.actions().begin(action.id(), ""));
+        Reports.actionEnded(step,
                 new NodeEvent.ActionEnded(action.id(), new AgentOutcome.CouldNotRun(why), Duration.ZERO));
     }
 
@@ -129,45 +129,45 @@ final class ActionStarter {
      * lease ends.
      * </ul>
      */
-    private static boolean mayRun(NodeStep turn, Action action, Run run) {
+    private static boolean mayRun(NodeStep step, Action action, Run run) {
         if (run.isProbe()) {
-            return turn.holdsLease() && !isBeingPromoted(turn, run.resource());
+            return step.holdsLease() && !isBeingPromoted(step, run.resource());
         }
         if (run.task() == Task.DEMOTE || run.task() == Task.STOP) {
-            return !isBeingPromoted(turn, run.resource());
+            return !isBeingPromoted(step, run.resource());
         }
         if (run.task() == Task.MIGRATE_TO) {
-            return turn.holdsLease();
+            return step.holdsLease();
         }
-        if (!isGated(turn, run)) {
+        if (!isGated(step, run)) {
             return true;
         }
-        if (!turn.holdsLease() || LeftoverProbes.goesOn(turn.state)) {
+        if (!step.holdsLease() || LeftoverProbes.arePending(step.state)) {
             return false;
         }
-        return isFree(turn, action, run);
+        return isFree(step, action, run);
     }
 
-    private static boolean isGated(NodeStep turn, Run run) {
-        return Claims.isSoleMadeBy(turn.cluster(), run);
+    private static boolean isGated(NodeStep step, Run run) {
+        return Claims.isSoleMadeBy(step.cluster(), run);
     }
 
     /** A running promote could undo a demote, or make a probe's result wrong. So both wait for it to end. */
-    private static boolean isBeingPromoted(NodeStep turn, ResourceId resource) {
-        var begun = turn.state.actions().begun();
-        return !begun.isEmpty() && turn.cluster().progress().transition().actions().stream()
+    private static boolean isBeingPromoted(NodeStep step, ResourceId resource) {
+        var begun = step.state.actions().begun();
+        return !begun.isEmpty() && step.cluster().progress().transition().actions().stream()
                 .anyMatch(action -> action.work() instanceof Run run && run.task() == Task.PROMOTE
                         && run.resource().equals(resource) && begun.contains(action.id()));
     }
 
-    private static boolean waitsForTheSurvey(NodeStep turn, Action action) {
-        return LeftoverProbes.goesOn(turn.state) && turn.holdsLease() && action.work() instanceof Run run
-                && isGated(turn, run);
+    private static boolean waitsForLeftovers(NodeStep step, Action action) {
+        return LeftoverProbes.arePending(step.state) && step.holdsLease() && action.work() instanceof Run run
+                && isGated(step, run);
     }
 
     /** No other possible owner is left, or those that are lost can no longer be active. */
-    private static boolean isFree(NodeStep turn, Action action, Run run) {
-        var others = OtherOwner.of(turn.cluster(), run).stream().map(OtherOwner::owner)
+    private static boolean isFree(NodeStep step, Action action, Run run) {
+        var others = OtherOwner.of(step.cluster(), run).stream().map(OtherOwner::owner)
                 .filter(owner -> !hasHandedOver(owner, action, run)).toList();
         if (others.isEmpty()) {
             return true;
@@ -176,15 +176,15 @@ final class ActionStarter {
                 || others.size() > TakeoverQuestion.MOST_OWNERS) {
             return false;
         }
-        var actions = turn.state.actions();
+        var actions = step.state.actions();
         var cleared = actions.cleared().get(action.id());
         if (cleared != null && cleared.owners().containsAll(others)) {
             return true;
         }
         var asked = actions.questions().get(action.id());
         if (asked == null || !asked.owners().equals(others)) {
-            withdraw(turn, action.id());
-            ask(turn, action, others);
+            withdraw(step, action.id());
+            ask(step, action, others);
         }
         return false;
     }
@@ -200,31 +200,31 @@ final class ActionStarter {
     }
 
     /** Whether the transition still has the migrate_from, and its incarnation is still a member. */
-    private static boolean isAwaited(NodeStep turn, Run handing) {
-        return turn.cluster().progress().transition().actions().stream()
+    private static boolean isAwaited(NodeStep step, Run handing) {
+        return step.cluster().progress().transition().actions().stream()
                 .anyMatch(action -> action.work() instanceof Run run && handing.handsOverTo(run)
-                        && Optional.ofNullable(turn.cluster().nodes().get(run.node()))
+                        && Optional.ofNullable(step.cluster().nodes().get(run.node()))
                                 .filter(node -> node.isMember()
                                         && node.incarnation().equals(run.incarnation()))
                                 .isPresent());
     }
 
-    static void withdraw(NodeStep turn, ActionId action) {
-        var asked = turn.state.actions().questions().get(action);
+    static void withdraw(NodeStep step, ActionId action) {
+        var asked = step.state.actions().questions().get(action);
         if (asked != null) {
-            turn.add(new NodeEffect.Withdraw(asked.question()));
+            step.add(new NodeEffect.Withdraw(asked.question()));
         }
-        turn.state = turn.state.withActions(turn.state.actions().withdraw(action));
+        step.state = step.state.withActions(step.state.actions().withdraw(action));
     }
 
-    private static void ask(NodeStep turn, Action action, List<Owner> others) {
-        var ticket = turn.ticket();
+    private static void ask(NodeStep step, Action action, List<Owner> others) {
+        var ticket = step.ticket();
         var required = others.stream().mapToLong(Owner::lostAt).max().orElse(0);
         var wait = others.stream().map(Owner::takeoverWait).max(Duration::compareTo).orElse(Duration.ZERO);
         var owners = others.stream()
                 .map(owner -> new org.quorate.membership.Owner(owner.node(), owner.incarnation())).distinct()
                 .toList();
-        turn.state = turn.state.withActions(turn.state.actions().ask(action.id(), new Asked(ticket, others)));
-        turn.add(new NodeEffect.Ask(action.id(), new TakeoverQuestion(ticket, required, owners, wait)));
+        step.state = step.state.withActions(step.state.actions().ask(action.id(), new Asked(ticket, others)));
+        step.add(new NodeEffect.Ask(action.id(), new TakeoverQuestion(ticket, required, owners, wait)));
     }
 }

@@ -100,7 +100,7 @@ final class Calls {
     }
 
     /** The stop or demote call for an isolation, which runs outside any transition. */
-    static Optional<AgentCall> lettingGo(LocalState state, ResourceId resource, Task task) {
+    static Optional<AgentCall> forIsolation(LocalState state, ResourceId resource, Task task) {
         return state.cluster().definition(resource).flatMap(primitive -> {
             var effective = new EffectiveAttributes(state.cluster().configuration(),
                     state.cluster().progress().transition().computedAt());

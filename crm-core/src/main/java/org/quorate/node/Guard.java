@@ -15,11 +15,11 @@ final class Guard {
      * after them.
      */
     static void extend(LocalState before, LocalState after, List<NodeEffect> effects) {
-        if (isUntouchable(after)) {
+        if (keepsDeadline(after)) {
             shorten(before, after, effects);
             return;
         }
-        var was = isUntouchable(before) ? Long.MAX_VALUE : until(before);
+        var was = keepsDeadline(before) ? Long.MAX_VALUE : until(before);
         var is = until(after);
         if (was == is) {
             return;
@@ -45,17 +45,17 @@ final class Guard {
     }
 
     private static long inherited(LocalState state) {
-        long until = isUntouchable(state) ? until(state) : NodeEffect.GuardUntil.NOTHING;
+        long until = keepsDeadline(state) ? until(state) : NodeEffect.GuardUntil.NOTHING;
         return until == NodeEffect.GuardUntil.NOTHING
                 ? state.self().guardedUntil()
                 : Math.min(until, state.self().guardedUntil());
     }
 
     /** A node never extends the deadline while it isolates itself or probes for leftovers. */
-    private static boolean isUntouchable(LocalState state) {
+    private static boolean keepsDeadline(LocalState state) {
         return switch (state.phase()) {
             case Phase.Isolating _,Phase.Away _ -> true;
-            case Phase.Joining _,Phase.In _ -> LeftoverProbes.goesOn(state);
+            case Phase.Joining _,Phase.In _ -> LeftoverProbes.arePending(state);
             case Phase.Gone _ -> false;
         };
     }

@@ -18,51 +18,51 @@ final class Joining {
 
     private Joining() {}
 
-    static void look(NodeStep turn) {
-        if (!(turn.state.phase() instanceof Phase.Joining(var tried, var notBefore))) {
+    static void look(NodeStep step) {
+        if (!(step.state.phase() instanceof Phase.Joining(var tried, var notBefore))) {
             return;
         }
-        var known = turn.cluster().nodes().get(turn.self());
+        var known = step.cluster().nodes().get(step.self());
         if (known != null && known.incarnation().equals(tried)
-                && known.life().equals(turn.state.self().life())
+                && known.life().equals(step.state.self().life())
                 && known.isMember()) {
-            turn.state = turn.state.withPhase(new Phase.In(tried, Intent.STAY));
-            turn.say("joined node=" + turn.self() + " incarnation=" + tried);
+            step.state = step.state.withPhase(new Phase.In(tried, Intent.STAY));
+            step.say("joined node=" + step.self() + " incarnation=" + tried);
             return;
         }
-        if (turn.now.bootNanos() < notBefore) {
+        if (step.now.bootNanos() < notBefore) {
             return;
         }
         var next = new Incarnation(known == null ? 1 : known.incarnation().value() + 1);
-        turn.state = turn.state.withPhase(new Phase.Joining(next, turn.now.plus(RETRY)))
+        step.state = step.state.withPhase(new Phase.Joining(next, step.now.plus(RETRY)))
                 .withOutbox(Outbox.EMPTY);
-        if (!turn.state.lease().mine().equals(next)) {
-            turn.state = turn.state.withLease(LeaseClock.NONE);
+        if (!step.state.lease().mine().equals(next)) {
+            step.state = step.state.withLease(LeaseClock.NONE);
         }
-        turn.add(new NodeEffect.TakeIncarnation(next));
-        turn.submit(new Command.NodeJoined(turn.self(), next, turn.state.self().life(),
-                turn.state.self().traits(),
-                turn.now.wall()));
+        step.add(new NodeEffect.TakeIncarnation(next));
+        step.submit(new Command.NodeJoined(step.self(), next, step.state.self().life(),
+                step.state.self().traits(),
+                step.now.wall()));
     }
 
     /** The log refused the join, because its state expects another incarnation. */
-    static void refused(NodeStep turn) {
-        if (turn.state.phase() instanceof Phase.Joining(var tried, _)) {
-            turn.state = turn.state.withPhase(new Phase.Joining(tried, turn.now.plus(AGAIN)));
+    static void refused(NodeStep step) {
+        if (step.state.phase() instanceof Phase.Joining(var tried, _)) {
+            step.state = step.state.withPhase(new Phase.Joining(tried, step.now.plus(AGAIN)));
         }
     }
 
     /** The incarnation under which this node asks to become a member; NONE when it does not. */
-    static Incarnation tried(NodeStep turn) {
-        return turn.state.phase() instanceof Phase.Joining(var tried, _) ? tried : Incarnation.NONE;
+    static Incarnation tried(NodeStep step) {
+        return step.state.phase() instanceof Phase.Joining(var tried, _) ? tried : Incarnation.NONE;
     }
 
     /** Whether the log has ended the incarnation under which this node is a member. */
-    static boolean isDisowned(NodeStep turn) {
-        if (!(turn.state.phase() instanceof Phase.In(var mine, _))) {
+    static boolean isDeclaredLost(NodeStep step) {
+        if (!(step.state.phase() instanceof Phase.In(var mine, _))) {
             return false;
         }
-        var known = turn.cluster().nodes().get(turn.self());
+        var known = step.cluster().nodes().get(step.self());
         return known == null || !known.incarnation().equals(mine) || switch (known.presence()) {
             case MEMBER, LEAVING, RESTARTING, LEFT -> false;
             case LOST, FENCED -> true;

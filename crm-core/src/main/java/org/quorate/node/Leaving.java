@@ -21,33 +21,33 @@ final class Leaving {
 
     private Leaving() {}
 
-    static void look(NodeStep turn) {
-        if (!(turn.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.LEAVE) {
+    static void look(NodeStep step) {
+        if (!(step.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.LEAVE) {
             return;
         }
-        var known = turn.cluster().nodes().get(turn.self());
+        var known = step.cluster().nodes().get(step.self());
         if (known == null || !known.incarnation().equals(mine)) {
             return;
         }
         if (known.presence() == Presence.LEFT) {
-            turn.state = turn.state.withPhase(new Phase.Gone());
-            turn.add(new NodeEffect.Exit("left the cluster cleanly"));
+            step.state = step.state.withPhase(new Phase.Gone());
+            step.add(new NodeEffect.Exit("left the cluster cleanly"));
             return;
         }
-        if (!turn.holdsLease()) {
-            Isolation.begin(turn, IsolationScope.EVERYTHING, "leaving, and no lease is held");
+        if (!step.holdsLease()) {
+            Isolation.begin(step, IsolationScope.EVERYTHING, "leaving, and no lease is held");
             return;
         }
         if (known.presence() == Presence.LEAVING
-                && !turn.now.wall().isBefore(escalation(turn.state, known))) {
-            Isolation.begin(turn, IsolationScope.EVERYTHING,
+                && !step.now.wall().isBefore(escalation(step.state, known))) {
+            Isolation.begin(step, IsolationScope.EVERYTHING,
                     "leaving, and not everything was stopped within shutdown-escalation");
             return;
         }
         if (known.presence() == Presence.MEMBER) {
-            turn.offer(new Command.NodeLeaving(turn.self(), mine, turn.now.wall()));
-        } else if (known.presence() == Presence.LEAVING && isIdle(turn)) {
-            turn.offer(new Command.NodeLeft(turn.self(), mine, turn.now.wall()));
+            step.offer(new Command.NodeLeaving(step.self(), mine, step.now.wall()));
+        } else if (known.presence() == Presence.LEAVING && isIdle(step)) {
+            step.offer(new Command.NodeLeft(step.self(), mine, step.now.wall()));
         }
     }
 
@@ -57,11 +57,11 @@ final class Leaving {
         return known.since().plus(Durations.parse(limit).orElse(LONGEST));
     }
 
-    private static boolean isIdle(NodeStep turn) {
-        var mine = turn.mine();
-        var progress = turn.cluster().progress();
-        return turn.state.actions().begun().isEmpty() && turn.state.holdings().here().isEmpty()
+    private static boolean isIdle(NodeStep step) {
+        var mine = step.mine();
+        var progress = step.cluster().progress();
+        return step.state.actions().begun().isEmpty() && step.state.holdings().here().isEmpty()
                 && progress.transition().actions().stream().noneMatch(action -> !progress.hasEnded(action)
-                        && ActionStarter.isFor(action.work(), turn.self(), mine));
+                        && ActionStarter.isFor(action.work(), step.self(), mine));
     }
 }

@@ -20,7 +20,7 @@ final class LeftoverProbes {
     private LeftoverProbes() {}
 
     /** Whether leftovers are still unresolved. */
-    static boolean goesOn(LocalState state) {
+    static boolean arePending(LocalState state) {
         return state.self().leftover() == Leftover.GUARDED_RESOURCES;
     }
 
@@ -28,9 +28,9 @@ final class LeftoverProbes {
      * Ends the phase once every leftover is reattached or stopped. This daemon then sets the guardian's
      * deadline.
      */
-    static void look(NodeStep turn) {
-        if (goesOn(turn.state) && isOver(turn.state)) {
-            turn.state = turn.state.withSurveyed();
+    static void look(NodeStep step) {
+        if (arePending(step.state) && isOver(step.state)) {
+            step.state = step.state.withoutLeftovers();
         }
     }
 
@@ -40,16 +40,16 @@ final class LeftoverProbes {
      *
      * @param isAwaited whether a start waits only for these probes
      */
-    static void endIfStuck(NodeStep turn, boolean isAwaited) {
-        var limit = limit(turn.state);
-        if (limit.isEmpty() || turn.now.bootNanos() < limit.getAsLong()
-                || turn.state.actions().isAnyOnItsWay()) {
+    static void endIfStuck(NodeStep step, boolean isAwaited) {
+        var limit = limit(step.state);
+        if (limit.isEmpty() || step.now.bootNanos() < limit.getAsLong()
+                || step.state.actions().isAnyOnItsWay()) {
             return;
         }
-        boolean isRestarting = turn.state.phase() instanceof Phase.In(_, var intent)
+        boolean isRestarting = step.state.phase() instanceof Phase.In(_, var intent)
                 && intent == Intent.RESTART;
         if (isAwaited || isRestarting) {
-            Isolation.begin(turn, IsolationScope.OWNED_BY_ANY_LIFE,
+            Isolation.begin(step, IsolationScope.OWNED_BY_ANY_LIFE,
                     "an earlier daemon left resources in an unknown state, and their deadline has passed");
         }
     }
@@ -57,7 +57,7 @@ final class LeftoverProbes {
     /** When stuck probes are given up; empty if there are no leftovers or no inherited deadline. */
     static OptionalLong limit(LocalState state) {
         long deadline = state.self().guardedUntil();
-        return state.phase() instanceof Phase.In && goesOn(state)
+        return state.phase() instanceof Phase.In && arePending(state)
                 && deadline != NodeEffect.GuardUntil.NOTHING
                         ? OptionalLong.of(deadline + Isolation.holdOff(state).toNanos())
                         : OptionalLong.empty();

@@ -198,7 +198,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         return new Holdings(cluster, self.name(), mine(), actions.started().keySet());
     }
 
-    LocalState withSurveyed() {
+    LocalState withoutLeftovers() {
         return new LocalState(new Self(self.name(), self.life(), self.traits(), Leftover.NOTHING), phase,
                 cluster,
                 lease, actions, monitors, outbox, counters);

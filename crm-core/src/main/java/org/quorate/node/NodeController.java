@@ -36,86 +36,86 @@ public final class NodeController {
      * each search costs a millisecond.
      */
     public static Step step(LocalState before, List<NodeEvent> events, Now now) {
-        var turn = new NodeStep(before, now);
-        Isolation.look(turn);
+        var step = new NodeStep(before, now);
+        Isolation.look(step);
         for (var event : events) {
-            react(turn, event);
-            Isolation.look(turn);
+            react(step, event);
+            Isolation.look(step);
         }
-        Joining.look(turn);
-        Leaving.look(turn);
-        Restarting.look(turn);
-        ActionStarter.look(turn);
-        Monitors.tell(turn);
-        Offers.retry(turn);
-        Offers.release(turn);
-        var effects = new ArrayList<>(turn.effects());
-        Guard.extend(before, turn.state, effects);
-        WakeUps.next(turn.state, now).ifPresent(effects::add);
-        return new Step(turn.state, effects);
+        Joining.look(step);
+        Leaving.look(step);
+        Restarting.look(step);
+        ActionStarter.look(step);
+        Monitors.tell(step);
+        Offers.retry(step);
+        Offers.release(step);
+        var effects = new ArrayList<>(step.effects());
+        Guard.extend(before, step.state, effects);
+        WakeUps.next(step.state, now).ifPresent(effects::add);
+        return new Step(step.state, effects);
     }
 
-    private static void react(NodeStep turn, NodeEvent event) {
+    private static void react(NodeStep step, NodeEvent event) {
         switch (event) {
             case NodeEvent.Applied(var cluster) -> {
-                turn.state = turn.state.withCluster(cluster);
-                turn.state = turn.state.withLease(turn.state.lease().under(lease(turn)));
-                Reports.settle(turn);
-                Monitors.dropUnwanted(turn);
-                if (Joining.isDisowned(turn)) {
-                    Isolation.begin(turn, IsolationScope.EVERYTHING,
+                step.state = step.state.withCluster(cluster);
+                step.state = step.state.withLease(step.state.lease().under(lease(step)));
+                Reports.settle(step);
+                Monitors.dropUnwanted(step);
+                if (Joining.isDeclaredLost(step)) {
+                    Isolation.begin(step, IsolationScope.EVERYTHING,
                             "the cluster has declared this node lost");
                 }
             }
             case NodeEvent.LeaseHeld(var mine, var until, var lease) -> {
-                if (mine.equals(turn.mine()) || mine.equals(Joining.tried(turn))) {
+                if (mine.equals(step.mine()) || mine.equals(Joining.tried(step))) {
                     var held = new LeaseClock(mine, until - lease.toNanos(), until);
-                    turn.state = turn.state.withLease(held.under(lease(turn)));
+                    step.state = step.state.withLease(held.under(lease(step)));
                 }
             }
             case NodeEvent.LeaseEnded(var mine, var why) -> {
-                if (mine.equals(turn.state.lease().mine())) {
-                    turn.say("lease ended why=\"" + why + "\"");
-                    turn.state = turn.state.withLease(turn.state.lease().endedAt(turn.now.bootNanos()));
+                if (mine.equals(step.state.lease().mine())) {
+                    step.say("lease ended why=\"" + why + "\"");
+                    step.state = step.state.withLease(step.state.lease().endedAt(step.now.bootNanos()));
                 }
             }
             case NodeEvent.DeclaredLost(var mine) -> {
-                if (mine.equals(turn.mine())) {
-                    Isolation.begin(turn, IsolationScope.EVERYTHING, "a voter says that this node is lost");
+                if (mine.equals(step.mine())) {
+                    Isolation.begin(step, IsolationScope.EVERYTHING, "a voter says that this node is lost");
                 }
             }
-            case NodeEvent.ActionEnded ended -> Reports.actionEnded(turn, ended);
-            case NodeEvent.MonitorReported reported -> Monitors.reported(turn, reported);
+            case NodeEvent.ActionEnded ended -> Reports.actionEnded(step, ended);
+            case NodeEvent.MonitorReported reported -> Monitors.reported(step, reported);
             case NodeEvent.TakeoverCleared(var action, var question) -> {
-                var asked = turn.state.actions().questions().get(action);
+                var asked = step.state.actions().questions().get(action);
                 if (asked != null && asked.question() == question) {
-                    turn.state = turn.state.withActions(turn.state.actions().clear(action));
+                    step.state = step.state.withActions(step.state.actions().clear(action));
                 }
             }
-            case NodeEvent.Answered answered -> Offers.answered(turn, answered);
-            case NodeEvent.NotAnswered unanswered -> Offers.notAnswered(turn, unanswered);
-            case NodeEvent.Isolated isolated -> Isolation.isolated(turn, isolated);
-            case NodeEvent.LeaveAsked _ -> asked(turn, Intent.LEAVE);
-            case NodeEvent.RestartAsked _ -> asked(turn, Intent.RESTART);
+            case NodeEvent.Answered answered -> Offers.answered(step, answered);
+            case NodeEvent.NotAnswered unanswered -> Offers.notAnswered(step, unanswered);
+            case NodeEvent.Isolated isolated -> Isolation.isolated(step, isolated);
+            case NodeEvent.LeaveAsked _ -> asked(step, Intent.LEAVE);
+            case NodeEvent.RestartAsked _ -> asked(step, Intent.RESTART);
             case NodeEvent.Woken _ -> {
             }
         }
     }
 
     /** The lease length in this node's state. The membership layer may briefly use another. */
-    private static Duration lease(NodeStep turn) {
-        return Owners.timings(turn.cluster().configuration()).lease();
+    private static Duration lease(NodeStep step) {
+        return Owners.timings(step.cluster().configuration()).lease();
     }
 
-    private static void asked(NodeStep turn, Intent intent) {
-        switch (turn.state.phase()) {
+    private static void asked(NodeStep step, Intent intent) {
+        switch (step.state.phase()) {
             case Phase.Joining _ -> {
-                turn.state = turn.state.withPhase(new Phase.Gone());
-                turn.add(new NodeEffect.Exit("asked to end before it had joined"));
+                step.state = step.state.withPhase(new Phase.Gone());
+                step.add(new NodeEffect.Exit("asked to end before it had joined"));
             }
-            case Phase.In(var mine, _) -> turn.state = turn.state.withPhase(new Phase.In(mine, intent));
+            case Phase.In(var mine, _) -> step.state = step.state.withPhase(new Phase.In(mine, intent));
             case Phase.Isolating(var was, var left, _, var leftover) ->
-                turn.state = turn.state.withPhase(new Phase.Isolating(was, left, intent, leftover));
+                step.state = step.state.withPhase(new Phase.Isolating(was, left, intent, leftover));
             case Phase.Gone _,Phase.Away _ -> {
             }
         }

@@ -42,26 +42,26 @@ final class Offers {
      * Submits the results of one resource one at a time, so that the log has them in order. The last result
      * in the log sets the state, so a stop must not overtake the start that follows it.
      */
-    static void inOrder(NodeStep turn, Command.ActionResult result) {
-        var own = resource(turn, result);
-        if (own.isPresent() && (isBusy(turn) || isBehindAnother(turn, own))) {
-            turn.hold(result);
+    static void inOrder(NodeStep step, Command.ActionResult result) {
+        var own = resource(step, result);
+        if (own.isPresent() && (isBusy(step) || isBehindAnother(step, own))) {
+            step.hold(result);
         } else {
-            turn.submit(result);
+            step.submit(result);
         }
     }
 
-    private static boolean isBusy(NodeStep turn) {
-        return turn.state.outbox().resultsOffered() >= MOST_APART && mayTellTogether(turn);
+    private static boolean isBusy(NodeStep step) {
+        return step.state.outbox().resultsOffered() >= MOST_APART && mayBatch(step);
     }
 
-    private static boolean isBehindAnother(NodeStep turn, Optional<ResourceId> resource) {
-        return turn.state.outbox().open().values().stream().flatMap(submit -> results(submit.command()))
-                .anyMatch(earlier -> resource(turn, earlier).equals(resource));
+    private static boolean isBehindAnother(NodeStep step, Optional<ResourceId> resource) {
+        return step.state.outbox().open().values().stream().flatMap(submit -> results(submit.command()))
+                .anyMatch(earlier -> resource(step, earlier).equals(resource));
     }
 
-    private static boolean mayTellTogether(NodeStep turn) {
-        return FeatureLevel.of(turn.cluster()) >= FeatureLevel.RESULTS_TOGETHER;
+    private static boolean mayBatch(NodeStep step) {
+        return FeatureLevel.of(step.cluster()) >= FeatureLevel.RESULTS_TOGETHER;
     }
 
     private static Stream<Command.ActionResult> results(Command command) {
@@ -72,46 +72,46 @@ final class Offers {
         };
     }
 
-    private static Optional<ResourceId> resource(NodeStep turn, Command.ActionResult result) {
-        return turn.cluster().progress().transition().action(result.action())
+    private static Optional<ResourceId> resource(NodeStep step, Command.ActionResult result) {
+        return step.cluster().progress().transition().action(result.action())
                 .flatMap(action -> action.work().subject());
     }
 
     /** Submits the results that no longer wait for an earlier one, as a batch if there are several. */
-    static void release(NodeStep turn) {
-        var outbox = turn.state.outbox();
+    static void release(NodeStep step) {
+        var outbox = step.state.outbox();
         if (outbox.held().isEmpty()) {
             return;
         }
-        boolean together = mayTellTogether(turn);
+        boolean together = mayBatch(step);
         if (together && outbox.resultsOffered() >= MOST_APART) {
             return;
         }
-        var ready = ready(turn, together);
+        var ready = ready(step, together);
         if (!together || ready.size() == 1) {
             for (var submit : ready) {
-                turn.state = turn.state.withOutbox(turn.state.outbox().released(submit.number()));
-                turn.add(submit);
+                step.state = step.state.withOutbox(step.state.outbox().released(submit.number()));
+                step.add(submit);
             }
         } else if (!ready.isEmpty()) {
-            ready.forEach(submit -> turn.state = turn.state
-                    .withOutbox(turn.state.outbox().without(submit.number())));
-            turn.submit(new Command.ActionResults(
-                    ready.stream().flatMap(submit -> results(submit.command())).toList(), turn.now.wall()));
+            ready.forEach(submit -> step.state = step.state
+                    .withOutbox(step.state.outbox().without(submit.number())));
+            step.submit(new Command.ActionResults(
+                    ready.stream().flatMap(submit -> results(submit.command())).toList(), step.now.wall()));
         }
     }
 
     /** A batch may have several results of one resource, because it keeps their order. */
-    private static List<NodeEffect.Submit> ready(NodeStep turn, boolean together) {
-        var outbox = turn.state.outbox();
+    private static List<NodeEffect.Submit> ready(NodeStep step, boolean together) {
+        var outbox = step.state.outbox();
         var told = new HashSet<ResourceId>();
         outbox.open().values().stream().filter(submit -> !outbox.held().contains(submit.number()))
                 .flatMap(submit -> results(submit.command()))
-                .forEach(result -> resource(turn, result).ifPresent(told::add));
+                .forEach(result -> resource(step, result).ifPresent(told::add));
         var ready = new ArrayList<NodeEffect.Submit>();
         for (var number : outbox.held()) {
             var submit = Objects.requireNonNull(outbox.open().get(number));
-            boolean isFree = results(submit.command()).flatMap(result -> resource(turn, result).stream())
+            boolean isFree = results(submit.command()).flatMap(result -> resource(step, result).stream())
                     .allMatch(resource -> together ? !told.contains(resource) : told.add(resource));
             if (isFree) {
                 ready.add(submit);
@@ -124,21 +124,21 @@ final class Offers {
     }
 
     /** An answer is final. A refused command has no effect later either. */
-    static void answered(NodeStep turn, NodeEvent.Answered answered) {
+    static void answered(NodeStep step, NodeEvent.Answered answered) {
         var submitted = answered.submitted();
-        if (!turn.state.outbox().open().containsKey(submitted.number())) {
+        if (!step.state.outbox().open().containsKey(submitted.number())) {
             return;
         }
-        var outbox = turn.state.outbox();
-        turn.state = turn.state.withOutbox(isYetToBeSeen(turn.cluster(), submitted.command())
+        var outbox = step.state.outbox();
+        step.state = step.state.withOutbox(isYetToBeSeen(step.cluster(), submitted.command())
                 ? outbox.retried(submitted.number())
                 : outbox.without(submitted.number()));
         if (answered.outcome() instanceof Outcome.Refused(var problems)) {
-            turn.say(
+            step.say(
                     "refused command=" + submitted.command().getClass().getSimpleName() + " why=\"" + problems
                             + "\"");
             if (submitted.command() instanceof Command.NodeJoined) {
-                Joining.refused(turn);
+                Joining.refused(step);
             }
         }
     }
@@ -163,12 +163,12 @@ final class Offers {
         return known != null && known.incarnation().equals(mine) && known.presence() == presence;
     }
 
-    static void notAnswered(NodeStep turn, NodeEvent.NotAnswered unanswered) {
+    static void notAnswered(NodeStep step, NodeEvent.NotAnswered unanswered) {
         var number = unanswered.submitted().number();
-        var outbox = turn.state.outbox();
-        turn.state = turn.state.withOutbox(unanswered.submitted().command() instanceof Command.NodeJoined
+        var outbox = step.state.outbox();
+        step.state = step.state.withOutbox(unanswered.submitted().command() instanceof Command.NodeJoined
                 ? outbox.without(number)
-                : outbox.retry(number, turn.now.plus(pause(outbox.triesOf(number)))));
+                : outbox.retry(number, step.now.plus(pause(outbox.triesOf(number)))));
     }
 
     /**
@@ -179,32 +179,32 @@ final class Offers {
         return doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
     }
 
-    static void retry(NodeStep turn) {
-        var outbox = turn.state.outbox();
+    static void retry(NodeStep step) {
+        var outbox = step.state.outbox();
         for (var due : outbox.retryAt().entrySet()) {
             var submit = outbox.open().get(due.getKey());
-            if (due.getValue() <= turn.now.bootNanos() && submit != null) {
-                turn.state = turn.state.withOutbox(turn.state.outbox().retried(due.getKey()));
-                turn.add(submit);
+            if (due.getValue() <= step.now.bootNanos() && submit != null) {
+                step.state = step.state.withOutbox(step.state.outbox().retried(due.getKey()));
+                step.add(submit);
             }
         }
     }
 
     /** Drops the commands that are in the log or can no longer have an effect. */
-    static void settle(NodeStep turn, Predicate<ActionId> open) {
-        for (var submit : turn.state.outbox().open().values()) {
-            if (isDoneWith(turn, submit.command(), open)) {
-                turn.state = turn.state.withOutbox(turn.state.outbox().without(submit.number()));
+    static void settle(NodeStep step, Predicate<ActionId> open) {
+        for (var submit : step.state.outbox().open().values()) {
+            if (isDoneWith(step, submit.command(), open)) {
+                step.state = step.state.withOutbox(step.state.outbox().without(submit.number()));
             }
         }
     }
 
-    private static boolean isDoneWith(NodeStep turn, Command command, Predicate<ActionId> open) {
+    private static boolean isDoneWith(NodeStep step, Command command, Predicate<ActionId> open) {
         return switch (command) {
             case Command.ActionResult _,Command.ActionResults _ ->
                 results(command).noneMatch(result -> open.test(result.action()));
             case Command.NodeLeaving _,Command.NodeRestarting _,Command.NodeLeft _ ->
-                !isYetToBeSeen(turn.cluster(), command);
+                !isYetToBeSeen(step.cluster(), command);
             default -> false;
         };
     }

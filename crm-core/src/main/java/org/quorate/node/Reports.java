@@ -24,46 +24,46 @@ final class Reports {
 
     private Reports() {}
 
-    static void actionEnded(NodeStep turn, NodeEvent.ActionEnded ended) {
-        var action = turn.cluster().progress().transition().action(ended.action());
-        if (!turn.state.actions().begun().contains(ended.action())) {
+    static void actionEnded(NodeStep step, NodeEvent.ActionEnded ended) {
+        var action = step.cluster().progress().transition().action(ended.action());
+        if (!step.state.actions().begun().contains(ended.action())) {
             return;
         }
         if (action.isEmpty()) {
-            turn.state = turn.state.withActions(turn.state.actions().forget(ended.action()));
+            step.state = step.state.withActions(step.state.actions().forget(ended.action()));
             return;
         }
-        var digest = turn.state.actions().digests().getOrDefault(ended.action(), "");
-        var record = withReloadable(turn, action.get(), ended,
-                record(turn, ended.action(), ended.outcome(), ended.took(), digest));
-        if (!turn.holdsLease() && hasFoundSomething(action.get().work(), record)) {
-            turn.state = turn.state.withActions(turn.state.actions().forget(ended.action()));
+        var digest = step.state.actions().digests().getOrDefault(ended.action(), "");
+        var record = withReloadable(step, action.get(), ended,
+                record(step, ended.action(), ended.outcome(), ended.took(), digest));
+        if (!step.holdsLease() && hasFoundSomething(action.get().work(), record)) {
+            step.state = step.state.withActions(step.state.actions().forget(ended.action()));
             return;
         }
         if (action.get().work() instanceof Run run && hasFoundSomething(run, record)) {
-            Calls.of(turn.state, run).ifPresent(call -> turn.state = turn.state
-                    .withActions(turn.state.actions().startedWith(run.resource(), call.parameters())));
+            Calls.of(step.state, run).ifPresent(call -> step.state = step.state
+                    .withActions(step.state.actions().startedWith(run.resource(), call.parameters())));
         }
-        var well = isWell(action.get().work(), record);
-        turn.state = turn.state.withActions(turn.state.actions().end(ended.action(), well));
-        report(turn, action.get(), record);
+        var well = isSuccess(action.get().work(), record);
+        step.state = step.state.withActions(step.state.actions().end(ended.action(), well));
+        report(step, action.get(), record);
     }
 
     /**
      * Adds the reloadable parameters, unless the definition changed during the action. In that case, values
      * that the agent never got would count as in force.
      */
-    private static OpRecord withReloadable(NodeStep turn, Action action, NodeEvent.ActionEnded ended,
+    private static OpRecord withReloadable(NodeStep step, Action action, NodeEvent.ActionEnded ended,
             OpRecord record) {
         return !ended.reloadable().isEmpty() && action.work() instanceof Run run
-                && Calls.digest(turn.state, run).equals(record.digest())
-                        ? record.with(record.digest(), Calls.reloadable(turn.state, run, ended.reloadable()))
+                && Calls.digest(step.state, run).equals(record.digest())
+                        ? record.with(record.digest(), Calls.reloadable(step.state, run, ended.reloadable()))
                         : record;
     }
 
-    static void report(NodeStep turn, Action action, OpRecord record) {
-        Offers.inOrder(turn, new Command.ActionResult(action.id(), turn.self(), turn.mine(), record,
-                turn.now.wall()));
+    static void report(NodeStep step, Action action, OpRecord record) {
+        Offers.inOrder(step, new Command.ActionResult(action.id(), step.self(), step.mine(), record,
+                step.now.wall()));
     }
 
     /**
@@ -75,7 +75,7 @@ final class Reports {
     }
 
     /** Whether this node may run the following actions before the result is in the log. */
-    private static boolean isWell(Work work, OpRecord record) {
+    private static boolean isSuccess(Work work, OpRecord record) {
         var code = ExitCode.of(record.exit());
         return switch (work) {
             case Run run when run.isProbe() -> code == ExitCode.NOT_RUNNING;
@@ -86,9 +86,9 @@ final class Reports {
         };
     }
 
-    static OpRecord record(NodeStep turn, ActionId action, AgentOutcome outcome, Duration took,
+    static OpRecord record(NodeStep step, ActionId action, AgentOutcome outcome, Duration took,
             String digest) {
-        var at = turn.now.wall();
+        var at = step.now.wall();
         return switch (outcome) {
             case AgentOutcome.Exited(var code, var why, _) ->
                 new OpRecord(action, code.number(), OpRecord.Status.DONE, at, took, shortened(why), digest);
@@ -109,33 +109,33 @@ final class Reports {
     }
 
     /** Drops the results that are in the log or can no longer have an effect. */
-    static void settle(NodeStep turn) {
-        Predicate<ActionId> open = id -> isOpen(turn, id);
-        turn.state = turn.state.withActions(turn.state.actions().keeping(open));
-        forgetStopped(turn, open);
-        for (var asked : turn.state.actions().questions().keySet()) {
+    static void settle(NodeStep step) {
+        Predicate<ActionId> open = id -> isOpen(step, id);
+        step.state = step.state.withActions(step.state.actions().keeping(open));
+        forgetStopped(step, open);
+        for (var asked : step.state.actions().questions().keySet()) {
             if (!open.test(asked)) {
-                ActionStarter.withdraw(turn, asked);
+                ActionStarter.withdraw(step, asked);
             }
         }
-        Offers.settle(turn, open);
+        Offers.settle(step, open);
     }
 
     /** Whether the log waits for its result. */
-    private static boolean isOpen(NodeStep turn, ActionId id) {
-        var progress = turn.cluster().progress();
+    private static boolean isOpen(NodeStep step, ActionId id) {
+        var progress = step.cluster().progress();
         return progress.ending(id).isEmpty() && progress.transition().action(id).isPresent();
     }
 
     /** Forgets the started resources that are now known to be stopped here and have no pending start. */
-    private static void forgetStopped(NodeStep turn, Predicate<ActionId> open) {
-        var actions = turn.state.actions();
+    private static void forgetStopped(NodeStep step, Predicate<ActionId> open) {
+        var actions = step.state.actions();
         if (actions.started().isEmpty() || !actions.begun().stream().allMatch(open)) {
             return;
         }
         var starting = new TreeSet<ResourceId>();
         Stream.of(actions.begun(), actions.succeeded(), actions.failed()).flatMap(Set::stream).filter(open)
-                .flatMap(id -> turn.cluster().progress().transition().action(id).stream())
+                .flatMap(id -> step.cluster().progress().transition().action(id).stream())
                 .forEach(action -> {
                     if (action.work() instanceof Run run && run.isStart()) {
                         starting.add(run.resource());
@@ -143,17 +143,17 @@ final class Reports {
                 });
         var stopped = new TreeSet<ResourceId>();
         for (var resource : actions.started().keySet()) {
-            if (!starting.contains(resource) && isKnownStopped(turn, resource)) {
+            if (!starting.contains(resource) && isKnownStopped(step, resource)) {
                 stopped.add(resource);
             }
         }
-        turn.state = turn.state.withActions(actions.withoutStarted(stopped));
+        step.state = step.state.withActions(actions.withoutStarted(stopped));
     }
 
     /** A removed resource leaves the state as soon as it runs nowhere, so its absence also means stopped. */
-    private static boolean isKnownStopped(NodeStep turn, ResourceId resource) {
-        return turn.cluster().resource(resource).on(turn.self()).activity() instanceof Activity.Inactive
-                || (!turn.cluster().resources().containsKey(resource)
-                        && turn.cluster().definition(resource).isEmpty());
+    private static boolean isKnownStopped(NodeStep step, ResourceId resource) {
+        return step.cluster().resource(resource).on(step.self()).activity() instanceof Activity.Inactive
+                || (!step.cluster().resources().containsKey(resource)
+                        && step.cluster().definition(resource).isEmpty());
     }
 }

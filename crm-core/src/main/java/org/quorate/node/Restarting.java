@@ -16,29 +16,29 @@ final class Restarting {
 
     private Restarting() {}
 
-    static void look(NodeStep turn) {
-        if (!(turn.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.RESTART) {
+    static void look(NodeStep step) {
+        if (!(step.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.RESTART) {
             return;
         }
-        var known = turn.cluster().nodes().get(turn.self());
-        if (known == null || !known.incarnation().equals(mine) || !turn.holdsLease()
-                || LeftoverProbes.goesOn(turn.state)) {
+        var known = step.cluster().nodes().get(step.self());
+        if (known == null || !known.incarnation().equals(mine) || !step.holdsLease()
+                || LeftoverProbes.arePending(step.state)) {
             return;
         }
         if (known.presence() == Presence.MEMBER) {
-            turn.offer(new Command.NodeRestarting(turn.self(), mine, Command.NodeRestarting.WINDOW,
-                    turn.now.wall()));
-        } else if (known.presence() == Presence.RESTARTING && turn.state.actions().begun().isEmpty()) {
-            if (turn.state.holdings().endsWithTheLease()) {
-                turn.add(new NodeEffect.GuardUntil(deadline(turn)));
+            step.offer(new Command.NodeRestarting(step.self(), mine, Command.NodeRestarting.WINDOW,
+                    step.now.wall()));
+        } else if (known.presence() == Presence.RESTARTING && step.state.actions().begun().isEmpty()) {
+            if (step.state.holdings().endsWithTheLease()) {
+                step.add(new NodeEffect.GuardUntil(deadline(step)));
             }
-            turn.state = turn.state.withPhase(new Phase.Away());
-            turn.add(new NodeEffect.Exit("restarting; what runs here runs on"));
+            step.state = step.state.withPhase(new Phase.Away());
+            step.add(new NodeEffect.Exit("restarting; what runs here runs on"));
         }
     }
 
-    private static long deadline(NodeStep turn) {
-        return turn.state.lease().untilBootNanos()
-                + Guard.untilKilling(turn.state).plus(Command.NodeRestarting.WINDOW).toNanos();
+    private static long deadline(NodeStep step) {
+        return step.state.lease().untilBootNanos()
+                + Guard.untilKilling(step.state).plus(Command.NodeRestarting.WINDOW).toNanos();
     }
 }

@@ -15,7 +15,7 @@ final class WakeUps {
 
     static Optional<NodeEffect> next(LocalState state, Now now) {
         var times = Stream.of(retries(state), joining(state), leaseEnd(state), leaving(state, now),
-                survey(state, now))
+                leftoverLimit(state, now))
                 .flatMapToLong(stream -> stream);
         var first = times.min();
         return first.isPresent()
@@ -42,7 +42,7 @@ final class WakeUps {
         return LongStream.of(now.plus(Duration.between(now.wall(), Leaving.escalation(state, known))));
     }
 
-    private static LongStream survey(LocalState state, Now now) {
+    private static LongStream leftoverLimit(LocalState state, Now now) {
         var limit = LeftoverProbes.limit(state);
         return limit.isPresent() && limit.getAsLong() > now.bootNanos()
                 ? LongStream.of(limit.getAsLong())

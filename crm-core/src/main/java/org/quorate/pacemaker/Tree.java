@@ -16,29 +16,29 @@ final class Tree {
 
     private Tree() {}
 
-    static Element at(Element root, List<Integer> way) {
+    static Element at(Element root, List<Integer> path) {
         var element = root;
-        for (int child : way) {
+        for (int child : path) {
             element = element.children().get(child);
         }
         return element;
     }
 
     /** A copy of the root in which the element at the path is replaced. */
-    static Element changed(Element root, List<Integer> way, UnaryOperator<Element> change) {
-        if (way.isEmpty()) {
+    static Element changed(Element root, List<Integer> path, UnaryOperator<Element> change) {
+        if (path.isEmpty()) {
             return change.apply(root);
         }
         var children = new ArrayList<>(root.children());
-        int first = way.getFirst();
-        children.set(first, changed(children.get(first), way.subList(1, way.size()), change));
+        int first = path.getFirst();
+        children.set(first, changed(children.get(first), path.subList(1, path.size()), change));
         return root.withChildren(children);
     }
 
-    static Element without(Element root, List<Integer> way) {
-        return changed(root, way.subList(0, way.size() - 1), parent -> {
+    static Element without(Element root, List<Integer> path) {
+        return changed(root, path.subList(0, path.size() - 1), parent -> {
             var children = new ArrayList<>(parent.children());
-            children.remove((int) way.getLast());
+            children.remove((int) path.getLast());
             return parent.withChildren(children);
         });
     }
@@ -52,9 +52,9 @@ final class Tree {
             int number = child;
             var inside = find(root.children().get(child), wanted);
             if (inside.isPresent()) {
-                return inside.map(way -> {
+                return inside.map(path -> {
                     var whole = new ArrayList<>(List.of(number));
-                    whole.addAll(way);
+                    whole.addAll(path);
                     return whole;
                 });
             }

@@ -29,7 +29,7 @@ final class ProbeResults {
         var record = result.result();
         var before = status.on(run.node());
         var isPromotable = isPromotable(state, run.resource());
-        var found = isBlind(record) && Owners.mayHave(status, run, result.action())
+        var found = couldNotCheck(record) && Owners.mayHave(status, run, result.action())
                 ? failing(isPromotable)
                 : found(record, isPromotable);
         return switch (found) {
@@ -101,7 +101,7 @@ final class ProbeResults {
     /**
      * Whether the agent could not check, because it or its software is missing or its parameters are invalid.
      */
-    private static boolean isBlind(OpRecord record) {
+    private static boolean couldNotCheck(OpRecord record) {
         return record.status() == OpRecord.Status.NOT_INSTALLED || record.exit() == NOT_INSTALLED
                 || record.exit() == ARGUMENTS;
     }
@@ -111,11 +111,12 @@ final class ProbeResults {
     }
 
     private static Activity found(OpRecord record, boolean isPromotable) {
-        if (isBlind(record)) {
+        if (couldNotCheck(record)) {
             return new Activity.Inactive();
         }
         return switch (record.exit()) {
-            case Results.OK, Results.DEGRADED -> new Activity.Active(isPromotable ? Role.UNPROMOTED : Role.STARTED);
+            case Results.OK, Results.DEGRADED ->
+                new Activity.Active(isPromotable ? Role.UNPROMOTED : Role.STARTED);
             case Results.RUNNING_PROMOTED, Results.DEGRADED_PROMOTED -> new Activity.Active(Role.PROMOTED);
             case NOT_RUNNING -> new Activity.Inactive();
             case Results.FAILED_PROMOTED -> new Activity.Failing(Role.PROMOTED, "monitor_0");

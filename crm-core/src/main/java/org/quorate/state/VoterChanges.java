@@ -81,10 +81,10 @@ final class VoterChanges {
             problems.add(
                     problem("voter " + name, "there are " + Voters.MOST + " voters, which is the limit"));
         }
-        var comes = new Voter(name, add.kind(), voters.nextNumber(name), add.log(), add.heartbeats());
-        problems.addAll(misplaced(voters, comes));
+        var added = new Voter(name, add.kind(), voters.nextNumber(name), add.log(), add.heartbeats());
+        problems.addAll(addressProblems(voters, added));
         return problems.isEmpty()
-                ? Applied.noted(state.withVoters(voters.awaiting(comes)))
+                ? Applied.noted(state.withVoters(voters.awaiting(added)))
                 : Applied.refused(state, problems);
     }
 
@@ -93,7 +93,7 @@ final class VoterChanges {
         if (voters.awaited(name).isPresent()) {
             return Applied.noted(state.withVoters(voters.awaitingNobody()));
         }
-        var problems = staying(state, voters, name);
+        var problems = removalProblems(state, voters, name);
         problems.addAll(tooFew(voters, name));
         return problems.isEmpty()
                 ? Applied.noted(state.withVoters(voters.without(voter(voters, name), asked.at())))
@@ -105,23 +105,23 @@ final class VoterChanges {
         var name = replace.voter();
         var again = voters.awaited(name);
         if (again.isPresent()) {
-            var comes = moved(again.get(), replace).numbered(voters.nextNumber(name));
-            var problems = misplaced(voters, comes);
+            var added = moved(again.get(), replace).numbered(voters.nextNumber(name));
+            var problems = addressProblems(voters, added);
             return problems.isEmpty()
-                    ? Applied.noted(state.withVoters(voters.awaiting(comes)))
+                    ? Applied.noted(state.withVoters(voters.awaiting(added)))
                     : Applied.refused(state, problems);
         }
-        var problems = staying(state, voters, name);
+        var problems = removalProblems(state, voters, name);
         problems.addAll(tooFew(voters, name));
         if (!problems.isEmpty()) {
             return Applied.refused(state, problems);
         }
-        var goes = voter(voters, name);
-        var next = voters.without(goes, asked.at());
-        var comes = moved(goes, replace).numbered(next.nextNumber(name));
-        problems.addAll(misplaced(next, comes));
+        var removed = voter(voters, name);
+        var next = voters.without(removed, asked.at());
+        var added = moved(removed, replace).numbered(next.nextNumber(name));
+        problems.addAll(addressProblems(next, added));
         return problems.isEmpty()
-                ? Applied.noted(state.withVoters(next.awaiting(comes)))
+                ? Applied.noted(state.withVoters(next.awaiting(added)))
                 : Applied.refused(state, problems);
     }
 
@@ -140,7 +140,7 @@ final class VoterChanges {
      * The reasons why a voter cannot be removed. It must have stopped, and must own no at-most-one resource.
      * At-least-one resources do not count: no takeover clears their owner, so it could remain one for ever.
      */
-    private static List<Problem> staying(ClusterState state, Voters voters, NodeName name) {
+    private static List<Problem> removalProblems(ClusterState state, Voters voters, NodeName name) {
         var problems = new ArrayList<Problem>();
         if (!voters.listed().containsKey(name)) {
             problems.add(problem("voter " + name, "is not among the voters"
@@ -175,11 +175,11 @@ final class VoterChanges {
     }
 
     /** The problems with a new voter's addresses. */
-    private static List<Problem> misplaced(Voters voters, Voter comes) {
-        var path = "voter " + comes.name();
+    private static List<Problem> addressProblems(Voters voters, Voter added) {
+        var path = "voter " + added.name();
         var problems = new ArrayList<Problem>();
-        var places = new ArrayList<>(comes.heartbeats());
-        places.add(comes.log());
+        var places = new ArrayList<>(added.heartbeats());
+        places.add(added.log());
         for (var place : places) {
             if (!isPlace(place)) {
                 problems.add(problem(path, "'" + place + "' is not an address HOST:PORT"));
@@ -187,18 +187,18 @@ final class VoterChanges {
         }
         for (var other : voters.listed().values()) {
             var voter = other.voter();
-            if (voter.name().equals(comes.name())) {
+            if (voter.name().equals(added.name())) {
                 continue;
             }
-            if (voter.heartbeats().size() != comes.heartbeats().size()) {
-                problems.add(problem(path, "has " + comes.heartbeats().size() + " heartbeat addresses, "
+            if (voter.heartbeats().size() != added.heartbeats().size()) {
+                problems.add(problem(path, "has " + added.heartbeats().size() + " heartbeat addresses, "
                         + voter.name() + " has " + voter.heartbeats().size()
                         + "; each voter has one per link"));
             }
             var shared = new TreeSet<>(voter.heartbeats());
-            shared.retainAll(comes.heartbeats());
-            if (voter.log().equals(comes.log())) {
-                shared.add(comes.log());
+            shared.retainAll(added.heartbeats());
+            if (voter.log().equals(added.log())) {
+                shared.add(added.log());
             }
             if (!shared.isEmpty()) {
                 problems.add(problem(path, "has the address " + shared.first() + " of " + voter.name()));

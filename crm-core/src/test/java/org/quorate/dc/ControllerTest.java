@@ -321,11 +321,11 @@ class ControllerTest {
                 new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE, 1), NOON));
         story.started("n1", 1, "db");
 
-        assertThat(Seat.better(story.state(), n("n1"))).contains(n("n2"));
+        assertThat(DcPlacement.better(story.state(), n("n1"))).contains(n("n2"));
         story.apply(new Command.NodeLeaving(n("n2"), i(1), NOON));
         story.apply(Story.lost("n3", 1));
-        assertThat(Seat.better(story.state(), n("n1"))).contains(n("a1"));
-        assertThat(Seat.better(story.state(), n("a1"))).isEmpty();
+        assertThat(DcPlacement.better(story.state(), n("n1"))).contains(n("a1"));
+        assertThat(DcPlacement.better(story.state(), n("a1"))).isEmpty();
     }
 
     @Test

@@ -275,20 +275,20 @@ class ActionStarterTest {
 
     @Test
     void whatAnEarlierLifeLeftIsLookedAtBeforeAnythingStarts() {
-        var heir = OneNode.member(Leftover.GUARDED_RESOURCES);
-        heir.story.configure(primitive("web"));
-        heir.story.adopt(fresh(probe("n1", 1, "db")), fresh(probe("n1", 1, "web")),
+        var restarted = OneNode.member(Leftover.GUARDED_RESOURCES);
+        restarted.story.configure(primitive("web"));
+        restarted.story.adopt(fresh(probe("n1", 1, "db")), fresh(probe("n1", 1, "web")),
                 fresh(start("n1", 1, "web"), 2));
-        heir.look();
+        restarted.look();
 
-        heir.ended(2, ExitCode.NOT_RUNNING);
-        heir.commit();
-        assertThat(heir.begun()).isEmpty();
+        restarted.ended(2, ExitCode.NOT_RUNNING);
+        restarted.commit();
+        assertThat(restarted.begun()).isEmpty();
 
-        heir.ended(1, ExitCode.NOT_RUNNING);
-        heir.story.apply(heir.submitted().getLast().command());
-        heir.look();
-        assertThat(heir.begun()).isEqualTo("start web");
+        restarted.ended(1, ExitCode.NOT_RUNNING);
+        restarted.story.apply(restarted.submitted().getLast().command());
+        restarted.look();
+        assertThat(restarted.begun()).isEqualTo("start web");
     }
 
     @Test
@@ -341,7 +341,7 @@ class ActionStarterTest {
         assertThat(node.commands()).singleElement().isInstanceOfSatisfying(Command.ActionResult.class,
                 result -> assertThat(result.action()).isEqualTo(story.action(2).id()));
         node.commit();
-        assertThat(node.hands.outbox()).isEqualTo(Outbox.EMPTY);
+        assertThat(node.local.outbox()).isEqualTo(Outbox.EMPTY);
     }
 
     @Test
@@ -376,7 +376,7 @@ class ActionStarterTest {
 
         node.refused(submit);
 
-        assertThat(node.hands.outbox().open()).isEmpty();
+        assertThat(node.local.outbox().open()).isEmpty();
         assertThat(node.all(NodeEffect.Say.class)).anyMatch(say -> say.line().startsWith("refused"));
     }
 
@@ -392,6 +392,6 @@ class ActionStarterTest {
                 Duration.ZERO));
 
         assertThat(node.commands()).isEmpty();
-        assertThat(node.hands.actions().failed()).isEmpty();
+        assertThat(node.local.actions().failed()).isEmpty();
     }
 }

@@ -49,7 +49,7 @@ class JoiningTest {
 
         node.tell(new NodeEvent.Applied(story.state()));
 
-        assertThat(node.hands.phase()).isInstanceOf(Phase.Joining.class);
+        assertThat(node.local.phase()).isInstanceOf(Phase.Joining.class);
     }
 
     @Test
@@ -79,7 +79,7 @@ class JoiningTest {
         node.pass(Duration.ofMillis(1));
 
         assertThat(node.commands()).hasSize(1);
-        assertThat(node.hands.outbox().open()).hasSize(1);
+        assertThat(node.local.outbox().open()).hasSize(1);
     }
 
     @Test
@@ -139,7 +139,7 @@ class JoiningTest {
         node.look();
 
         assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
-        assertThat(node.hands.phase()).isEqualTo(new Phase.Gone());
+        assertThat(node.local.phase()).isEqualTo(new Phase.Gone());
     }
 
     @Test
@@ -177,7 +177,7 @@ class JoiningTest {
         node.tell(new NodeEvent.Answered(left, node.story.apply(left.command())));
         assertThat(node.commands()).isEmpty();
         node.look();
-        assertThat(node.hands.phase()).isEqualTo(new Phase.Gone());
+        assertThat(node.local.phase()).isEqualTo(new Phase.Gone());
     }
 
     @Test
@@ -194,7 +194,7 @@ class JoiningTest {
         assertThat(node.commands()).isEmpty();
 
         node.look();
-        assertThat(node.hands.phase()).isEqualTo(new Phase.Away());
+        assertThat(node.local.phase()).isEqualTo(new Phase.Away());
     }
 
     @Test

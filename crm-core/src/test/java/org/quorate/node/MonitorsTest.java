@@ -138,7 +138,7 @@ class MonitorsTest {
             reported(ticket, more % 2 == 0 ? ExitCode.OK : ExitCode.NOT_RUNNING);
         }
 
-        var monitor = Optional.ofNullable(node.hands.monitors().get(ticket)).orElseThrow();
+        var monitor = Optional.ofNullable(node.local.monitors().get(ticket)).orElseThrow();
         assertThat(monitor.waiting()).hasSizeLessThanOrEqualTo(LocalState.RunningMonitor.MOST_WAITING)
                 .last().satisfies(last -> assertThat(last.exit()).isZero());
     }
@@ -191,7 +191,7 @@ class MonitorsTest {
 
         assertThat(node.all(NodeEffect.CancelMonitor.class))
                 .containsExactly(new NodeEffect.CancelMonitor(begun.get(1).ticket()));
-        assertThat(node.hands.monitors()).hasSize(2);
+        assertThat(node.local.monitors()).hasSize(2);
     }
 
     @Test
@@ -203,8 +203,8 @@ class MonitorsTest {
         node.ended(2, ExitCode.OK);
         node.commit();
 
-        assertThat(node.hands.monitors()).isEmpty();
-        assertThat(node.hands.actions().failed()).isEmpty();
+        assertThat(node.local.monitors()).isEmpty();
+        assertThat(node.local.actions().failed()).isEmpty();
         assertThat(story.state().progress().endings()).hasSize(2);
     }
 
@@ -216,7 +216,7 @@ class MonitorsTest {
         node.look();
 
         assertThat(node.all(NodeEffect.CancelMonitor.class)).hasSize(1);
-        assertThat(node.hands.actions().failed()).isEmpty();
+        assertThat(node.local.actions().failed()).isEmpty();
         node.commit();
         assertThat(story.resource("db").on(n("n1")).operations()).containsOnlyKeys("start_0");
     }

@@ -27,12 +27,12 @@ final class OneNode {
 
     final Story story;
     final List<NodeEffect> effects = new ArrayList<>();
-    LocalState hands;
+    LocalState local;
     long now = 1_000_000_000L;
 
     private OneNode(Story story, Leftover leftover, long guardedUntil) {
         this.story = story;
-        hands = LocalState
+        local = LocalState
                 .initial(new LocalState.Self(n("n1"), "life-n1-1", Story.TRAITS, leftover, guardedUntil));
     }
 
@@ -51,7 +51,7 @@ final class OneNode {
     }
 
     /** A node whose previous daemon left resources with that guardian deadline. */
-    static OneNode heir(long guardedUntil) {
+    static OneNode restarted(long guardedUntil) {
         return member(new OneNode(new Story(), Leftover.GUARDED_RESOURCES, guardedUntil), Story.TRAITS);
     }
 
@@ -75,8 +75,8 @@ final class OneNode {
     }
 
     List<NodeEffect> tell(NodeEvent event) {
-        var step = NodeController.step(hands, event, new Now(Story.NOON.plusNanos(now), now));
-        hands = step.state();
+        var step = NodeController.step(local, event, new Now(Story.NOON.plusNanos(now), now));
+        local = step.state();
         effects.clear();
         effects.addAll(step.effects());
         return effects;
@@ -163,7 +163,7 @@ final class OneNode {
     }
 
     boolean isIn(LocalState.Intent intent) {
-        return hands.phase().equals(new LocalState.Phase.In(i(1), intent));
+        return local.phase().equals(new LocalState.Phase.In(i(1), intent));
     }
 
     Configuration configuration() {

@@ -211,9 +211,9 @@ final class TinyCluster {
             }
         } else if (known.incarnation().equals(incarnation) && known.isMember()) {
             lastAnswer.put(owner, now);
-            node.hands(new NodeEvent.LeaseHeld(incarnation, now + LEASE.toNanos()));
+            node.local(new NodeEvent.LeaseHeld(incarnation, now + LEASE.toNanos()));
         } else if (known.incarnation().equals(incarnation) && known.presence() == Presence.LOST) {
-            node.hands(new NodeEvent.DeclaredLost(incarnation));
+            node.local(new NodeEvent.DeclaredLost(incarnation));
         }
         node.clearQuestions(question -> question.owners().stream().allMatch(
                 other -> now - lastAnswer.getOrDefault(other, now) >= question.leastAge().toNanos()));

@@ -239,7 +239,7 @@ class TinyClusterTest {
     void aNodeLeavesInGoodOrder() {
         var from = owner();
 
-        cluster.node(from).hands(new NodeEvent.LeaveAsked());
+        cluster.node(from).local(new NodeEvent.LeaveAsked());
         moved(from);
         cluster.until("the end of its daemon", () -> cluster.node(from).phase() instanceof Phase.Gone);
 

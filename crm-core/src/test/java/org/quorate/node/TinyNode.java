@@ -44,7 +44,7 @@ final class TinyNode {
     private final SortedMap<Long, Watch> watches = new TreeMap<>();
     private final SortedMap<ActionId, TakeoverQuestion> questions = new TreeMap<>();
     private final Set<ActionId> running = new HashSet<>();
-    private LocalState hands;
+    private LocalState local;
     private DcState dc;
     private Incarnation incarnation = Incarnation.NONE;
     private long guard = NodeEffect.GuardUntil.NOTHING;
@@ -56,7 +56,7 @@ final class TinyNode {
     TinyNode(TinyCluster cluster, NodeName name) {
         this.cluster = cluster;
         this.name = name;
-        hands = LocalState.initial(self(Leftover.NOTHING));
+        local = LocalState.initial(self(Leftover.NOTHING));
         dc = DcState.initial(name);
     }
 
@@ -94,7 +94,7 @@ final class TinyNode {
     }
 
     Phase phase() {
-        return hands.phase();
+        return local.phase();
     }
 
     /** The machine loses its power. */
@@ -116,7 +116,7 @@ final class TinyNode {
         questions.clear();
         running.clear();
         incarnation = Incarnation.NONE;
-        hands = LocalState.initial(self(active.isEmpty() ? Leftover.NOTHING : Leftover.GUARDED_RESOURCES));
+        local = LocalState.initial(self(active.isEmpty() ? Leftover.NOTHING : Leftover.GUARDED_RESOURCES));
         dc = DcState.initial(name);
         begin();
     }
@@ -150,7 +150,7 @@ final class TinyNode {
 
     void catchUp() {
         if (isConnected()) {
-            hands(new NodeEvent.Applied(cluster.state()));
+            local(new NodeEvent.Applied(cluster.state()));
             dc(new DcEvent.Applied(cluster.state()));
         }
     }
@@ -159,13 +159,13 @@ final class TinyNode {
         dc(new DcEvent.LeadershipChanged(isConnected() ? leadership : new Leadership.NoLeader()));
     }
 
-    void hands(NodeEvent event) {
+    void local(NodeEvent event) {
         if (!isUp) {
             return;
         }
         var mine = life;
-        var step = NodeController.step(hands, event, new Now(cluster.wall(), cluster.now()));
-        hands = step.state();
+        var step = NodeController.step(local, event, new Now(cluster.wall(), cluster.now()));
+        local = step.state();
         step.effects().forEach(effect -> perform(effect, mine));
     }
 
@@ -214,8 +214,8 @@ final class TinyNode {
             }
             case NodeEffect.CancelMonitor(var ticket) -> watches.remove(ticket);
             case NodeEffect.Submit submit -> cluster.offer(this, submit.command(),
-                    outcome -> alive(mine, () -> hands(new NodeEvent.Answered(submit, outcome))),
-                    () -> alive(mine, () -> hands(new NodeEvent.NotAnswered(submit, "cut off"))));
+                    outcome -> alive(mine, () -> local(new NodeEvent.Answered(submit, outcome))),
+                    () -> alive(mine, () -> local(new NodeEvent.NotAnswered(submit, "cut off"))));
             case NodeEffect.Ask(var action, var question) -> questions.put(action, question);
             case NodeEffect.Withdraw(var question) -> questions.values().removeIf(q -> q.id() == question);
             case NodeEffect.TakeIncarnation(var taken) -> incarnation = taken;
@@ -227,7 +227,7 @@ final class TinyNode {
             }
             case NodeEffect.Isolate(var chains, _) -> chains.forEach(chain -> isolate(chain, mine));
             case NodeEffect.WakeAt(var when) ->
-                cluster.at(when, () -> alive(mine, () -> hands(new NodeEvent.Woken())));
+                cluster.at(when, () -> alive(mine, () -> local(new NodeEvent.Woken())));
             case NodeEffect.Exit _ -> isUp = false;
             case NodeEffect.Say(var line) -> said.add(line);
         }
@@ -240,7 +240,7 @@ final class TinyNode {
             cluster.in(delay, () -> alive(mine, () -> {
                 var id = new ResourceId(call.resource());
                 active.remove(id);
-                hands(new NodeEvent.Isolated(id, "stopped"));
+                local(new NodeEvent.Isolated(id, "stopped"));
             }));
         }
     }
@@ -249,7 +249,7 @@ final class TinyNode {
         var outcome = running.remove(action)
                 ? new AgentOutcome.Exited(run(call), "", "")
                 : new AgentOutcome.CouldNotRun("killed");
-        hands(new NodeEvent.ActionEnded(action, outcome, AGENT));
+        local(new NodeEvent.ActionEnded(action, outcome, AGENT));
     }
 
     private ExitCode run(AgentCall call) {
@@ -270,7 +270,7 @@ final class TinyNode {
 
     private void report(long ticket, ExitCode exit) {
         if (watches.containsKey(ticket)) {
-            hands(new NodeEvent.MonitorReported(ticket, new AgentOutcome.Exited(exit, "", ""), AGENT));
+            local(new NodeEvent.MonitorReported(ticket, new AgentOutcome.Exited(exit, "", ""), AGENT));
         }
     }
 
@@ -310,7 +310,7 @@ final class TinyNode {
         for (var entry : List.copyOf(questions.entrySet())) {
             if (isConnected() && mayGo.test(entry.getValue())) {
                 questions.remove(entry.getKey());
-                hands(new NodeEvent.TakeoverCleared(entry.getKey(), entry.getValue().id()));
+                local(new NodeEvent.TakeoverCleared(entry.getKey(), entry.getValue().id()));
             }
         }
     }
@@ -318,7 +318,7 @@ final class TinyNode {
     /** The agents' runs that have been ordered and not killed: nothing of them may be forgotten. */
     @Override
     public String toString() {
-        return name + " " + (isUp ? isCut ? "cut" : "up" : "down") + " active=" + active + " " + hands.phase()
-                + " " + hands.lease() + " " + hands.actions() + " " + said;
+        return name + " " + (isUp ? isCut ? "cut" : "up" : "down") + " active=" + active + " " + local.phase()
+                + " " + local.lease() + " " + local.actions() + " " + said;
     }
 }

@@ -29,7 +29,7 @@ public final class PlanCib {
     public static Cib of(Situation situation, Restraints restraints) {
         var configuration = ConfigurationCib
                 .element(WholeConfiguration.of(situation, restraints.frozen()));
-        var besides = new ArrayList<>(Wishes.locations(situation, restraints.stays()));
+        var besides = new ArrayList<>(ImplicitLocations.locations(situation, restraints.stays()));
         restraints.banned().forEach(id -> besides.addAll(bans(situation, id, situation.nodes().keySet())));
         restraints.stale().forEach((id, nodes) -> bans(situation, id, nodes)
                 .forEach(ban -> besides.add(ban.with("role", "Promoted"))));

@@ -14,7 +14,7 @@ import org.quorate.model.Rule;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.decision.cib.PlanCib;
-import org.quorate.decision.cib.Wishes;
+import org.quorate.decision.cib.ImplicitLocations;
 import org.quorate.decision.situation.Availability;
 import org.quorate.decision.situation.NodeView;
 import org.quorate.decision.situation.Observed;
@@ -114,13 +114,14 @@ final class CandidateScores {
 
     private Reason location(ResourceView resource, NodeName node, Weight.Part part) {
         var id = part.reason().facts().getOrDefault("constraint", "");
-        if (id.startsWith(Wishes.MOVE)) {
+        if (id.startsWith(ImplicitLocations.MOVE)) {
             return Reason.of(Reason.Kind.MOVE, "to", node.value());
         }
-        if (id.startsWith(Wishes.LOCK)) {
-            return Reason.of(Reason.Kind.SHUTDOWN_LOCK, "to", Wishes.lockedTo(resource).orElse(node).value());
+        if (id.startsWith(ImplicitLocations.LOCK)) {
+            return Reason.of(Reason.Kind.SHUTDOWN_LOCK, "to",
+                    ImplicitLocations.lockedTo(resource).orElse(node).value());
         }
-        if (id.startsWith(Wishes.GRANT) || id.startsWith(Wishes.STAY)) {
+        if (id.startsWith(ImplicitLocations.GRANT) || id.startsWith(ImplicitLocations.STAY)) {
             return stickiness(node, resource.options().stickiness());
         }
         var constraint = constraints.get(id);

@@ -40,7 +40,7 @@ final class ClaimCheck {
     private final Ties places;
     private final Map<ResourceId, List<Draft>> drafts = new HashMap<>();
     private final Map<Draft, List<NodeName>> fences = new HashMap<>();
-    private final List<Draft> besides = new ArrayList<>();
+    private final List<Draft> extras = new ArrayList<>();
     private final List<Denial> denials = new ArrayList<>();
 
     /** For how long a claim is denied. */
@@ -84,8 +84,8 @@ final class ClaimCheck {
     }
 
     /** The extra stops and probes that clear the other possible owners. */
-    List<Draft> besides() {
-        return List.copyOf(besides);
+    List<Draft> extras() {
+        return List.copyOf(extras);
     }
 
     /** The nodes that must be fenced before the claim. */
@@ -171,9 +171,9 @@ final class ClaimCheck {
                 held.resource().value());
         var task = claim.task() == Task.PROMOTE ? Task.MONITOR : Task.STOP;
         var key = Operation.key(task.word(), Duration.ZERO);
-        if (task == Task.STOP || !isLookedAt(held)) {
+        if (task == Task.STOP || !isBeingProbed(held)) {
             situation.node(held.node()).ifPresent(node -> situation.state().definition(held.resource())
-                    .ifPresent(primitive -> besides.add(Draft.fresh(new Run(held.node(), node.incarnation(),
+                    .ifPresent(primitive -> extras.add(Draft.fresh(new Run(held.node(), node.incarnation(),
                             held.resource(), task, Duration.ZERO, Role.STOPPED,
                             situation.attributes().timeout(primitive, key)), why))));
         }
@@ -183,7 +183,7 @@ final class ClaimCheck {
     }
 
     /** Whether a probe is already in flight. One is enough, however long it takes. */
-    private boolean isLookedAt(Held held) {
+    private boolean isBeingProbed(Held held) {
         return situation.inFlight().stream().anyMatch(action -> action.work() instanceof Run run
                 && run.isProbe() && run.resource().equals(held.resource())
                 && run.node().equals(held.node()));
@@ -209,15 +209,15 @@ final class ClaimCheck {
     /**
      * Whether the resource runs healthy somewhere. For a promotion, whether a healthy instance is promoted.
      */
-    static boolean isWell(Situation situation, Run claim) {
+    static boolean isHealthy(Situation situation, Run claim) {
         var claimed = Claims.isSolePromotion(situation.state(), claim)
                 ? situation.configuration().primitivesOf(claim.resource().resource())
                 : List.of(claim.resource());
         return claimed.stream().flatMap(id -> situation.resource(id).stream())
-                .anyMatch(resource -> isWell(resource, claim));
+                .anyMatch(resource -> isHealthy(resource, claim));
     }
 
-    private static boolean isWell(ResourceView resource, Run claim) {
+    private static boolean isHealthy(ResourceView resource, Run claim) {
         return resource.history().on().values().stream().anyMatch(observed -> observed.isActive()
                 && !resource.isToRecover(observed)
                 && (claim.task() != Task.PROMOTE || observed.role().filter(role -> role == Role.PROMOTED)

@@ -14,7 +14,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.decision.cib.Restraints;
 import org.quorate.decision.plan.Planner.Denied;
-import org.quorate.decision.plan.Planner.Look;
+import org.quorate.decision.plan.Planner.Round;
 import org.quorate.decision.plan.Replicas.Gap;
 import org.quorate.state.Activity;
 import org.quorate.state.Claims;
@@ -28,13 +28,13 @@ import org.quorate.state.Work;
  */
 final class Freshest {
 
-    private final Function<Restraints, Look> plan;
+    private final Function<Restraints, Round> plan;
     private final List<Denied> denials = new ArrayList<>();
     private final Map<ResourceId, Reason> risks = new TreeMap<>();
     private Restraints restraints;
-    private Look look;
+    private Round look;
 
-    Freshest(Function<Restraints, Look> plan, Restraints restraints) {
+    Freshest(Function<Restraints, Round> plan, Restraints restraints) {
         this.plan = plan;
         this.restraints = restraints;
         look = plan.apply(restraints);
@@ -45,7 +45,7 @@ final class Freshest {
                 .forEach(resource -> choose(resource.id(), new Replicas(situation, resource)));
     }
 
-    Look look() {
+    Round look() {
         return look;
     }
 

@@ -35,7 +35,7 @@ final class Moves {
     private Moves() {}
 
     /** The resources that would move again, each with its current node. */
-    static Map<ResourceId, NodeName> fickle(Situation situation, Cluster planned, List<Draft> drafts,
+    static Map<ResourceId, NodeName> unstable(Situation situation, Cluster planned, List<Draft> drafts,
             Restraints restraints) {
         var moves = new LinkedHashMap<ResourceId, NodeName>();
         for (var draft : drafts) {

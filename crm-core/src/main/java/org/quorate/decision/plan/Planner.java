@@ -107,7 +107,7 @@ public final class Planner {
     }
 
     /** The result of one round. */
-    record Look(Situation situation, FencePlan fencing, Cluster cluster, Steps steps,
+    record Round(Situation situation, FencePlan fencing, Cluster cluster, Steps steps,
             ClaimCheck claims) {}
 
     public static Planned plan(ClusterState state, Instant now) {
@@ -128,7 +128,7 @@ public final class Planner {
         return planned(freshest, denied, freshest.look().claims().denials());
     }
 
-    private Look look(Restraints told) {
+    private Round look(Restraints told) {
         var done = inFlight.stream().filter(action -> counted.contains(action.id())).toList();
         var seen = Situation.of(state, now, inFlight, done);
         var fencing = FencePlan.of(seen);
@@ -137,7 +137,7 @@ public final class Planner {
         Plan plan = Policy.decide(cluster);
         var steps = Steps.of(situation, plan,
                 inFlight.stream().filter(action -> !counted.contains(action.id())).toList());
-        return new Look(situation, fencing, cluster, steps,
+        return new Round(situation, fencing, cluster, steps,
                 ClaimCheck.of(situation, fencing, steps.drafts()));
     }
 
@@ -146,7 +146,7 @@ public final class Planner {
      * actions of the same resource on that node count as done too. Otherwise a dependency could be stopped
      * while a service starts.
      */
-    private boolean countMore(Look look) {
+    private boolean countMore(Round look) {
         var more = new TreeSet<ActionId>();
         for (var action : inFlight) {
             if (action.work() instanceof Run run && Steps.changes(run) && !counted.contains(action.id())
@@ -179,7 +179,7 @@ public final class Planner {
      * <p>If the denial is short, its running dependents are frozen too. The exception is a failure among the
      * tied resources: the failed one stops now, after its dependents.
      */
-    private boolean restrain(Look look, List<Denied> denied) {
+    private boolean restrain(Round look, List<Denied> denied) {
         var before = restraints;
         for (var denial : look.claims().denials()) {
             var id = denial.claim().resource();
@@ -188,8 +188,8 @@ public final class Planner {
             boolean isTiedToFailure = ties.of(id).stream()
                     .flatMap(tied -> look.situation().resource(tied).stream())
                     .anyMatch(ClaimCheck::isFailing);
-            boolean isWell = !isTiedToFailure && ClaimCheck.isWell(look.situation(), denial.claim());
-            if (isWell || restraints.banned().contains(banned)) {
+            boolean isHealthy = !isTiedToFailure && ClaimCheck.isHealthy(look.situation(), denial.claim());
+            if (isHealthy || restraints.banned().contains(banned)) {
                 restraints = restraints.freezing(Set.of(id));
             } else {
                 restraints = restraints.banning(Set.of(banned));
@@ -198,13 +198,13 @@ public final class Planner {
                 restraints = restraints.freezing(tiedThatRun(look.situation(), id));
             }
         }
-        look.claims().besides().stream()
+        look.claims().extras().stream()
                 .filter(draft -> draft.work() instanceof Run run && run.isProbe()).forEach(looks::add);
         return !restraints.equals(before);
     }
 
     /** Defers the promotion of a restarting instance to a later plan. */
-    private boolean awaitStops(Look look, List<Denied> denied) {
+    private boolean awaitStops(Round look, List<Denied> denied) {
         var before = restraints;
         for (var promotion : Restarts.promotedTooEarly(look.situation(), look.steps().drafts())) {
             var id = promotion.resource();
@@ -217,7 +217,7 @@ public final class Planner {
     }
 
     /** Freezes the resources that another resource still depends on. */
-    private boolean support(Look look) {
+    private boolean support(Round look) {
         var before = restraints;
         restraints = restraints.freezing(Supports.takenAway(look.situation(), look.steps().drafts()));
         return !restraints.equals(before);
@@ -233,10 +233,10 @@ public final class Planner {
     }
 
     /** Cancels the moves that would not last. */
-    private boolean keep(Look look) {
-        var fickle = Moves.fickle(look.situation(), look.cluster(), look.steps().drafts(), restraints);
+    private boolean keep(Round look) {
+        var unstable = Moves.unstable(look.situation(), look.cluster(), look.steps().drafts(), restraints);
         var before = restraints;
-        restraints = restraints.staying(fickle);
+        restraints = restraints.staying(unstable);
         return !restraints.equals(before);
     }
 
@@ -248,7 +248,7 @@ public final class Planner {
                 .forEach(action -> drafts.add(Draft.carried(action)));
         drafts.addAll(Recovery.fences(look.situation(), look.fencing()));
         drafts.addAll(Recovery.removals(look.situation()));
-        drafts.addAll(look.claims().besides());
+        drafts.addAll(look.claims().extras());
         drafts.addAll(looks);
         drafts.addAll(look.steps().drafts());
         drafts.addAll(Recovery.leftovers(look.situation(), drafts));

@@ -64,7 +64,8 @@ public final class Horizon {
         for (var resource : situation.resources().values()) {
             resource.history().on().forEach((node, observed) -> {
                 var all = observed.known().failures();
-                if (!all.isEmpty() && observed.failures().isEmpty() && isWell(observed.known().activity())) {
+                if (!all.isEmpty() && observed.failures().isEmpty()
+                        && isHealthy(observed.known().activity())) {
                     all.values().stream().map(f -> f.at()).max(Instant::compareTo)
                             .ifPresent(last -> result.add(new ExpiredFailures(resource.id(), node, last)));
                 }
@@ -73,7 +74,7 @@ public final class Horizon {
         return result;
     }
 
-    private static boolean isWell(Activity activity) {
+    private static boolean isHealthy(Activity activity) {
         return activity instanceof Activity.Active || activity instanceof Activity.Inactive;
     }
 }

@@ -60,7 +60,7 @@ final class SituationReader {
         var removed = state.resources().keySet().stream().filter(id -> !resources.containsKey(id))
                 .map(id -> observation.of(id, NOTHING_EXPIRES)).filter(h -> !h.activeNodes().isEmpty())
                 .toList();
-        return MendedFailures.forgotten(new Situation(state, now, options, attributes, nodes(resources),
+        return OutdatedFailures.forgotten(new Situation(state, now, options, attributes, nodes(resources),
                 resources, removed, inFlight));
     }
 

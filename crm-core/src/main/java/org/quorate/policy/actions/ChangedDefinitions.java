@@ -163,7 +163,7 @@ public final class ChangedDefinitions {
             }
             case NEEDS_RESTART -> restart(node, entry);
             case RELOADABLE -> reload(node);
-            case DIFFERENT -> scheduleAnew(node, entry);
+            case DIFFERENT -> reschedule(node, entry);
         }
         return true;
     }
@@ -187,7 +187,7 @@ public final class ChangedDefinitions {
         UnfencingActions.renew(cluster, resource, node);
     }
 
-    private void scheduleAnew(Node node, HistoryEntry entry) {
+    private void reschedule(Node node, HistoryEntry entry) {
         UnfencingActions.renew(cluster, resource, node);
         ResourceActions.recurring(cluster, resource, entry.task(), entry.intervalMs(), node)
                 .set(GraphAction.Flag.RESCHEDULE);

@@ -136,15 +136,15 @@ public final class Notifications {
     private void tell(List<Primitive> instances) {
         for (var instance : instances) {
             switch (points.task()) {
-                case Task.STOP -> tellOfFall(instance);
+                case Task.STOP -> notifyStopOrDemote(instance);
                 case Task.DEMOTE -> {
                     if (variables.tells(Task.DEMOTE)) {
-                        tellOfFall(instance);
+                        notifyStopOrDemote(instance);
                     }
                 }
                 case Task.START, Task.PROMOTE -> {
                     if (variables.tells(points.task())) {
-                        tellOfRise(instance);
+                        notifyStartOrPromote(instance);
                     }
                 }
                 default -> throw new IllegalStateException("nobody is told of " + points.task());
@@ -162,7 +162,7 @@ public final class Notifications {
     }
 
     /** Notifies an instance of a stop or demote. An instance that stops gets no post-stop notification. */
-    private void tellOfFall(Primitive instance) {
+    private void notifyStopOrDemote(Primitive instance) {
         if (instance.status().role() == Role.STOPPED) {
             return;
         }
@@ -179,7 +179,7 @@ public final class Notifications {
         }
     }
 
-    private void tellOfRise(Primitive instance) {
+    private void notifyStartOrPromote(Primitive instance) {
         if (instance.placement().nextRole() == Role.STOPPED || instance.placement().assignedTo().isEmpty()) {
             return;
         }

@@ -114,7 +114,7 @@ final class ContainerConsequences {
         for (var instance : InterleavedInstances.of(resource)) {
             var partner = InterleavedInstances.compatible(instance, whole, when);
             if (partner.isEmpty()) {
-                changed = changed.and(drawForLonely(instance, relation, when));
+                changed = changed.and(drawWithoutPartner(instance, relation, when));
                 continue;
             }
             var first = find(Side.FIRST, before, partner.get(), task);
@@ -141,7 +141,7 @@ final class ContainerConsequences {
     /**
      * An instance without a partner may still stop. It must not start if the ordering requires the partner.
      */
-    private Changed drawForLonely(ScheduledResource instance, Relation relation,
+    private Changed drawWithoutPartner(ScheduledResource instance, Relation relation,
             InterleavedInstances.When when) {
         var needsPartner = relation == Relation.UNRUNNABLE_FIRST_BLOCKS
                 || relation == Relation.FIRST_IMPLIES_THEN;

@@ -26,14 +26,14 @@ final class Changes {
 
     private final List<Change> changes = new ArrayList<>();
 
-    private final Because because;
+    private final ActionReasons reasons;
 
-    private Changes(Because because) {
-        this.because = because;
+    private Changes(ActionReasons reasons) {
+        this.reasons = reasons;
     }
 
-    static List<Change> of(Cluster cluster, Because because) {
-        var changes = new Changes(because);
+    static List<Change> of(Cluster cluster, ActionReasons reasons) {
+        var changes = new Changes(reasons);
         cluster.actions().ofNodes().stream()
                 .filter(action -> action.task().equals(Task.FENCE) && !action.is(Flag.OPTIONAL))
                 .forEach(changes::addFencing);
@@ -188,7 +188,7 @@ final class Changes {
         }
 
         private Optional<Reason> reason(@Nullable GraphAction cause) {
-            return Optional.ofNullable(cause).flatMap(because::of);
+            return Optional.ofNullable(cause).flatMap(reasons::of);
         }
 
         /** Roles are shown only if they say more than started or stopped. */

@@ -73,17 +73,17 @@ final class Graph {
         return links;
     }
 
-    List<Step> steps(Because because) {
+    List<Step> steps(ActionReasons reasons) {
         var naming = new Naming();
-        return order.stream().map(action -> step(action, because, inputs(action), naming)).toList();
+        return order.stream().map(action -> step(action, reasons, inputs(action), naming)).toList();
     }
 
     private Inputs inputs(GraphAction action) {
         return inputs.get(action.id());
     }
 
-    private static Step step(GraphAction action, Because because, Inputs inputs, Naming naming) {
-        return new Step(action.id(), what(action, naming), because.of(action), sorted(inputs.ids),
+    private static Step step(GraphAction action, ActionReasons reasons, Inputs inputs, Naming naming) {
+        return new Step(action.id(), what(action, naming), reasons.of(action), sorted(inputs.ids),
                 naming.meta(action));
     }
 

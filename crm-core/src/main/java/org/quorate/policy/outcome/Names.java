@@ -10,7 +10,7 @@ final class Names {
     private Names() {}
 
     static String shown(ScheduledResource resource) {
-        return isUntold(resource) ? ScheduledResource.withoutNumber(resource.id()) : resource.id();
+        return isAnonymous(resource) ? ScheduledResource.withoutNumber(resource.id()) : resource.id();
     }
 
     /** The number of an anonymous clone instance. */
@@ -21,7 +21,7 @@ final class Names {
                 : Optional.of(resource.id().substring(shown.length() + 1));
     }
 
-    private static boolean isUntold(ScheduledResource resource) {
+    private static boolean isAnonymous(ScheduledResource resource) {
         return resource.parent().isPresent() && !resource.is(Flag.UNIQUE);
     }
 }

@@ -11,7 +11,7 @@ public final class PlanAssembly {
 
     public static Plan plan(Cluster cluster) {
         var graph = Graph.of(cluster.actions().all());
-        var because = new Because(cluster);
-        return new Plan(graph.steps(because), Changes.of(cluster, because), List.copyOf(cluster.warnings()));
+        var reasons = new ActionReasons(cluster);
+        return new Plan(graph.steps(reasons), Changes.of(cluster, reasons), List.copyOf(cluster.warnings()));
     }
 }

@@ -59,7 +59,7 @@ final class ColocatedPreferences {
     }
 
     /** Runs the work while the recursion skips this resource, whose scores are being changed. */
-    void whileUnasked(ScheduledResource resource, Runnable work) {
+    void whileSkipping(ScheduledResource resource, Runnable work) {
         var isFirst = asked.add(resource);
         work.run();
         if (isFirst) {
@@ -105,7 +105,7 @@ final class ColocatedPreferences {
                         : add(group.children().getFirst(), target, scores, via, ask);
             }
             var sum = scores.copy();
-            addMatching(sum, new Meeting(source, target, via), ask);
+            addMatching(sum, new Pairing(source, target, via), ask);
             var result = further(source, target, sum, ask);
             return result == null ? scores : result;
         } finally {
@@ -137,7 +137,7 @@ final class ColocatedPreferences {
     }
 
     /** Whose scores are added to whose, by which colocation. */
-    private record Meeting(ScheduledResource source, ScheduledResource target, Colocation via) {
+    private record Pairing(ScheduledResource source, ScheduledResource target, Colocation via) {
 
         /**
          * Whether nodes match by name alone: the attribute is #uname, and neither side uses a container's
@@ -149,12 +149,12 @@ final class ColocatedPreferences {
         }
     }
 
-    private void addMatching(NodeScores sum, Meeting meeting, Ask ask) {
-        var best = bestScores(meeting);
+    private void addMatching(NodeScores sum, Pairing pairing, Ask ask) {
+        var best = bestScores(pairing);
         for (var i = 0; i < sum.size(); i++) {
             var score = best.of(sum.node(i));
             if (sum.score(i) == NodeScores.OUT
-                    || (ask.factor() < 0 && score < 0 && isUnwelcome(meeting.via(), score))) {
+                    || (ask.factor() < 0 && score < 0 && isUnwelcome(pairing.via(), score))) {
                 continue;
             }
             var changed = new Score(sum.score(i)).plus(new Score(delta(ask.factor(), score))).value();
@@ -196,44 +196,44 @@ final class ColocatedPreferences {
         int of(Node node);
     }
 
-    private static Best bestScores(Meeting meeting) {
-        var source = meeting.source();
-        if (meeting.isByName()) {
+    private static Best bestScores(Pairing pairing) {
+        var source = pairing.source();
+        if (pairing.isByName()) {
             return node -> {
                 var weight = source.allowed().get(node);
                 return AvailableNodes.isUsable(node)
-                        && (weight != null || !extra(meeting, node).equals(Score.ZERO))
-                                ? score(meeting, node)
+                        && (weight != null || !extra(pairing, node).equals(Score.ZERO))
+                                ? score(pairing, node)
                                 : Score.MINUS_INFINITY.value();
             };
         }
-        var attribute = meeting.via().nodeAttribute();
+        var attribute = pairing.via().nodeAttribute();
         var byValue = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
         for (var node : source.allowed().keySet()) {
             if (AvailableNodes.isUsable(node)) {
-                byValue.merge(Where.attribute(node, attribute, source).orElse(UNSET), score(meeting, node),
+                byValue.merge(Where.attribute(node, attribute, source).orElse(UNSET), score(pairing, node),
                         Math::max);
             }
         }
         return node -> byValue.getOrDefault(
-                Where.attribute(node, attribute, meeting.target()).orElse(UNSET),
+                Where.attribute(node, attribute, pairing.target()).orElse(UNSET),
                 Score.MINUS_INFINITY.value());
     }
 
-    private static int score(Meeting meeting, Node node) {
-        var weight = meeting.source().allowed().get(node);
+    private static int score(Pairing pairing, Node node) {
+        var weight = pairing.source().allowed().get(node);
         var own = weight == null ? Score.ZERO : weight.score();
-        return own.plus(extra(meeting, node)).value();
+        return own.plus(extra(pairing, node)).value();
     }
 
     /**
      * The group's location scores, if the dependent is a group member other than the first. Only the first
      * member's weights contain them.
      */
-    private static Score extra(Meeting meeting, Node node) {
-        var source = meeting.source();
+    private static Score extra(Pairing pairing, Node node) {
+        var source = pairing.source();
         var group = source.parent().filter(Group.class::isInstance);
-        if (source != meeting.via().dependent() || !meeting.via().isConfigured() || group.isEmpty()
+        if (source != pairing.via().dependent() || !pairing.via().isConfigured() || group.isEmpty()
                 || source == group.get().children().getFirst()) {
             return Score.ZERO;
         }

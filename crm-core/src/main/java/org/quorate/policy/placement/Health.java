@@ -55,9 +55,9 @@ public final class Health {
     }
 
     private static void locate(Cluster cluster, ScheduledResource resource, Map<Node, Score> health) {
-        var isTough = resource.meta("allow-unhealthy-nodes").filter(Words::isTrue).isPresent();
+        var allowsUnhealthy = resource.meta("allow-unhealthy-nodes").filter(Words::isTrue).isPresent();
         var scores = new LinkedHashMap<>(health);
-        scores.values().removeIf(score -> isTough && score.value() < 0);
+        scores.values().removeIf(score -> allowsUnhealthy && score.value() < 0);
         var location = new Location(ID, resource, null, Discovery.ALWAYS, scores);
         cluster.locations().add(location);
         resource.constraints().locations().add(location);

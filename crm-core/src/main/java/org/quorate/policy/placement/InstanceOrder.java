@@ -68,7 +68,8 @@ final class InstanceOrder implements Comparator<ScheduledResource> {
             sign = Boolean.compare(hasFailed(left), hasFailed(right));
         }
         if (sign == 0) {
-            sign = Integer.compare(wishes(right, rightNode.get()), wishes(left, leftNode.get()));
+            sign = Integer.compare(colocationScore(right, rightNode.get()),
+                    colocationScore(left, leftNode.get()));
         }
         return sign != 0 ? sign : compareNumbers(left, right);
     }
@@ -83,7 +84,7 @@ final class InstanceOrder implements Comparator<ScheduledResource> {
     }
 
     /** The score that the parent's colocations give to the node. */
-    private int wishes(ScheduledResource instance, Node node) {
+    private int colocationScore(ScheduledResource instance, Node node) {
         var whole = instance.parent().orElse(null);
         if (whole == null || (whole.constraints().colocations().isEmpty()
                 && whole.constraints().colocatedWithIt().isEmpty())) {

@@ -106,7 +106,7 @@ final class Promotion {
             return;
         }
         clone.placement().markChoosingRoles();
-        assigner.colocatedScores().whileUnasked(clone, () -> {
+        assigner.colocatedScores().whileSkipping(clone, () -> {
             clone.children().forEach(instance -> addToNode(clone, instance));
             assigner.colocations().of(clone, End.DEPENDENT)
                     .forEach(colocation -> addPrimary(clone, colocation));

@@ -35,7 +35,7 @@ final class Families {
      * @param number its position in the status section
      * @param about the configured resource of that name, looked up before the histories are evaluated
      */
-    record Told(int number, Recorded recorded, Element xml, @Nullable ScheduledResource about) {
+    record NodeHistory(int number, Recorded recorded, Element xml, @Nullable ScheduledResource about) {
 
         String name() {
             return recorded.name();
@@ -49,7 +49,7 @@ final class Families {
     /** The histories of one resource, or of all members of one group or clone. */
     private static final class Family {
 
-        private final List<Told> members;
+        private final List<NodeHistory> members;
         private boolean isPlain = true;
 
         Family(int nodes) {
@@ -63,7 +63,7 @@ final class Families {
      * @param place its index among the names
      * @param isAlone whether it depends on no other resource
      */
-    private record Meaning(int place, String name, @Nullable ScheduledResource about, Agent agent,
+    private record ResolvedName(int place, String name, @Nullable ScheduledResource about, Agent agent,
             Family family,
             boolean isAlone) {}
 
@@ -72,8 +72,8 @@ final class Families {
     private final InstanceFinder finder;
     private final int nodes;
     private final Map<String, Family> families = new LinkedHashMap<>();
-    private final Map<String, Meaning> byName = new HashMap<>();
-    private final List<Meaning> meanings = new ArrayList<>();
+    private final Map<String, ResolvedName> byName = new HashMap<>();
+    private final List<ResolvedName> meanings = new ArrayList<>();
     /** Equal agents share one object, because it is compared with every history. */
     private final Map<Agent, Agent> agents = new HashMap<>();
     private int next;
@@ -92,13 +92,13 @@ final class Families {
                 RecordReader.entries(node, entry));
         if (isLock || !recorded.entries().isEmpty()) {
             var family = meaning.family;
-            family.members.add(new Told(count++, recorded, entry, meaning.about));
+            family.members.add(new NodeHistory(count++, recorded, entry, meaning.about));
             family.isPlain = family.isPlain && meaning.isAlone && isPlain(recorded);
         }
     }
 
     /** Nodes usually list the same resources in the same order, so the next known name is tried first. */
-    private Meaning meaning(Element entry) {
+    private ResolvedName meaning(Element entry) {
         var name = entry.id();
         var meaning = next < meanings.size() ? meanings.get(next) : null;
         if (meaning == null || !meaning.name.equals(name)) {
@@ -113,19 +113,20 @@ final class Families {
         return meaning;
     }
 
-    private Meaning lookUp(String name, Element entry) {
+    private ResolvedName lookUp(String name, Element entry) {
         var about = finder.configured(name).orElse(null);
         var agent = about instanceof Primitive primitive ? primitive.agent() : Agent.of(entry);
         var family = families.computeIfAbsent(about == null ? REMOVED : about.top().id(),
                 _ -> new Family(nodes));
-        return new Meaning(meanings.size(), name, about, agents.computeIfAbsent(agent, same -> same), family,
+        return new ResolvedName(meanings.size(), name, about, agents.computeIfAbsent(agent, same -> same),
+                family,
                 isAlone(about));
     }
 
-    void forEach(Consumer<Told> action) {
+    void forEach(Consumer<NodeHistory> action) {
         families.values().stream().filter(family -> !family.isPlain)
                 .flatMap(family -> family.members.stream())
-                .sorted(Comparator.comparingInt(Told::number)).forEach(action);
+                .sorted(Comparator.comparingInt(NodeHistory::number)).forEach(action);
         for (var family : families.values()) {
             if (family.isPlain) {
                 family.members.forEach(action);

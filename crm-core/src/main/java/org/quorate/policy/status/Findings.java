@@ -80,7 +80,7 @@ final class Findings {
     }
 
     /** A later operation has cleared the earlier failure. */
-    void forgive() {
+    void clearFailure() {
         onFail = OnFail.IGNORE;
         resource.placement().forgetNextRole();
     }

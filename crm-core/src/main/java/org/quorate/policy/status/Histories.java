@@ -122,15 +122,15 @@ final class Histories {
                 .orElse(List.of());
     }
 
-    private void read(Families.Told told) {
-        var recorded = told.recorded();
-        var resource = finder.find(told).orElse(null);
+    private void read(Families.NodeHistory history) {
+        var recorded = history.recorded();
+        var resource = finder.find(history).orElse(null);
         if (resource == null && !recorded.entries().isEmpty()) {
-            resource = removed.add(told.xml()).orElse(null);
+            resource = removed.add(history.xml()).orElse(null);
         }
         if (resource != null) {
             if (usesLocks) {
-                RecordedShutdownLocks.read(cluster, resource, told.node(), told.xml());
+                RecordedShutdownLocks.read(cluster, resource, history.node(), history.xml());
             }
             histories.read(resource, recorded);
         }

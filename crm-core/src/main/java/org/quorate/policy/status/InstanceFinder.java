@@ -44,10 +44,10 @@ final class InstanceFinder {
     }
 
     /** Empty for a removed resource, unless an earlier history has already added it. */
-    Optional<Primitive> find(Families.Told told) {
-        var name = told.name();
-        var node = told.node();
-        var found = told.about() == null ? configured(name).orElse(null) : told.about();
+    Optional<Primitive> find(Families.NodeHistory history) {
+        var name = history.name();
+        var node = history.node();
+        var found = history.about() == null ? configured(name).orElse(null) : history.about();
         if (!(found instanceof Primitive primitive)) {
             return Optional.empty();
         }

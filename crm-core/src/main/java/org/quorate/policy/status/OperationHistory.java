@@ -49,7 +49,7 @@ final class OperationHistory {
                 return entry;
             }
             if (findings.node().is(Node.Flag.ONLINE) && !findings.node().is(Node.Flag.UNCLEAN)) {
-                return toBeDoneAnew(entry);
+                return rescheduled(entry);
             }
         }
         if (Result.isMasked(entry) && !isBundled(findings.resource())) {
@@ -64,7 +64,7 @@ final class OperationHistory {
      * A monitor whose failure has expired must report again, even the same failure. A changed digest
      * reschedules it.
      */
-    private static HistoryEntry toBeDoneAnew(HistoryEntry entry) {
+    private static HistoryEntry rescheduled(HistoryEntry entry) {
         return new HistoryEntry(entry.node(), entry.task(), entry.intervalMs(), entry.exit(), entry.status(),
                 new HistoryDetail(
                         entry.detail().xml().with("op-restart-digest", "failure-expired")));
@@ -223,7 +223,7 @@ final class OperationHistory {
 
     /** Applies a successful operation. */
     private void update(Findings findings, HistoryEntry entry, int exit) {
-        var isForgiving = switch (entry.task()) {
+        var clearsFailure = switch (entry.task()) {
             case Task.MONITOR -> isMonitorOfFailure(findings, entry);
             case Task.START, Task.STOP, Task.PROMOTE, Task.MIGRATE_FROM -> true;
             case Task.DEMOTE -> findings.onFail() == OnFail.DEMOTE;
@@ -234,12 +234,12 @@ final class OperationHistory {
             return;
         }
         if (exit == Exit.NOT_RUNNING) {
-            isForgiving = true;
+            clearsFailure = true;
         } else {
             updateRole(findings, entry);
         }
-        if (isForgiving) {
-            forgive(findings);
+        if (clearsFailure) {
+            clearFailure(findings);
         }
     }
 
@@ -264,15 +264,15 @@ final class OperationHistory {
         return xml.attribute("operation_key", xml.id());
     }
 
-    private void forgive(Findings findings) {
+    private void clearFailure(Findings findings) {
         switch (findings.onFail()) {
             case STOP, BAN, STANDBY, FENCE -> {
                 // Only a clean-up clears these.
             }
-            case BLOCK, IGNORE, DEMOTE, RESTART, RESTART_CONTAINER -> findings.forgive();
+            case BLOCK, IGNORE, DEMOTE, RESTART, RESTART_CONTAINER -> findings.clearFailure();
             case RESET_REMOTE -> {
                 if (!expiry.reconnects(findings.resource())) {
-                    findings.forgive();
+                    findings.clearFailure();
                 }
             }
         }

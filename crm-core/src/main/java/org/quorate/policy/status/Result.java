@@ -74,7 +74,7 @@ record Result(int exit, int status) {
         /** "Not running" is not a failure for a probe, if it was expected, or for an unmanaged resource. */
         private int notRunning() {
             findings.role(Role.STOPPED);
-            findings.forgive();
+            findings.clearFailure();
             return ExecutionStatus.DONE;
         }
 

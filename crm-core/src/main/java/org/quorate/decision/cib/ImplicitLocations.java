@@ -20,7 +20,7 @@ import org.quorate.state.Request;
  * Writes node preferences from outside the configuration as locations. Examples are a requested move, and an
  * adopted start that has not begun. No configured constraint can have their ids.
  */
-public final class Wishes {
+public final class ImplicitLocations {
 
     /** The id prefix of the location of a move. */
     public static final String MOVE = "#move-";
@@ -33,7 +33,7 @@ public final class Wishes {
     /** The id prefix of the locations of a shutdown lock. */
     public static final String LOCK = "#lock-";
 
-    private Wishes() {}
+    private ImplicitLocations() {}
 
     static List<Element> locations(Situation situation, Map<ResourceId, NodeName> stays) {
         var moves = new LinkedHashMap<ResourceId, NodeName>();

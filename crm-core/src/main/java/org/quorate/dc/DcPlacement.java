@@ -14,9 +14,9 @@ import org.quorate.state.NodeStatus.Presence;
 /**
  * Chooses a node without services for the DC, so that the loss of a busy node does not also need an election.
  */
-final class Seat {
+final class DcPlacement {
 
-    private Seat() {}
+    private DcPlacement() {}
 
     /**
      * A member without at-most-one resources, if {@code self} has one. A data node is preferred to the

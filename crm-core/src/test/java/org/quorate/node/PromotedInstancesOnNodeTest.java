@@ -19,7 +19,7 @@ import org.quorate.state.Work;
 import org.quorate.state.Work.Task;
 
 /** How a node handles a globally unique clone with one promoted instance. */
-class PromotedInstancesHandsTest {
+class PromotedInstancesOnNodeTest {
 
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
@@ -109,18 +109,18 @@ class PromotedInstancesHandsTest {
     /** Another node has waited for that deadline, and no longer. */
     @Test
     void whatAnEarlierLifeLeftPromotedKeepsItsDeadlineWhereAnotherIsPromoted() {
-        var heir = with(OneNode.heir(MINUTE));
-        heir.story.started("n2", 1, "db:1");
-        heir.story.adopt(fresh(promote("n2", "db:1")));
-        heir.story.ended(1, 0);
-        heir.story.adopt(fresh(probe("n1", 1, "db:0")), fresh(probe("n1", 1, "db:1")));
-        heir.look();
+        var restarted = with(OneNode.restarted(MINUTE));
+        restarted.story.started("n2", 1, "db:1");
+        restarted.story.adopt(fresh(promote("n2", "db:1")));
+        restarted.story.ended(1, 0);
+        restarted.story.adopt(fresh(probe("n1", 1, "db:0")), fresh(probe("n1", 1, "db:1")));
+        restarted.look();
 
-        heir.ended(2, ExitCode.NOT_RUNNING);
-        heir.commit();
-        heir.ended(1, ExitCode.PROMOTED);
-        heir.commit();
+        restarted.ended(2, ExitCode.NOT_RUNNING);
+        restarted.commit();
+        restarted.ended(1, ExitCode.PROMOTED);
+        restarted.commit();
 
-        assertThat(LeftoverProbes.goesOn(heir.hands)).isTrue();
+        assertThat(LeftoverProbes.arePending(restarted.local)).isTrue();
     }
 }

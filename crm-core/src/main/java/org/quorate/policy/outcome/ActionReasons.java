@@ -26,7 +26,7 @@ import org.quorate.state.Reason;
  * reason for its task, else that of a required predecessor. Pseudo actions need no reason. A reason about
  * another resource is replaced by the constraint or group that links the two.
  */
-final class Because {
+final class ActionReasons {
 
     private static final Set<String> CHANGES = Set.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
     private static final Set<String> ENDS = Set.of(Task.STOP, Task.STOPPED, Task.DEMOTE, Task.DEMOTED);
@@ -40,7 +40,7 @@ final class Because {
     /** An order constraint and its first resource. */
     private record Order(String constraint, ScheduledResource first) {}
 
-    Because(Cluster cluster) {
+    ActionReasons(Cluster cluster) {
         this.cluster = cluster;
     }
 
@@ -169,7 +169,7 @@ final class Because {
             return Optional.empty();
         }
         var before = group.get().children().subList(0, group.get().children().indexOf(own));
-        return before.reversed().stream().filter(Because::isChanged).findFirst()
+        return before.reversed().stream().filter(ActionReasons::isChanged).findFirst()
                 .map(first -> Reason.of(Reason.Kind.GROUP, "group",
                         ScheduledResource.withoutNumber(group.get().id()),
                         "with",

@@ -25,7 +25,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Story;
 
 /** Isolation when the lease ends, and the guardian's deadline. */
-class LettingGoTest {
+class LeaseEndTest {
 
     /** The rest of the budget is for the killing. */
     private static final long GUARD = OneNode.BUDGET.toNanos() * 9 / 10;
@@ -46,7 +46,7 @@ class LettingGoTest {
         node.pass(OneNode.LEASE);
 
         assertThat(node.isolated()).isEqualTo("db | web ip");
-        assertThat(node.hands.phase()).isInstanceOf(Phase.Isolating.class);
+        assertThat(node.local.phase()).isInstanceOf(Phase.Isolating.class);
     }
 
     /** The membership layer may request the longer lease before the controller learns of the change. */
@@ -122,7 +122,7 @@ class LettingGoTest {
     @Test
     void theBudgetRunsFromTheEndOfTheLease() {
         node.running("db");
-        var end = node.hands.lease().untilBootNanos();
+        var end = node.local.lease().untilBootNanos();
         node.now += Duration.ofSeconds(1).toNanos();
 
         node.tell(new NodeEvent.Woken());
@@ -151,7 +151,7 @@ class LettingGoTest {
         node.pass(OneNode.LEASE);
 
         assertThat(node.isIn(Intent.STAY)).isTrue();
-        assertThat(node.hands.actions().started()).isEmpty();
+        assertThat(node.local.actions().started()).isEmpty();
     }
 
     @ParameterizedTest
@@ -207,7 +207,7 @@ class LettingGoTest {
 
         node.look();
 
-        assertThat(node.hands.phase()).isNotInstanceOf(Phase.In.class);
+        assertThat(node.local.phase()).isNotInstanceOf(Phase.In.class);
     }
 
     @Test
@@ -217,7 +217,7 @@ class LettingGoTest {
 
         node.isolated("db");
         node.look();
-        assertThat(node.hands.phase()).isInstanceOf(Phase.Joining.class);
+        assertThat(node.local.phase()).isInstanceOf(Phase.Joining.class);
         node.pass(OneNode.LEASE.plus(OneNode.BUDGET).minusMillis(1));
         assertThat(node.commands()).isEmpty();
         node.pass(Duration.ofMillis(1));
@@ -234,7 +234,7 @@ class LettingGoTest {
 
         node.isolated("db");
 
-        assertThat(node.hands.phase()).isEqualTo(new Phase.Gone());
+        assertThat(node.local.phase()).isEqualTo(new Phase.Gone());
         assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
     }
 
@@ -245,7 +245,7 @@ class LettingGoTest {
         node.look();
 
         assertThat(node.effects.getFirst()).isEqualTo(
-                new NodeEffect.GuardUntil(node.hands.lease().untilBootNanos() + GUARD));
+                new NodeEffect.GuardUntil(node.local.lease().untilBootNanos() + GUARD));
         assertThat(node.begun()).isEqualTo("start db");
     }
 
@@ -307,40 +307,40 @@ class LettingGoTest {
 
     @Test
     void theDeadlineOfAnEarlierLifeIsUntouchedUntilAllHasBeenLookedAt() {
-        var heir = OneNode.member(Leftover.GUARDED_RESOURCES);
-        heir.story.adopt(fresh(probe("n1", 1, "db")));
-        heir.look();
-        heir.renew();
-        assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
+        var restarted = OneNode.member(Leftover.GUARDED_RESOURCES);
+        restarted.story.adopt(fresh(probe("n1", 1, "db")));
+        restarted.look();
+        restarted.renew();
+        assertThat(restarted.all(NodeEffect.GuardUntil.class)).isEmpty();
 
-        heir.ended(1, ExitCode.OK);
-        assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
-        heir.story.apply(heir.submitted().getLast().command());
-        heir.look();
+        restarted.ended(1, ExitCode.OK);
+        assertThat(restarted.all(NodeEffect.GuardUntil.class)).isEmpty();
+        restarted.story.apply(restarted.submitted().getLast().command());
+        restarted.look();
 
-        assertThat(heir.guard())
-                .isEqualTo(heir.hands.lease().untilBootNanos() + GUARD);
+        assertThat(restarted.guard())
+                .isEqualTo(restarted.local.lease().untilBootNanos() + GUARD);
     }
 
     /** Found by the exhaustive search: n2 waits for the old deadline, and may start when that is over. */
     @Test
     void theDeadlineOfAnEarlierLifeStandsForWhatWasGivenAwayUntilItIsStopped() {
-        var heir = OneNode.member(Leftover.GUARDED_RESOURCES);
-        heir.story.adopt(fresh(start("n2", 1, "db")));
-        heir.story.adopt(carried(heir.story.action(1)), fresh(probe("n1", 1, "db")));
-        heir.look();
-        heir.ended(2, ExitCode.OK);
-        heir.commit();
+        var restarted = OneNode.member(Leftover.GUARDED_RESOURCES);
+        restarted.story.adopt(fresh(start("n2", 1, "db")));
+        restarted.story.adopt(carried(restarted.story.action(1)), fresh(probe("n1", 1, "db")));
+        restarted.look();
+        restarted.ended(2, ExitCode.OK);
+        restarted.commit();
 
-        heir.renew();
-        assertThat(heir.all(NodeEffect.GuardUntil.class)).isEmpty();
-        assertThat(heir.hands.self().leftover()).isEqualTo(Leftover.GUARDED_RESOURCES);
+        restarted.renew();
+        assertThat(restarted.all(NodeEffect.GuardUntil.class)).isEmpty();
+        assertThat(restarted.local.self().leftover()).isEqualTo(Leftover.GUARDED_RESOURCES);
 
-        heir.story.adopt(carried(heir.story.action(1)), fresh(stop("n1", 1, "db")));
-        heir.look();
-        heir.ended(2, ExitCode.OK);
-        heir.commit();
+        restarted.story.adopt(carried(restarted.story.action(1)), fresh(stop("n1", 1, "db")));
+        restarted.look();
+        restarted.ended(2, ExitCode.OK);
+        restarted.commit();
 
-        assertThat(heir.hands.self().leftover()).isEqualTo(Leftover.NOTHING);
+        assertThat(restarted.local.self().leftover()).isEqualTo(Leftover.NOTHING);
     }
 }

@@ -12,18 +12,18 @@ import org.quorate.state.Failures;
  * Ignores failures of a start or monitor whose definition has changed since. The change may have fixed the
  * cause.
  */
-final class MendedFailures {
+final class OutdatedFailures {
 
     private final Situation situation;
 
-    private MendedFailures(Situation situation) {
+    private OutdatedFailures(Situation situation) {
         this.situation = situation;
     }
 
     static Situation forgotten(Situation situation) {
-        var mended = new MendedFailures(situation);
+        var outdated = new OutdatedFailures(situation);
         var changed = new LinkedHashMap<ResourceId, ResourceView>();
-        situation.resources().forEach((id, resource) -> mended.without(resource)
+        situation.resources().forEach((id, resource) -> outdated.without(resource)
                 .ifPresent(view -> changed.put(id, view)));
         if (changed.isEmpty()) {
             return situation;
@@ -39,7 +39,7 @@ final class MendedFailures {
         resource.history().on().forEach((node, observed) -> {
             var counting = new TreeMap<>(observed.failures());
             counting.entrySet().removeIf(
-                    entry -> isMended(resource, node, entry.getKey(), entry.getValue()));
+                    entry -> isOutdated(resource, node, entry.getKey(), entry.getValue()));
             if (counting.size() < observed.failures().size()) {
                 changed.put(node, observed.withFailures(counting));
             }
@@ -47,7 +47,7 @@ final class MendedFailures {
         return changed.isEmpty() ? Optional.empty() : Optional.of(with(resource, changed));
     }
 
-    private boolean isMended(ResourceView resource, NodeName node, String key, Failures failure) {
+    private boolean isOutdated(ResourceView resource, NodeName node, String key, Failures failure) {
         var then = failure.last().digest();
         return !then.isEmpty() && situation.node(node)
                 .filter(view -> !then.equals(Definitions.digest(situation, resource, view, key)))

@@ -17,7 +17,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
 
 /** Batches of results. One entry per result would keep the log busier than the agents. */
-class TellingTogetherTest {
+class ResultBatchesTest {
 
     private static final int MANY = 30;
 
@@ -54,7 +54,7 @@ class TellingTogetherTest {
         assertThat(IntStream.range(0, MANY).mapToObj(number -> node.story.activity("p" + number, "n1")))
                 .allMatch(Activity.Inactive.class::isInstance);
         node.look();
-        assertThat(node.hands.outbox().open()).isEmpty();
+        assertThat(node.local.outbox().open()).isEmpty();
     }
 
     @Test
