@@ -69,7 +69,7 @@ class AdoptionTest {
         var next = story.next().transition();
         var ahead = new Transition(next.id(), next.basedOn() + 5, NOON, List.of());
 
-        assertRefused(story.apply(new Command.AdoptTransition(ahead, NOON)), "yet to come");
+        assertRefused(story.apply(new Command.AdoptTransition(ahead, NOON)), "does not exist yet");
     }
 
     @Test
@@ -133,7 +133,7 @@ class AdoptionTest {
     void aStopThatIsNoPrerequisiteIsNotEnough() {
         story.started("n1", 1, "db");
 
-        assertRefused(story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n2", 1, "db"))), "beside");
+        assertRefused(story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n2", 1, "db"))), "may still run on");
     }
 
     @Test
@@ -154,7 +154,7 @@ class AdoptionTest {
         assertThat(story.adopt(fresh(fence("n1", 1, "n3")), fresh(start("n2", 1, "db"), 1)))
                 .isInstanceOf(Outcome.Accepted.class);
         story.apply(lost("n3", 1));
-        assertRefused(story.adopt(fresh(fence("n1", 2, "n2")), fresh(start("n2", 1, "db"), 1)), "beside");
+        assertRefused(story.adopt(fresh(fence("n1", 2, "n2")), fresh(start("n2", 1, "db"), 1)), "may still run on");
     }
 
     @Test
@@ -173,7 +173,7 @@ class AdoptionTest {
         story.adopt(carried(story.action(1)));
 
         assertThat(story.owners("db")).isEqualTo("n2#1");
-        assertRefused(story.adopt(carried(story.action(1)), fresh(start("n3", 1, "db"), 1)), "beside");
+        assertRefused(story.adopt(carried(story.action(1)), fresh(start("n3", 1, "db"), 1)), "may still run on");
     }
 
     @Test
