@@ -28,8 +28,9 @@ final class Remedies {
                     : "change or delete constraint "
                             + facts.getOrDefault("constraint", facts.getOrDefault("group", "?")));
             case GROUP -> Optional.of("see crm resource why " + facts.getOrDefault("with", "?"));
-            case THRESHOLD, BLOCKED, FAILED -> Optional.of("fix the cause, then crm resource cleanup " + named + " "
-                    + node);
+            case THRESHOLD, BLOCKED, FAILED ->
+                Optional.of("fix the cause, then crm resource cleanup " + named + " "
+                        + node);
             case FENCING -> Optional.of(fencing(facts.getOrDefault("why", ""), node));
             case UNMANAGED -> Optional.of(switch (facts.getOrDefault("scope", "node")) {
                 case "cluster" -> "crm configure property maintenance-mode=false";

@@ -36,6 +36,7 @@ final class CrmFailcount {
     private static long interval(Given given) {
         var text = given.text("interval").orElse("0");
         return Durations.parse(text).orElseThrow(
-                () -> new Refused(ExitStatus.USAGE, "'" + text + "' is not a duration such as 10s")).toMillis();
+                () -> new Refused(ExitStatus.USAGE, "'" + text + "' is not a duration such as 10s"))
+                .toMillis();
     }
 }

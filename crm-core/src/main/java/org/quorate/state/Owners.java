@@ -64,7 +64,8 @@ public final class Owners {
         var grant = owner;
         for (var known : status.owners()) {
             if (known.is(owner.node(), owner.incarnation())) {
-                grant = known.laterGrant(owner).waiting(TakeoverWaits.longer(known.takeoverWait(), owner.takeoverWait()));
+                grant = known.laterGrant(owner)
+                        .waiting(TakeoverWaits.longer(known.takeoverWait(), owner.takeoverWait()));
             } else {
                 owners.add(known);
             }
@@ -84,7 +85,8 @@ public final class Owners {
         var promotion = new Owner.Promotion(promoting.grantedBy(), promoting.grantedAt());
         var owner = status.owners().stream()
                 .filter(known -> known.is(promoting.node(), promoting.incarnation())).findFirst()
-                .map(known -> known.waiting(TakeoverWaits.longer(known.takeoverWait(), promoting.takeoverWait())))
+                .map(known -> known
+                        .waiting(TakeoverWaits.longer(known.takeoverWait(), promoting.takeoverWait())))
                 .orElse(promoting);
         return granted(status, owner.with(Optional.of(promotion)));
     }

@@ -92,7 +92,8 @@ final class Presences {
                 || known.presence() != Presence.MEMBER) {
             return Applied.duplicate(state);
         }
-        var after = TakeoverWaits.prolonged(state, restarting.node(), restarting.incarnation(), restarting.window());
+        var after = TakeoverWaits.prolonged(state, restarting.node(), restarting.incarnation(),
+                restarting.window());
         return Applied.relevant(after.with(restarting.node(),
                 known.withPresence(Presence.RESTARTING, restarting.at(), state.position().index())));
     }

@@ -256,7 +256,8 @@ final class Results {
     static ResourceStatus taken(ClusterState state, ResourceStatus status, Run run,
             Command.ActionResult result) {
         var owner = new Owner(run.node(), run.incarnation(), result.action(),
-                state.position().index(), TakeoverWaits.holdOf(state, run), 0, Owners.isolationOf(state, run));
+                state.position().index(), TakeoverWaits.holdOf(state, run), 0,
+                Owners.isolationOf(state, run));
         var granted = Owners.granted(Owners.withoutEarlier(status, run.node(), run.incarnation()), owner);
         return Claims.hasSolePromotion(state, run.resource()) && !isUnpromoted(result.result())
                 ? Owners.promoted(granted, owner)

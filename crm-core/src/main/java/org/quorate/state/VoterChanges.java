@@ -170,7 +170,7 @@ final class VoterChanges {
         return voters.listed().size() > LEAST
                 ? List.of()
                 : List.of(problem("voter " + name, "none of " + voters.listed().size()
-                        + " voters can be removed: both must agree, and one has stopped; add another"
+                        + " voters can go: both must agree, and one has stopped; add another"
                         + " voter first"));
     }
 

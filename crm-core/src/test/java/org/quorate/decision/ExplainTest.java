@@ -133,8 +133,9 @@ class ExplainTest {
                 runs a n1
                 """);
 
-        assertThat(lines).contains("not on n2: the health of node n2 affects its score (node-health-strategy) -> "
-                + "repair node n2, or set allow-unhealthy-nodes for a");
+        assertThat(lines)
+                .contains("not on n2: the health of node n2 affects its score (node-health-strategy) -> "
+                        + "repair node n2, or set allow-unhealthy-nodes for a");
     }
 
     @Test

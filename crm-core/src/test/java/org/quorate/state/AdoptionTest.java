@@ -133,7 +133,8 @@ class AdoptionTest {
     void aStopThatIsNoPrerequisiteIsNotEnough() {
         story.started("n1", 1, "db");
 
-        assertRefused(story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n2", 1, "db"))), "may still run on");
+        assertRefused(story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n2", 1, "db"))),
+                "may still run on");
     }
 
     @Test
@@ -154,7 +155,8 @@ class AdoptionTest {
         assertThat(story.adopt(fresh(fence("n1", 1, "n3")), fresh(start("n2", 1, "db"), 1)))
                 .isInstanceOf(Outcome.Accepted.class);
         story.apply(lost("n3", 1));
-        assertRefused(story.adopt(fresh(fence("n1", 2, "n2")), fresh(start("n2", 1, "db"), 1)), "may still run on");
+        assertRefused(story.adopt(fresh(fence("n1", 2, "n2")), fresh(start("n2", 1, "db"), 1)),
+                "may still run on");
     }
 
     @Test
@@ -173,7 +175,8 @@ class AdoptionTest {
         story.adopt(carried(story.action(1)));
 
         assertThat(story.owners("db")).isEqualTo("n2#1");
-        assertRefused(story.adopt(carried(story.action(1)), fresh(start("n3", 1, "db"), 1)), "may still run on");
+        assertRefused(story.adopt(carried(story.action(1)), fresh(start("n3", 1, "db"), 1)),
+                "may still run on");
     }
 
     @Test

@@ -23,7 +23,8 @@ public final class Chains {
      * The resources, in lists that do not depend on each other; within each list the last to start comes
      * first.
      */
-    public static List<List<ResourceId>> backwards(Configuration configuration, SortedSet<ResourceId> resources) {
+    public static List<List<ResourceId>> backwards(Configuration configuration,
+            SortedSet<ResourceId> resources) {
         var before = before(configuration);
         var ordered = new ArrayList<ResourceId>();
         var seen = new TreeSet<ResourceId>();

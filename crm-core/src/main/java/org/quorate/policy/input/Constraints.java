@@ -22,7 +22,8 @@ public final class Constraints {
                 case "rsc_order" -> orders.read(constraint);
                 case "rsc_ticket" -> tickets.read(constraint);
                 default ->
-                    cluster.warnings().add("<" + constraint.name() + "> is not a constraint; it has no effect");
+                    cluster.warnings()
+                            .add("<" + constraint.name() + "> is not a constraint; it has no effect");
             }
         }
     }
