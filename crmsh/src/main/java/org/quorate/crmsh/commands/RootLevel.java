@@ -26,12 +26,13 @@ public final class RootLevel implements Level {
                 Command.of("verify", "[scores]", Arity.of(0, 1), this::verify),
                 Command.of("lint", "[<file>]", Arity.of(0, 1), new LintCommand(session)::run).withJson(),
                 Command.of("simulate", SimulateCommand.USAGE, Arity.ANY, simulate::run),
+                new AtCommand(session).command(), new ReportCommand(session).command(),
                 Command.of("demo", "[<option> ...]", Arity.ANY, this::demo));
     }
 
     private static Set<String> levels() {
-        var names = new TreeSet<>(List.of("cluster", "corosync", "import", "maintenance", "node", "options",
-                "ra", "resource", "sbd", "site"));
+        var names = new TreeSet<>(List.of("changes", "cluster", "corosync", "history", "import",
+                "maintenance", "node", "options", "ra", "resource", "sbd", "site"));
         names.addAll(ConfigurationLevels.NAMES);
 
         return Collections.unmodifiableSet(names);
@@ -59,6 +60,8 @@ public final class RootLevel implements Level {
         return switch (name) {
             case "cluster" -> new ClusterLevel(session);
             case "corosync" -> new CorosyncLevel(session);
+            case "changes" -> new ChangesLevel(session);
+            case "history" -> new HistoryLevel(session);
             case "import" -> new ImportLevel(session);
             case "maintenance" -> new MaintenanceLevel(session);
             case "node" -> new NodeLevel(session);

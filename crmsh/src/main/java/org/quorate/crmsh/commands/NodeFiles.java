@@ -1,0 +1,82 @@
+package org.quorate.crmsh.commands;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.codec.CodecException;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.history.LogExcerpt;
+
+/**
+ * Collects what only one node has: its log, its settings and its own view. The result is an object with
+ * {@code files} by name, and {@code missing}: why others are not there.
+ */
+record NodeFiles(Session session, ReportOptions options) {
+
+    static final String LOG = "quorated.log";
+
+    JsonAt local() {
+        var files = new TreeMap<String, String>();
+        var missing = new ArrayList<String>();
+        var sources = new TreeMap<>(
+                Map.of(LOG, session.place().log(), "quorated.conf", session.place().settings()));
+        options.all("-E")
+                .forEach(name -> sources.put("extra-" + name.replaceAll("[^\\w.-]", "_"), Path.of(name)));
+        if (session.tryGet("/v1/status", PastQueries.LIMIT) instanceof Reply.Done(var status)) {
+            files.put("status.txt", PastQueries.status(status) + "\n");
+            status.maybe("logFile").ifPresent(log -> sources.put(LOG, Path.of(log.text())));
+        }
+        if (session.tryGet("/v1/metrics", PastQueries.LIMIT) instanceof Reply.Done(var metrics)) {
+            files.put("metrics.json", metrics.value().line() + "\n");
+        }
+        files.put("system.txt", Stream.of("os.name", "os.version", "os.arch", "java.version")
+                .map(name -> name + ": " + System.getProperty(name) + "\n").collect(Collectors.joining())
+                + "processors: " + Runtime.getRuntime().availableProcessors() + "\nclock: " + Instant.now()
+                + "\n");
+        sources.values().removeIf(path -> options.all("-e").contains(path.toString()));
+        sources.forEach((name, path) -> {
+            try {
+                files.put(name, LogExcerpt.of(path, options.from(), options.until()));
+            } catch (IOException e) {
+                missing.add(String.valueOf(e.getMessage()));
+            }
+        });
+        return JsonAt.root(
+                Json.object().put("files", Json.texts(files)).put("missing", Json.texts(missing)).done());
+    }
+
+    /** The same from another node, through ssh. */
+    JsonAt of(String node) throws IOException {
+        var words = new ArrayList<>(List.of("report", ReportOptions.NODE_FILES, "-f",
+                options.from().toString(), "-t", options.until().toString()));
+        for (var option : List.of("-E", "-e")) {
+            options.all(option).forEach(file -> words.addAll(List.of(option, file)));
+        }
+        var ssh = new ArrayList<String>();
+
+        for (var word : options.words("-X")) {
+            // crmsh takes Name=value, and older versions take the options of ssh as they are.
+            boolean isBare = word.matches("\\w+=.*") && (ssh.isEmpty() || !ssh.getLast().equals("-o"));
+            ssh.add(isBare ? "-o" + word : word);
+        }
+        var hosts = new Hosts(session, ssh);
+        var login = options.has("-u") ? options.all("-u").getLast() + "@" + node : node;
+        var finished = hosts.run(login, hosts.crm(words.toArray(String[]::new)));
+        if (finished.exit() != 0) {
+            throw new IOException("ssh ended with exit " + finished.exit() + ": " + finished.error().strip());
+        }
+        try {
+            return JsonAt.root(Json.read(finished.bytes()));
+        } catch (CodecException e) {
+            throw new IOException("its answer is not understood: " + e.getMessage(), e);
+        }
+    }
+}

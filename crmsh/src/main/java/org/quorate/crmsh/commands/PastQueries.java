@@ -1,0 +1,107 @@
+package org.quorate.crmsh.commands;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.client.Api;
+import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.history.TimeWords;
+import org.quorate.crmsh.language.Printer;
+import org.quorate.crmsh.language.Token;
+import org.quorate.model.Configuration;
+
+/** What the commands about the past share: calls to the daemon, and the reading of times and numbers. */
+final class PastQueries {
+
+    static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private PastQueries() {}
+
+    /** Asks {@code /v1/history/CALL}. */
+    static JsonAt get(Session session, String call) {
+        if (session.isOnFile()) {
+            throw Refusal.because("a CIB file or shadow CIB has no history; ask the live cluster");
+        }
+        var reply = session.tryGet("/v1/history/" + call, LIMIT);
+        if (reply instanceof Reply.Refused(_, var problems)
+                && problems.stream().anyMatch(problem -> problem.path().startsWith("/v1/history/"))) {
+            throw Refusal.because("the running daemon is of a release without history; after an upgrade,"
+                    + " type: crm cluster restart");
+        }
+        return session.accept(reply);
+    }
+
+    static Configuration configuration(JsonAt reply) {
+        return ConfigurationJson.ofReply(reply);
+    }
+
+    static String print(Session session, Configuration configuration) {
+        return new Printer(session.agents()).print(configuration, Printer.Arrangement.SORTED);
+    }
+
+    /** The page of {@code crm status}, without colours. */
+    static String status(JsonAt status) {
+        return new StatusView(new Screen.Traits(80, false, false, false, false)).render(status);
+    }
+
+    static Instant time(String word) {
+        return TimeWords.local().parse(word).orElseThrow(
+                () -> Refusal.usage("'" + word + "' is not a time; write " + TimeWords.FORMS));
+    }
+
+    static long number(String word, String what) {
+        if (!word.matches("\\d{1,18}")) {
+            throw Refusal.usage("'" + word + "' is not the number of " + what);
+        }
+        return Long.parseLong(word);
+    }
+
+    static Pattern pattern(String regex) {
+        try {
+            return Pattern.compile(regex);
+        } catch (PatternSyntaxException e) {
+            throw Refusal.usage("'" + regex + "' is not a regular expression: " + e.getDescription());
+        }
+    }
+
+    /** {@code &name=value} for each value. */
+    static String query(String name, List<String> values) {
+        return values.stream()
+                .map(value -> "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8))
+                .collect(Collectors.joining());
+    }
+
+    /** The words, with {@code --name=value} split in two. */
+    static ArrayDeque<String> options(List<String> words) {
+        var split = new ArrayDeque<String>();
+        words.forEach(word -> split.addAll(List.of(word.split("=", word.startsWith("--") ? 2 : 1))));
+        return split;
+    }
+
+    /** Takes the value of an option from the words that are left. */
+    static String value(String option, ArrayDeque<String> words) {
+        if (words.isEmpty()) {
+            throw Refusal.usage(option + " needs a value");
+        }
+        return words.remove();
+    }
+
+    /** Runs a command in a shell of its own, so that it neither sees nor disturbs staged edits. */
+    static void runThrough(Session session, UnaryOperator<Api> view, List<String> words) {
+        var tokens = words.stream().map(word -> new Token(word, 1, 1)).toList();
+        session.through(view, () -> new Shell(session).runAtRoot(tokens));
+    }
+
+    static List<String> diff(Session session, Configuration before, Configuration after) {
+        return TextDiff.objects(new Printer(session.agents()), before, after);
+    }
+}

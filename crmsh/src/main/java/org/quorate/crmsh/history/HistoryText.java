@@ -1,0 +1,129 @@
+package org.quorate.crmsh.history;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.quorate.codec.HistoryJson;
+import org.quorate.codec.JsonAt;
+import org.quorate.history.ConfigurationVersion;
+import org.quorate.history.HistoryEvent;
+import org.quorate.history.HistoryEvent.Fact;
+import org.quorate.history.HistoryEvent.Kind;
+import org.quorate.history.Incident;
+import org.quorate.model.Printable;
+
+/** Events, commits and incidents as text, for the screen and for reports. */
+public record HistoryText(TimeWords times) {
+
+    /** A page names so many outages, and shows the output of so many failures. */
+    private static final int MOST_OUTAGES = 20;
+    private static final int MOST_OUTPUTS = 3;
+    private static final int MOST_OBJECTS = 4;
+
+    public String line(HistoryEvent event) {
+        return times.text(event.at()) + "  " + event.text()
+                + (event.kind() == Kind.CONFIGURATION ? objects(event.resources()) : "");
+    }
+
+    public String line(ConfigurationVersion version) {
+        return String.format(Locale.ROOT, "%4d  %s  %s  %s%s", version.version(), times.text(version.at()),
+                author(version), Printable.line(version.message()),
+                version.hasContent() ? objects(version.objects()) : "  (no content)");
+    }
+
+    public static String author(ConfigurationVersion version) {
+        return version.origin().user() + "@" + version.origin().node();
+    }
+
+    private static String objects(List<String> ids) {
+        var named = String.join(", ", ids.stream().limit(MOST_OBJECTS).toList());
+        var more = ids.size() > MOST_OBJECTS ? " and " + (ids.size() - MOST_OBJECTS) + " more" : "";
+        return ids.isEmpty() ? "" : "  [" + named + more + "]";
+    }
+
+    /** An incident on one line. */
+    public String summary(JsonAt incident) {
+        return String.format(Locale.ROOT, "%4d  %s", incident.whole("number"),
+                line(HistoryJson.event(incident.field("cause"))));
+    }
+
+    public List<String> page(JsonAt incident) {
+        var timeline = incident.list("timeline", HistoryJson::event);
+        var cause = timeline.getFirst();
+        var page = new ArrayList<String>();
+        page.add("Incident " + incident.whole("number") + ", " + times.text(cause.at()));
+        section(page, "Cause", List.of(cause.text()));
+        section(page, "Outage", outages(incident, cause));
+        section(page, "What happened", happened(timeline, incident.whole("omitted")));
+        section(page, "What was tried", tried(timeline));
+        timeline.stream().filter(event -> event.kind() == Kind.FAILURE).limit(MOST_OUTPUTS)
+                .forEach(failure -> output(page, failure));
+        section(page, "What to change", incident.list("advice", line -> "- " + line.text()));
+        return page;
+    }
+
+    private static void section(List<String> page, String title, List<String> lines) {
+        page.add("");
+        page.add(title);
+        lines.forEach(line -> page.add("  " + line));
+    }
+
+    private static void output(List<String> page, HistoryEvent failure) {
+        var output = failure.fact(Fact.OUTPUT);
+        var subject = failure.resource().isEmpty() ? "" : failure.resource() + " on ";
+        section(page, "Agent output (" + failure.fact(Fact.OPERATION) + " " + subject + failure.node() + ")",
+                output.isEmpty() ? List.of("none recorded") : output.lines().toList());
+    }
+
+    private List<String> outages(JsonAt incident, HistoryEvent cause) {
+        var all = incident.list("outages", this::outage);
+        if (all.isEmpty()) {
+            return List.of("none");
+        }
+        var lines = new ArrayList<>(all.stream().limit(MOST_OUTAGES).toList());
+        if (all.size() > MOST_OUTAGES) {
+            lines.add("and " + (all.size() - MOST_OUTAGES) + " more");
+        }
+        if (!cause.fact(Fact.UNNOTICED).isEmpty()) {
+            lines.add("plus " + (cause.kind() == Kind.NODE_LOST ? "at least " : "up to ")
+                    + cause.fact(Fact.UNNOTICED) + " before the cluster noticed");
+        }
+        return lines;
+    }
+
+    private String outage(JsonAt outage) {
+        var length = outage.field("length").duration().toMillis() + " ms";
+        var since = times.text(outage.field("from").instant());
+        return outage.text("resource") + ": " + switch (outage.field("end").word(Incident.End.class)) {
+            case RECOVERED -> length + ", until it served on " + outage.text("node");
+            case DELETED -> length + ", until it was deleted";
+            case NOT_YET -> "STILL DOWN, since " + since;
+            case UNKNOWN -> "from " + since + "; the end is in a gap of this node's history";
+        };
+    }
+
+    private static List<String> happened(List<HistoryEvent> timeline, long omitted) {
+        int width = timeline.stream().mapToInt(event -> event.node().length()).max().orElse(0);
+        var lines = new ArrayList<String>();
+        for (var event : timeline) {
+            lines.add(String.format(Locale.ROOT, "%+7d ms  %s%s  %s",
+                    Duration.between(timeline.getFirst().at(), event.at()).toMillis(), event.node(),
+                    " ".repeat(width - event.node().length()), event.text()));
+        }
+        if (omitted > 0) {
+            lines.add(lines.size() / 2, "... " + omitted + " more events; see: crm history events");
+        }
+        return lines;
+    }
+
+    private static List<String> tried(List<HistoryEvent> timeline) {
+        var lines = timeline.stream().skip(1)
+                .filter(event -> event.transition() != 0 && !event.fact(Fact.EXIT).isEmpty())
+                .map(event -> event.fact(Fact.OPERATION) + " "
+                        + (event.resource().isEmpty() ? "" : event.resource() + " on ") + event.node()
+                        + (event.kind() == Kind.FAILURE ? ": FAILED" : ": ok"))
+                .toList();
+        return lines.isEmpty() ? List.of("nothing") : lines;
+    }
+}

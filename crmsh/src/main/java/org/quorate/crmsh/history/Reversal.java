@@ -1,0 +1,146 @@
+package org.quorate.crmsh.history;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.model.Configuration;
+
+/**
+ * Takes one commit back out of the current configuration and keeps the later ones. This is a three-way merge,
+ * value by value, on the JSON form, so it covers every kind of object. JSON's null stands for "absent".
+ */
+public final class Reversal {
+
+    private static final Json ABSENT = Json.Word.NULL;
+    /** The items of these lists are valid only as a whole. Sets and nodes exist while they have a value. */
+    private static final Set<String> WHOLE_ITEMS = Set.of("resources", "constraints", "ops", "rules", "sets",
+            "fencing", "children", "and", "or");
+
+    private final List<String> conflicts = new ArrayList<>();
+
+    /** The result. {@code conflicts} are places that a later commit changed too; they get the old value. */
+    public record Reversed(Configuration configuration, List<String> conflicts) {}
+
+    /** One place: before the commit, after it, and now. */
+    private record Three(Json before, Json after, Json now) {
+
+        boolean areAll(Class<? extends Json> kind) {
+            return Stream.of(before, after, now)
+                    .allMatch(each -> each.equals(ABSENT) || kind.isInstance(each));
+        }
+    }
+
+    private Reversal() {}
+
+    public static Reversed of(Configuration before, Configuration after, Configuration now) {
+        var reversal = new Reversal();
+        var merged = reversal.merge("", "", new Three(ConfigurationJson.json(before),
+                ConfigurationJson.json(after), ConfigurationJson.json(now)));
+        return new Reversed(ConfigurationJson.configuration(JsonAt.root(merged)),
+                List.copyOf(reversal.conflicts));
+    }
+
+    private Json merge(String path, String field, Three three) {
+        if (three.before().equals(three.after()) || three.before().equals(three.now())) {
+            return three.now();
+        }
+        if (three.after().equals(three.now())) {
+            return three.before();
+        }
+        if (three.areAll(Json.Arr.class) && !isReordered(three)) {
+            return new Json.Arr(List.copyOf(mergeParts(path, _ -> field, three).values()));
+        }
+        boolean comesOrGoes = List.of(three.before(), three.after(), three.now()).contains(ABSENT);
+        if (three.areAll(Json.Obj.class) && !(comesOrGoes && WHOLE_ITEMS.contains(field))
+                && !field.equals("expression")) {
+            var fields = mergeParts(path, name -> name, three);
+            if (comesOrGoes && !field.equals("values")) {
+                keepIdentity(three.now().equals(ABSENT) ? three.before() : three.now(), fields);
+            }
+            return new Json.Obj(fields);
+        }
+        if (path.contains(" extras layout ")) {
+            // How something was written is not worth a refusal.
+            return three.now();
+        }
+        conflicts.add(path.strip());
+        return three.before();
+    }
+
+    /** A set or node that stays for the sake of a later value keeps its id, score and rules. */
+    private static void keepIdentity(Json whole, SequencedMap<String, Json> fields) {
+        parts(whole).forEach((name, value) -> {
+            if (value instanceof Json.Text || name.equals("rules")) {
+                fields.putIfAbsent(name, value);
+            } else if (name.equals("values") && value instanceof Json.Obj) {
+                fields.putIfAbsent(name, Json.nothing());
+            }
+        });
+    }
+
+    private SequencedMap<String, Json> mergeParts(String path, UnaryOperator<String> field, Three three) {
+        var before = parts(three.before());
+        var after = parts(three.after());
+        var now = parts(three.now());
+        var keys = new ArrayList<>(now.keySet());
+        var previous = "";
+        for (var key : before.keySet()) {
+            if (!now.containsKey(key)) {
+                keys.add(keys.indexOf(previous) + 1, key);
+            }
+            previous = key;
+        }
+        var merged = new LinkedHashMap<String, Json>();
+        for (var key : keys) {
+            var label = path.isEmpty() || key.equals("values") ? "" : key.replaceFirst("#\\d+$", "");
+            var value = merge(path.stripTrailing() + " " + label, field.apply(key),
+                    new Three(before.getOrDefault(key, ABSENT), after.getOrDefault(key, ABSENT),
+                            now.getOrDefault(key, ABSENT)));
+            if (!value.equals(ABSENT)) {
+                merged.put(key, value);
+            }
+        }
+        return merged;
+    }
+
+    /** Whether the commit changed the order in a list of names, such as the members of a group. */
+    private static boolean isReordered(Three three) {
+        var before = parts(three.before()).values().stream().filter(Json.Text.class::isInstance).toList();
+        var after = parts(three.after()).values().stream().filter(Json.Text.class::isInstance).toList();
+        return !before.stream().filter(after::contains).toList()
+                .equals(after.stream().filter(before::contains).toList());
+    }
+
+    /** The fields of an object, or the items of a list by their names. */
+    private static SequencedMap<String, Json> parts(Json value) {
+        if (value instanceof Json.Obj(var fields)) {
+            return fields;
+        }
+        var parts = new LinkedHashMap<String, Json>();
+        var seen = new HashMap<String, Integer>();
+        if (value instanceof Json.Arr(var items)) {
+            items.forEach(
+                    item -> parts.put(name(item) + "#" + seen.merge(name(item), 1, Integer::sum), item));
+        }
+        return parts;
+    }
+
+    /** An object is named by its first field, as in {@code primitive web}, and by its id or interval. */
+    private static String name(Json item) {
+        if (item instanceof Json.Obj(var fields) && !fields.isEmpty()
+                && fields.firstEntry().getValue() instanceof Json.Text(var name)) {
+            var attributes = parts(fields.getOrDefault("attributes", ABSENT));
+            var detail = attributes.getOrDefault(fields.containsKey("op") ? "interval" : "id", ABSENT);
+            return (fields.firstEntry().getKey() + " " + name + " " + name(detail)).strip();
+        }
+        return item instanceof Json.Text(var text) ? text : "";
+    }
+}
