@@ -113,7 +113,8 @@ class VirtualServersTest {
     void tellsWhatIsWrongOrDiffers() {
         var imported = read(BLOCK, BLOCK.replace("lb_algo rr", "lb_algo wrr"));
         assertThat(said(imported.leftOut())).anySatisfy(line -> assertThat(line).startsWith(
-                "n2.conf, line 1: virtual_server 192.168.182.100 80 differs from the one in n1.conf, line 1"));
+                "n2.conf, line 1: virtual_server 192.168.182.100 80 differs from the one in "
+                        + "n1.conf, line 1"));
 
         var wrong = read(BLOCK.replace("182.141 80", "182.1410 80").replace("weight 2", "weight two")
                 .replace("sorry_server 192.168.182.9 80", "sorry_server 192.168.182.9"));

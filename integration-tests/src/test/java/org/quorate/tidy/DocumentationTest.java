@@ -1,0 +1,71 @@
+package org.quorate.tidy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the links in the documents and the length of the design pages. */
+class DocumentationTest {
+
+    private static final Path ROOT = Path.of("..");
+    /** A relative link: its file and its anchor. Either can be empty. */
+    private static final Pattern LINK = Pattern.compile("\\]\\(([\\w./-]*)#?([\\w-]*)\\)");
+
+    @Test
+    void everyLinkHasATarget() throws IOException {
+        var broken = new ArrayList<String>();
+        for (var place : List.of("README.md", "docs", "config-examples")) {
+            for (var page : pages(place)) {
+                brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
+            }
+        }
+
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void findsAMissingFileAndAMissingHeading(@TempDir Path folder) throws IOException {
+        var page = Files.writeString(folder.resolve("a.md"),
+                "# One: two\n[1](a.md) [2](#one-two) [3](b.md) [4](a.md#three)");
+
+        assertThat(brokenLinks(page)).containsExactly("](b.md)", "](a.md#three)");
+    }
+
+    @Test
+    void designPagesHaveFewerThan150Lines() throws IOException {
+        assertThat(pages("docs/design")).isNotEmpty().allSatisfy(
+                page -> assertThat(Files.readAllLines(page).size()).isLessThan(150));
+    }
+
+    private static List<Path> pages(String place) throws IOException {
+        try (var files = Files.walk(ROOT.resolve(place))) {
+            return files.filter(file -> file.toString().endsWith(".md")).sorted().toList();
+        }
+    }
+
+    private static List<String> brokenLinks(Path page) throws IOException {
+        var broken = new ArrayList<String>();
+        for (var link : LINK.matcher(Files.readString(page)).results().toList()) {
+            var target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+            var anchor = link.group(2);
+            if (!Files.exists(target) || !(anchor.isEmpty() || anchors(target).contains(anchor))) {
+                broken.add(link.group());
+            }
+        }
+        return broken;
+    }
+
+    private static List<String> anchors(Path page) throws IOException {
+        return Files.readAllLines(page).stream().filter(line -> line.startsWith("#"))
+                .map(line -> line.replaceAll("[^\\w -]", "").strip().replace(' ', '-'))
+                .map(anchor -> anchor.toLowerCase(Locale.ROOT)).toList();
+    }
+}
