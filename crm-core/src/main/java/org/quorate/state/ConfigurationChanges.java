@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.model.CloneFacts;
 import org.quorate.model.Configuration;
+import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.EditResult;
+import org.quorate.model.Layouts;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.Validation;
@@ -22,10 +24,20 @@ final class ConfigurationChanges {
             return Applied.refused(state, "configuration", "changed since: the edit was made against version "
                     + edit.baseVersion() + ", the cluster has version " + cib.version() + "; look again");
         }
-        return switch (ConfigurationEdits.apply(cib.current(), edit.edits())) {
+        return switch (ConfigurationEdits.apply(cib.current(), edits(state, edit))) {
             case EditResult.Impossible(var problems) -> Applied.refused(state, problems);
-            case EditResult.Edited(var configuration) -> edited(state, edit, configuration);
+            case EditResult.Edited(var configuration) -> edited(state, edit,
+                    keepsLayouts(state) ? configuration : Layouts.REMOVED.in(configuration));
         };
+    }
+
+    /** Older nodes ignore the layouts of an edit. While one of them counts, all nodes must do the same. */
+    private static boolean keepsLayouts(ClusterState state) {
+        return FeatureLevel.of(state) >= FeatureLevel.LAYOUTS;
+    }
+
+    private static List<ConfigurationEdit> edits(ClusterState state, Command.EditConfiguration edit) {
+        return keepsLayouts(state) ? edit.edits() : edit.edits().stream().map(Layouts.REMOVED::in).toList();
     }
 
     private static Applied edited(ClusterState state, Command.EditConfiguration edit,
@@ -41,7 +53,7 @@ final class ConfigurationChanges {
         var cib = state.cib();
         var history = new ArrayList<>(cib.history());
         history.add(new ConfigurationChange(cib.version() + 1, edit.at(), edit.origin(), edit.message(),
-                edit.edits()));
+                edits(state, edit)));
         var after = state.withCib(new VersionedConfiguration(cib.version() + 1, configuration,
                 SealedHistory.of(history, cib.current(), configuration),
                 removed(state, configuration)));

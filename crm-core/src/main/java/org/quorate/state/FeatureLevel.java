@@ -28,8 +28,11 @@ public final class FeatureLevel {
     public static final int PROMOTED_INSTANCES = 5;
     /** Shutdown locks, data positions that outlive an incarnation, and inquiries of nodes. */
     public static final int LOCKS_AND_INQUIRIES = 6;
+
+    /** Layouts: the order of values, comments and spellings. Below this level commits drop them. */
+    public static final int LAYOUTS = 7;
     /** What this version understands. */
-    public static final int NEWEST = LOCKS_AND_INQUIRIES;
+    public static final int NEWEST = LAYOUTS;
 
     private FeatureLevel() {}
 

@@ -8,12 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.decision.situation.Situation;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Kind;
 import org.quorate.model.Constraint.Order;
 import org.quorate.model.Constraint.ResourceAction;
 import org.quorate.model.EnumWords;
+import org.quorate.model.Layouts;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
@@ -21,7 +23,6 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
 import org.quorate.model.Validation;
-import org.quorate.decision.situation.Situation;
 import org.quorate.state.FeatureLevel;
 
 /**
@@ -64,7 +65,7 @@ final class WholeConfiguration {
         return configured.withNodes(List.of())
                 .withResources(configured.resources().stream().map(this::resource).toList())
                 .withConstraints(withoutWeaker(configured.constraints()).stream()
-                        .map(WholeConfiguration::withoutFencing).toList())
+                        .map(WholeConfiguration::withoutFencing).map(Layouts.REMOVED::in).toList())
                 .withProperties(List.of(properties(configured))).withOpDefaults(List.of())
                 .withRscDefaults(configured.rscDefaults().stream()
                         .map(set -> set.withValues(told(set.values()))).toList())
