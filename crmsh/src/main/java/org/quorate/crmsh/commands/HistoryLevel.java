@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.quorate.codec.HistoryJson;
+import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.Command.Arity;
 import org.quorate.crmsh.history.HistoryText;
@@ -33,7 +34,7 @@ final class HistoryLevel implements Level {
         commands.addAll(List.of(
                 Command.of("events",
                         "[--since <time>] [--until <time>] [--resource <rsc>] [--node <node>] [--json]",
-                        Arity.ANY, words -> events(words.texts())),
+                        Arity.ANY, this::events),
                 Command.of("resource", "<rsc> [<rsc> ...]", Arity.atLeast(1),
                         words -> events(words.texts().stream().map(id -> "--resource=" + id).toList())),
                 Command.of("node", "<node> [<node> ...]", Arity.atLeast(1),
@@ -60,12 +61,24 @@ final class HistoryLevel implements Level {
         return List.copyOf(commands);
     }
 
-    private void events(List<String> typed) {
+    private void events(Arguments arguments) {
+        var events = chosen(arguments.texts());
+        if (arguments.wantsJson()) {
+            session.say("events", Json.list(events, HistoryJson::json));
+        } else {
+            scope.print(events);
+        }
+    }
+
+    private void events(List<String> options) {
+        scope.print(chosen(options));
+    }
+
+    private List<HistoryEvent> chosen(List<String> typed) {
         var since = scope.from();
         var until = scope.until();
         var resources = new ArrayList<String>();
         var nodes = new ArrayList<String>();
-        boolean isJson = false;
         for (var words = PastQueries.options(typed); !words.isEmpty();) {
             var option = words.remove();
             switch (option) {
@@ -73,7 +86,6 @@ final class HistoryLevel implements Level {
                 case "--until" -> until = PastQueries.time(PastQueries.value(option, words));
                 case "--resource" -> resources.add(PastQueries.value(option, words));
                 case "--node" -> nodes.add(PastQueries.value(option, words));
-                case "--json" -> isJson = true;
                 default -> throw Refusal
                         .usage("events: unknown option '" + option + "'" + Suggestion.hint(option, OPTIONS));
             }
@@ -86,11 +98,7 @@ final class HistoryLevel implements Level {
             scope.known(nodes);
             session.screen().errorLine("no such events are recorded in this time frame");
         }
-        if (isJson) {
-            events.forEach(event -> session.say(HistoryJson.json(event)));
-        } else {
-            scope.print(events);
-        }
+        return events;
     }
 
     private List<String> resources() {

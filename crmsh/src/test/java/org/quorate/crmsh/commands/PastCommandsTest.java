@@ -120,6 +120,7 @@ class PastCommandsTest {
             at teatime status                   | 2 | is not a time
             history events --sinse 1h           | 2 | --since
             history events --since              | 2 | needs a value
+            history events --json               | 0 | "events":[{"index":5
             history resource dbb                | 1 | did you mean
             history limit 1h 2h                 | 2 | before it begins
             history exclude (                   | 2 | not a regular expression
