@@ -55,12 +55,13 @@ final class DefinitionCommands {
 
     private void define(String statement, Arguments arguments) {
         var edits = parse(statement, arguments);
+        // Edits after the first only keep the ids that the new object refers to.
+        var defining = statement.equals("xml") ? edits : edits.stream().limit(1).toList();
         if (!statement.equals("monitor")) {
-            // Edits after the first only keep the ids that the new object refers to.
-            refuseExisting(staging.now(), statement.equals("xml") ? edits : edits.stream().limit(1).toList());
+            refuseExisting(staging.now(), defining);
         }
         staging.stage(edits);
-        for (var edit : edits) {
+        for (var edit : defining) {
             if (session.isOnFile() && edit instanceof ConfigurationEdit.PutResource(var resource)
                     && !resource.members().isEmpty()) {
                 move(ConstraintMoves.toContainer(staging.now(), resource));

@@ -2,8 +2,9 @@ package org.quorate.crmsh.commands;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.quorate.cib.ConfigurationCib;
+import org.quorate.cib.Element;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.NodeName;
@@ -11,7 +12,6 @@ import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
-import org.quorate.model.Score;
 
 /** {@code node attribute}, {@code status-attr} and {@code utilization}. */
 final class NodeAttributes {
@@ -27,7 +27,7 @@ final class NodeAttributes {
         var status = known(arguments);
         var node = status.text("node");
         var set = session.isOnFile()
-                ? entry(Workspace.read(session).configuration(), node).attributes()
+                ? attributeSet(entry(Workspace.read(session).configuration(), node))
                 : NvSet.of(status.texts("attributes"));
         switch (command.verb()) {
             case "show" -> show(command, set.values());
@@ -37,7 +37,7 @@ final class NodeAttributes {
                         .of(new ConfigurationEdit.UnsetNodeAttribute(new NodeName(node), command.name())));
                 if (session.isOnFile() && set.values().containsKey(command.name())) {
                     session.say("Deleted nodes attribute: id="
-                            + (set.id().isEmpty() ? node + "-instance_attributes" : set.id()) + "-"
+                            + set.id() + "-"
                             + command.name() + " name=" + command.name());
                 }
             }
@@ -92,12 +92,12 @@ final class NodeAttributes {
                 read.version());
     }
 
-    /** A node's first attribute gets a set with the id that crm_attribute gives it. */
+    /** The set under its id in the file, from which a new pair gets its id. A new set has crm_attribute's. */
     private static NvSet attributeSet(NodeEntry node) {
-        return node.attributes().saysNothing() && node.attributes().id().isEmpty()
-                ? new NvSet("nodes-" + node.extras().attribute("id").orElse(node.name().value()), Score.ZERO,
-                        List.of(), new TreeMap<>())
-                : node.attributes();
+        var written = ConfigurationCib.element(node);
+        var id = written.child("instance_attributes").map(Element::id).orElse("nodes-" + written.id());
+        var set = node.attributes();
+        return new NvSet(id, set.score(), set.rules(), set.values(), set.pairIds(), set.extras());
     }
 
     /** Removes the attribute from a running cluster. In a file it becomes {@code off}, as with crmsh. */

@@ -133,6 +133,15 @@ class ConfigureLevelTest {
     }
 
     @Test
+    void editsAnObjectThatSharesValuesWithAnother() {
+        crm.output("configure\nprimitive p Dummy params $shared:fake=1\nprimitive q Dummy params @shared");
+
+        crm.output("configure\nfilter 'sed s/fake=1/fake=2/' p\nfilter 'sed s/10s/11s/' q");
+
+        assertThat(crm.output("configure show p q")).contains("$shared:fake=2", "@shared", "11s");
+    }
+
+    @Test
     void mergesTwoEditorsWhoseObjectsDiffer() {
         var first = crm.open();
         first.runAll("configure\nalert mine /bin/true\nproperty batch-limit=3\ndelete n2\nset a.fake 1");
