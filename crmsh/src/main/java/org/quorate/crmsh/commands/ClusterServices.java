@@ -58,12 +58,12 @@ final class ClusterServices {
 
     void stop(List<String> named) {
         var nodes = new ArrayList<>(selfLast(named));
-        var probes = hosts.runOnAll(nodes, hosts.crm("cluster", "status") + " >/dev/null 2>&1 || echo down");
-        Hosts.refuseFailures(probes);
-        for (var probe : probes) {
-            if (probe.text().strip().endsWith("down")) {
-                session.say("quorated is not running on " + probe.host());
+        for (var probe : hosts.runOnAll(List.copyOf(nodes), hosts.crm("cluster", "status"))) {
+            if (probe.error().contains(Session.NOT_RUNNING)) {
+                session.say(Session.NOT_RUNNING + " on " + probe.host());
                 nodes.remove(probe.host());
+            } else {
+                probe.orRefuse();
             }
         }
         if (nodes.size() > 1) {

@@ -4,6 +4,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.language.AgentKnowledge;
@@ -64,7 +65,7 @@ final class ResourceConstraints {
 
     private void moveNow(Relocation wanted) {
         // An earlier move with a time would compete with this one.
-        var earlier = configuration.constraint(new ResourceId(PREFER + top.id()))
+        var earlier = earlierMove()
                 .filter(each -> each instanceof Constraint.Location location
                         && location.preference() instanceof Constraint.Preference.ByRules);
         earlier.ifPresent(constraint -> session.edit(deleting(List.of(constraint.id()))));
@@ -100,7 +101,7 @@ final class ResourceConstraints {
         }
         // If an earlier move holds the resource, a second rule goes on holding it until the new move is due.
         var states = new ResourceStates(status);
-        boolean isHeld = configuration.constraint(new ResourceId(PREFER + top.id())).isPresent()
+        boolean isHeld = earlierMove().isPresent()
                 || states.within(List.of(top.id().value())).stream().anyMatch(
                         each -> each.list("requests", request -> request.has("stay")).contains(true));
         var hold = states.servingNode(top.id().value()).filter(_ -> isHeld)
@@ -151,6 +152,11 @@ final class ResourceConstraints {
         }
         requests.clear(arguments.text(0));
         session.waitIfAsked();
+    }
+
+    private Optional<Constraint> earlierMove() {
+        return own().filter(id -> id.value().equals(PREFER + top.id())).findFirst()
+                .flatMap(configuration::constraint);
     }
 
     private List<ResourceId> bans(String node) {

@@ -28,6 +28,8 @@ import org.quorate.model.Secrets;
 /** What all commands share: the screen, the options and the daemon. One thread. */
 public final class Session implements AutoCloseable {
 
+    static final String NOT_RUNNING = "quorated is not running";
+
     /** For calls that do not wait for the cluster to do anything. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
     /** What the network and the daemon may add to the limit of a call that waits. */
@@ -383,7 +385,7 @@ public final class Session implements AutoCloseable {
             return Refusal.because("you may not use " + place.socket()
                     + ": be root, or a member of the group that the daemon's settings name (callers)");
         }
-        return Refusal.because("quorated is not running on this node: nobody answers at " + place.socket()
+        return Refusal.because(NOT_RUNNING + " on this node: nobody answers at " + place.socket()
                 + " (" + why + ")\n  its log:  " + place.log() + "\n  start it: crm cluster start");
     }
 

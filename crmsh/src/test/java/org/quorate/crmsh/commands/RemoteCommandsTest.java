@@ -86,6 +86,15 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void skipsAStoppedNodeButNotOneThatCannotBeAsked() throws IOException {
+        crm.fake("crm", "echo error: quorated is not running on this node >&2; exit 1");
+        assertThat(crm.ok("cluster stop n2")).isEqualTo("quorated is not running on n2");
+
+        crm.fake("crm", "exit 127");
+        assertThat(crm.refused("cluster stop n2")).isEqualTo("error: n2: exit 127");
+    }
+
+    @Test
     void aRollingRestartEndsAtTheFirstFailure() throws IOException {
         crm.fake("crm", "exit 1");
 

@@ -119,6 +119,9 @@ final class ShellFixture implements AutoCloseable {
             case "/v1/cib" -> Json.object().put("version", 7)
                     .put("configuration", ConfigurationJson.json(configuration)).done().line();
             case "/v1/edit" -> edit(json(request.body()));
+            case "/v1/history/events" -> """
+                    {"omitted":0,"events":[{"index":1,"at":"2026-01-01T00:00:00Z","kind":"transition",
+                     "transition":12,"text":"start ip on n1"}]}""";
             case "/v1/wait" -> "{\"ended\":\"holds\"}";
             case "/v1/why" -> "{\"nodes\":[{\"node\":\"n1\",\"score\":\"101\"}]}";
             case "/v1/resource/move" -> "{\"ended\":\"moved\",\"to\":\"n2\"}";
