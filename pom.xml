@@ -36,6 +36,7 @@
     <compress.version>1.28.0</compress.version>
     <dbus.version>5.2.0</dbus.version>
     <pcollections.version>4.0.2</pcollections.version>
+    <test.forks>2</test.forks>
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
     <!-- A test without a limit of its own ends after this, on a thread of its own so that a hang cannot hold it. -->
     <test.parameters>
@@ -99,6 +100,8 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.flags}</argLine>
+            <forkCount>${test.forks}</forkCount>
+            <systemPropertyVariables><test.fork>0${surefire.forkNumber}</test.fork></systemPropertyVariables>
             <properties><configurationParameters>${test.parameters}</configurationParameters></properties>
           </configuration>
         </plugin>
@@ -226,6 +229,8 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:RemoveUnusedImports:ERROR -Xep:WildcardImport:ERROR -Xep:UnusedVariable:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                  <arg>-J-XX:TieredStopAtLevel=1</arg>
+                  <arg>-J-XX:+UseParallelGC</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

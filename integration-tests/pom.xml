@@ -8,6 +8,8 @@
   </parent>
   <artifactId>integration-tests</artifactId>
   <packaging>jar</packaging>
+  <!-- The simulator uses every core by itself. -->
+  <properties><test.forks>1</test.forks><clusters.at.once>2</clusters.at.once></properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-core</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>crmsh</artifactId><scope>test</scope></dependency>
@@ -21,7 +23,22 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
-          <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
+          <!-- Most clusters mainly wait, so two run at once, each in its own namespaces. -->
+          <execution>
+            <id>in-pairs</id>
+            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration>
+              <forkCount>${clusters.at.once}</forkCount>
+              <excludedGroups>alone</excludedGroups>
+              <summaryFile>${project.build.directory}/failsafe-reports/summary-in-pairs.xml</summaryFile>
+            </configuration>
+          </execution>
+          <!-- A class with @Tag("alone") needs the processors, or uses a short failure-detection. -->
+          <execution>
+            <id>alone</id>
+            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration><groups>alone</groups></configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

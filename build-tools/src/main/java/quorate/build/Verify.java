@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * What {@code bin/test} starts: the arguments are the root of the checkout and the tests, or {@code
- * --quick}.
+ * --quick} and modules.
  */
 final class Verify {
 
@@ -33,7 +33,9 @@ final class Verify {
         var asked = List.of(arguments).subList(1, arguments.length);
         var verify = new Verify(root, modules);
         try {
-            System.exit(asked.equals(List.of("--quick")) ? verify.quick() : verify.run(asked));
+            System.exit(asked.indexOf("--quick") == 0
+                    ? verify.quick(asked.subList(1, asked.size()))
+                    : verify.run(asked));
         } catch (Build.Failed e) {
             verify.build.said().forEach(System.out::println);
             System.err.println(e.getMessage());
@@ -52,11 +54,14 @@ final class Verify {
         return run(tests.byModule(asked), edited, 1);
     }
 
-    /** Runs all tests except simulations and real clusters. Property tests use fewer seeds. */
-    private int quick() throws IOException, InterruptedException, Build.Failed {
+    /** Runs the quick tests of these modules, or of all. Property tests use fewer seeds. */
+    private int quick(List<String> modules) throws IOException, InterruptedException, Build.Failed {
         System.setProperty("test.property.seeds", "50");
-        build.format(build.all());
-        return run(tests.quick(), build.edited(), Runtime.getRuntime().availableProcessors());
+        build.format(modules.isEmpty() ? build.all() : build.edited());
+        var parts = tests.quick().stream()
+                .filter(part -> modules.isEmpty() || modules.stream().anyMatch(part.module()::endsWith))
+                .toList();
+        return run(parts, build.edited(), Runtime.getRuntime().availableProcessors());
     }
 
     private int run(List<TestRun.Part> parts, List<Path> edited, int atOnce)

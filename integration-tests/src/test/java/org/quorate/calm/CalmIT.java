@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.ClusterUnderTest;
@@ -24,6 +25,7 @@ import org.quorate.model.Durations;
  * Without it, the watcher waits for the processor just as a heartbeat does. Failure detection is then several
  * seconds, and only a delay of two seconds is excused. The report lists everything that was excused.
  */
+@Tag("alone")
 class CalmIT {
 
     private static final Path REPORT = Path.of("target", "calm.txt");

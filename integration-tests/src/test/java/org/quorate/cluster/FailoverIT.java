@@ -9,6 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.demo.View;
@@ -18,6 +19,7 @@ import org.quorate.crmsh.lab.Poller;
 
 /** Three nodes, the example web-vip, a client that asks every 10 ms. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("alone")
 class FailoverIT {
 
     /** A generous limit: these tests check behaviour, not speed. */

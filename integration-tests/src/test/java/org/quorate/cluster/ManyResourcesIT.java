@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
  * Starts many resources at once. {@code -Dresources=1800} exceeds one transition, and {@code -Dgrouped=true}
  * starts them in sequence. The status is polled rarely, because producing it slows the starts.
  */
+@Tag("alone")
 class ManyResourcesIT {
 
     private static final int COUNT = Integer.getInteger("resources", 200);

@@ -45,6 +45,21 @@ class DocumentationTest {
                 page -> assertThat(Files.readAllLines(page).size()).isLessThan(150));
     }
 
+    @Test
+    void sourcesCiteOnlyPagesOfTheProjectAndUseNoRetiredWords() throws IOException {
+        var suspect = Pattern.compile("(?i)\\b(docs/[-\\w/.]+\\.md|design\\.md|(decision|story) \\d\\d+"
+                + "|heirloom|survey|deeds|the hands)\\b");
+        var found = new ArrayList<String>();
+        for (var file : TidyTest.sources()) {
+            suspect.matcher(Files.readString(file)).results()
+                    .filter(match -> !file.endsWith("DocumentationTest.java")
+                            && !Files.exists(ROOT.resolve(match.group())))
+                    .forEach(match -> found.add(file.getFileName() + ": " + match.group()));
+        }
+
+        assertThat(found).isEmpty();
+    }
+
     private static List<Path> pages(String place) throws IOException {
         try (var files = Files.walk(ROOT.resolve(place))) {
             return files.filter(file -> file.toString().endsWith(".md")).sorted().toList();

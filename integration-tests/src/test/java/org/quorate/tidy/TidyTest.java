@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every source file of every module keeps the limits of the style guide; and each limit is seen to bite. */
 class TidyTest {
 
-    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     @Test
     void everySourceFileIsTidy() throws IOException {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.membership.FreePorts;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Membership;
 import org.quorate.membership.MembershipEvent;
@@ -46,7 +47,7 @@ class CopiedNodeTest {
 
     private Membership startCopyOf(NodeName name, List<MembershipEvent> events) throws LogStartFailed {
         var peers = new TreeMap<>(cluster.peers);
-        peers.put(name, new PeerSettings(List.of(TestCluster.freeUdp()), TestCluster.freeTcp(), Role.NODE));
+        peers.put(name, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         var state = new Roster(new TreeSet<>(peers.keySet()));
         return MembershipAssembly.open(
                 new MembershipSettings(name, peers, folder.resolve("copy"), new Security.Insecure(),

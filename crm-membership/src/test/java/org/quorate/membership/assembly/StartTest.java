@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
@@ -257,9 +258,9 @@ class StartTest {
         cluster.start(cluster.settings(n2, setup.security(n2)));
         var place = Objects.requireNonNull(cluster.peers.get(n2)).raft();
         cluster.peers.put(new NodeName("n3"),
-                new PeerSettings(List.of(TestCluster.freeUdp()), place, Role.NODE));
+                new PeerSettings(List.of(FreePorts.next()), place, Role.NODE));
         cluster.peers.put(n2,
-                new PeerSettings(List.of(TestCluster.freeUdp()), TestCluster.freeTcp(), Role.NODE));
+                new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
 
         var caller = cluster.start(cluster.settings(N1, setup.security(N1)));
 

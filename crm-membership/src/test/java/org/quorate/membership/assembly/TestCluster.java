@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.quorate.membership.HostPort;
+import org.quorate.membership.FreePorts;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Membership;
@@ -45,7 +42,8 @@ final class TestCluster implements AutoCloseable {
     TestCluster(Path folder, String... names) {
         this.folder = folder;
         for (var name : names) {
-            peers.put(new NodeName(name), new PeerSettings(List.of(freeUdp()), freeTcp(), Role.NODE));
+            peers.put(new NodeName(name),
+                    new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         }
     }
 
@@ -150,21 +148,5 @@ final class TestCluster implements AutoCloseable {
     @Override
     public void close() {
         running.values().parallelStream().map(Node::membership).forEach(Membership::close);
-    }
-
-    static HostPort freeTcp() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new HostPort("127.0.0.1", socket.getLocalPort());
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    static HostPort freeUdp() {
-        try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            return new HostPort("127.0.0.1", socket.getLocalPort());
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.AgreedLog.PeerChange;
+import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
@@ -62,7 +63,7 @@ class VoterChangeTest {
     @Test
     void aFourthVoterComesAndGoesAndTheLogStaysWhole() throws IOException, LogStartFailed {
         agreed("before");
-        places.put(N4, new PeerSettings(List.of(TestCluster.freeUdp()), TestCluster.freeTcp(), Role.NODE));
+        places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         var n4 = startNew(N4, 1);
         assertThat(n4.membership().log().peers()).isEmpty();
 
@@ -151,7 +152,7 @@ class VoterChangeTest {
             }
             batch.forEach(CompletableFuture::join);
         }
-        places.put(N4, new PeerSettings(List.of(TestCluster.freeUdp()), TestCluster.freeTcp(), Role.NODE));
+        places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         var n4 = startNew(N4, 1);
 
         comes(new LogPeer(N4, 1, place(N4)));
@@ -164,7 +165,7 @@ class VoterChangeTest {
 
     @Test
     void aVoterThatIsNotTakenInVotesForNobodyAlsoAfterARestart() throws IOException, LogStartFailed {
-        places.put(N4, new PeerSettings(List.of(TestCluster.freeUdp()), TestCluster.freeTcp(), Role.NODE));
+        places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         cluster.close(startNew(N4, 1));
 
         var again = start(N4);
@@ -178,7 +179,7 @@ class VoterChangeTest {
     /** Ratis itself checks only the group. */
     @Test
     void whoStillRunsUnderTheOldNumberIsNotTakenForTheNewVoter() throws IOException, LogStartFailed {
-        places.put(N4, new PeerSettings(List.of(TestCluster.freeUdp()), TestCluster.freeTcp(), Role.NODE));
+        places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         var old = startNew(N4, 1);
         agreed("before");
         var log = cluster.leader().membership().log();
@@ -195,7 +196,7 @@ class VoterChangeTest {
 
     @Test
     void aPeerThatDoesNotRunIsNotTakenInAndTheClusterGoesOn() {
-        var nobody = new LogPeer(N4, 1, TestCluster.freeTcp());
+        var nobody = new LogPeer(N4, 1, FreePorts.next());
         var log = cluster.leader().membership().log();
         var from = log.peers();
         var to = new TreeSet<>(from);

@@ -3,8 +3,6 @@ package org.quorate.membership.setup;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.AgreedState;
-import org.quorate.membership.HostPort;
+import org.quorate.membership.FreePorts;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
@@ -60,7 +58,7 @@ class WrongCertificateTest {
     private void isRefusedBecause(String why) {
         var peers = new TreeMap<NodeName, PeerSettings>();
         for (var node : List.of(N1, N2)) {
-            peers.put(node, new PeerSettings(List.of(free()), free(), Role.NODE));
+            peers.put(node, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         }
         var settings = new MembershipSettings(N1, peers, ours.dataFolder(N1), ours.security(N1),
                 Timings.DEFAULT);
@@ -68,14 +66,6 @@ class WrongCertificateTest {
         assertThatThrownBy(() -> MembershipAssembly.open(settings, new Nothing(), _ -> {}))
                 .isInstanceOf(LogStartFailed.class).hasMessageContaining(why)
                 .hasMessageContaining("Copy ca.pem");
-    }
-
-    private static HostPort free() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new HostPort("127.0.0.1", socket.getLocalPort());
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private static final class Nothing implements AgreedState {
