@@ -51,7 +51,7 @@ final class Selection {
             if (!isOperator(i)) {
                 boolean matches = matches(terms.get(i), entry);
                 boolean isAnd = isOperator(i - 1) && terms.get(i - 1).equals("and");
-isTaken = isAnd ? (isTaken && matches) : (isTaken || matches);
+                isTaken = isAnd ? (isTaken && matches) : (isTaken || matches);
             }
         }
         return isTaken;
