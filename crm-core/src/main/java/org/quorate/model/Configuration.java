@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.quorate.membership.NodeName;
+import org.quorate.model.Resource.Derived;
 
 /**
  * The configuration half of the CIB. Order is the order of definition and part of the value.
@@ -108,6 +109,21 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
         return members.isEmpty()
                 ? instancesOf(id)
                 : members.stream().flatMap(member -> primitivesOf(member).stream()).toList();
+    }
+
+    /** The primitives that a constraint means by this id, which may be a tag or a template. */
+    public List<ResourceId> primitivesNamedBy(ResourceId id) {
+        return resource(id).map(resource -> switch (resource) {
+            case Resource.Tag tag -> tag.objects().stream().filter(ResourceId::isValid).map(ResourceId::new)
+                    .filter(object -> resource(object).isPresent() && !object.equals(id))
+                    .flatMap(object -> primitivesOf(object).stream()).toList();
+            case Resource.Template _ -> resources().stream()
+                    .filter(other -> other instanceof Derived derived
+                            && derived.template().equals(id))
+                    .map(Resource::id).toList();
+            case Resource.Primitive _,Derived _,Resource.Group _,Resource.Clone _,Resource.Bundle _ ->
+                primitivesOf(id);
+        }).orElse(List.of());
     }
 
     private List<ResourceId> instancesOf(ResourceId primitive) {

@@ -14,10 +14,6 @@ import org.quorate.model.Constraint.Order;
 import org.quorate.model.Constraint.OrderOfSets;
 import org.quorate.model.Constraint.Ticket;
 import org.quorate.model.Resource;
-import org.quorate.model.Resource.Bundle;
-import org.quorate.model.Resource.Derived;
-import org.quorate.model.Resource.Group;
-import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 
 /** The sets of primitives that are linked by constraints, groups or clones, directly or indirectly. */
@@ -69,7 +65,7 @@ final class Ties {
     private void tie(List<ResourceId> named) {
         ResourceId first = null;
         for (var id : named) {
-            for (var primitive : primitives(id)) {
+            for (var primitive : configuration.primitivesNamedBy(id)) {
                 if (first == null) {
                     first = primitive;
                 } else {
@@ -85,19 +81,6 @@ final class Ties {
         if (!a.equals(b)) {
             next.put(a, b);
         }
-    }
-
-    private List<ResourceId> primitives(ResourceId id) {
-        return configuration.resource(id).map(resource -> switch (resource) {
-            case Resource.Tag tag -> tag.objects().stream().filter(ResourceId::isValid).map(ResourceId::new)
-                    .filter(object -> configuration.resource(object).isPresent() && !object.equals(id))
-                    .flatMap(object -> configuration.primitivesOf(object).stream()).toList();
-            case Resource.Template _ -> configuration.resources().stream()
-                    .filter(other -> other instanceof Derived derived
-                            && derived.template().equals(id))
-                    .map(Resource::id).toList();
-            case Primitive _,Derived _,Group _,Resource.Clone _,Bundle _ -> configuration.primitivesOf(id);
-        }).orElse(List.of());
     }
 
     private ResourceId representative(ResourceId id) {

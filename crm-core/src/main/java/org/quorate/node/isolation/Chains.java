@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.ResourceSet;
 
 /** Orders the stops of an isolation. Resources that depend on each other stop in reverse start order. */
 public final class Chains {
@@ -88,16 +90,32 @@ public final class Chains {
         }
         for (var constraint : configuration.constraints()) {
             if (constraint instanceof Constraint.Order order) {
-                for (var then : primitives(configuration, order.then().resource())) {
-                    before.computeIfAbsent(then, _ -> new TreeSet<>())
-                            .addAll(primitives(configuration, order.first().resource()));
+                link(configuration, List.of(order.first().resource()), List.of(order.then().resource()),
+                        before);
+            } else if (constraint instanceof Constraint.OrderOfSets order) {
+                var stages = order.sets().stream().flatMap(Chains::stages).toList();
+                for (var i = 1; i < stages.size(); i++) {
+                    link(configuration, stages.get(i - 1), stages.get(i), before);
                 }
             }
         }
         return before;
     }
 
-    private static List<ResourceId> primitives(Configuration configuration, ResourceId id) {
-        return configuration.resource(id).isPresent() ? configuration.primitivesOf(id) : List.of();
+    /** The members of a set in start order; those in one list start together. */
+    private static Stream<List<ResourceId>> stages(ResourceSet set) {
+        return set.isSequential() ? set.members().stream().map(List::of) : Stream.of(set.members());
+    }
+
+    private static void link(Configuration configuration, List<ResourceId> firsts, List<ResourceId> thens,
+            Map<ResourceId, Set<ResourceId>> before) {
+        var earlier = primitives(configuration, firsts);
+        for (var then : primitives(configuration, thens)) {
+            before.computeIfAbsent(then, _ -> new TreeSet<>()).addAll(earlier);
+        }
+    }
+
+    private static List<ResourceId> primitives(Configuration configuration, List<ResourceId> ids) {
+        return ids.stream().flatMap(id -> configuration.primitivesNamedBy(id).stream()).toList();
     }
 }
