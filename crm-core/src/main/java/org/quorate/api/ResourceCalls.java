@@ -14,6 +14,8 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
+import org.quorate.state.Failures;
+import org.quorate.state.FeatureLevel;
 import org.quorate.state.Request;
 
 /** One-time requests on a resource, such as a move. A caller can wait for their end. */
@@ -165,6 +167,24 @@ final class ResourceCalls {
         var body = call.body("v", "key", "resource", "client");
         var id = ClusterSnapshot.of(control).known(body.text("resource"));
         return submitting.committed(new Command.ClearRequests(Call.key(body), id, clock.instant()));
+    }
+
+    Reply failcount(Call call) throws InterruptedException {
+        var body = call.body("v", "key", "resource", "node", "operation", "count", "client");
+        var snapshot = ClusterSnapshot.of(control);
+        var old = FeatureLevel.below(snapshot.state(), FeatureLevel.LAYOUTS);
+        if (!old.isEmpty()) {
+            throw new Refusal(Reply.CONFLICT, "",
+                    "upgrade " + old + " first: that version cannot set fail counts");
+        }
+        long count = body.whole("count");
+        if (count < 0 || count > Failures.INFINITY) {
+            throw new Refusal(Reply.MALFORMED, "count", "must be from 0 to " + Failures.INFINITY);
+        }
+        return submitting
+                .committed(new Command.SetFailcount(Call.key(body), snapshot.known(body.text("resource")),
+                        snapshot.knownNode(body.text("node")), body.text("operation", ""), (int) count,
+                        clock.instant()));
     }
 
     Reply forget(Call call) throws InterruptedException {

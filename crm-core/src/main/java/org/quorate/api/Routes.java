@@ -52,6 +52,7 @@ final class Routes {
         routes.put("POST", "/v1/resource/restart", resources::restart);
         routes.put("POST", "/v1/resource/clear", resources::clear);
         routes.put("POST", "/v1/resource/forget", resources::forget);
+        routes.put("POST", "/v1/resource/failcount", resources::failcount);
         routes.put("POST", "/v1/resource/secret", secrets::secret);
         routes.put("POST", "/v1/node/attributes", nodes::attributes);
         routes.put("POST", "/v1/node/confirm-dead", nodes::confirmDead);

@@ -8,6 +8,7 @@ import java.time.Instant;
 import org.quorate.history.EntryNotes;
 import org.quorate.model.EnumWords;
 import org.quorate.state.Command;
+import org.quorate.state.Failures;
 import org.quorate.state.SameParameters;
 
 /**
@@ -99,6 +100,9 @@ public final class CommandCodec {
                         .put("to", to.value()).put("until", until.toString()).done();
             case Command.RestartResource(var key, var resource, var at) -> fields("restart-resource", at)
                     .put("key", key).put("resource", resource.value()).done();
+            case Command.SetFailcount set -> fields("set-failcount", set.at()).put("key", set.key())
+                    .put("resource", set.resource().value()).put("node", set.node().value())
+                    .put("operation", set.operation()).put("count", set.count()).done();
             case Command.ClearRequests(var key, var resource, var at) -> fields("clear-requests", at)
                     .put("key", key).put("resource", resource.value()).done();
             case Command.ConfirmDead(var key, var node, var life, var origin, var at) ->
@@ -184,6 +188,9 @@ public final class CommandCodec {
                             at);
             case "forget" -> new Command.Forget(in.text("key"), in.field("what").word(Command.What.class),
                     in.list("resources", Values::resource), in.list("nodes", Values::node), at);
+            case "set-failcount" -> new Command.SetFailcount(in.text("key"), Values.resource(in, "resource"),
+                    Values.node(in, "node"), in.text("operation"),
+                    Math.clamp(in.whole("count"), 0, Failures.INFINITY), at);
             case "move-resource" -> new Command.MoveResource(in.text("key"), Values.resource(in, "resource"),
                     Values.node(in, "to"), in.field("until").instant(), at);
             case "restart-resource" ->

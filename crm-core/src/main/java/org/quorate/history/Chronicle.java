@@ -74,6 +74,8 @@ public final class Chronicle {
             case Command.Forget forget -> forgotten(forget);
             case Command.MoveResource move -> request(move.resource(), "is to move to " + move.to());
             case Command.RestartResource restart -> request(restart.resource(), "is to be restarted");
+            case Command.SetFailcount set ->
+                request(set.resource(), "has its fail count on " + set.node() + " set to " + set.count());
             case Command.ClearRequests clear -> request(clear.resource(), "has its requests cleared");
             case Command.ChangeVoters change -> events.add(event(Kind.NODE,
                     "voters: " + words(change.change()) + ", by " + who(change.origin()))

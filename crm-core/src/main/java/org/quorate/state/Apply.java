@@ -51,6 +51,7 @@ public final class Apply {
             case Command.Forget forget -> Requests.forget(state, forget);
             case Command.MoveResource move -> Requests.move(state, move);
             case Command.RestartResource restart -> Requests.restart(state, restart);
+            case Command.SetFailcount set -> Failcounts.set(state, set);
             case Command.ClearRequests clear -> Requests.clear(state, clear);
             case Command.ChangeVoters change -> VoterChanges.asked(state, change);
             case Command.VoterAdmitted admitted -> VoterChanges.admitted(state, admitted);

@@ -157,6 +157,14 @@ public sealed interface Command {
     record ClearRequests(String key, ResourceId resource, Instant at) implements Asked {}
 
     /**
+     * Sets a fail count. It needs {@link FeatureLevel#LAYOUTS}.
+     *
+     * @param operation a name such as {@code monitor}, a key such as {@code monitor_1000}, or empty for all
+     */
+    record SetFailcount(String key, ResourceId resource, NodeName node, String operation, int count,
+            Instant at) implements Asked {}
+
+    /**
      * An operator confirms that a lost node is off.
      *
      * @param incarnation the last one known at that time; the confirmation does not cover a later one

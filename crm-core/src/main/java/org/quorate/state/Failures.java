@@ -10,6 +10,8 @@ import java.time.Instant;
 public record Failures(int count, OpRecord last) {
 
     public static final int INFINITY = 1_000_000;
+    /** The operation key of a count that an operator set where nothing had failed. It has no on-fail. */
+    public static final String MANUAL = "manual_0";
 
     public Failures {
         count = Math.clamp(count, 0, INFINITY);

@@ -115,7 +115,9 @@ final class RandomValues {
                     instant());
             case 10 -> new Command.MoveResource(text(), id(), node(), instant(), instant());
             case 11 -> new Command.RestartResource(text(), id(), instant());
-            case 12 -> new Command.ClearRequests(text(), id(), instant());
+            case 12 -> random.nextBoolean()
+                    ? new Command.ClearRequests(text(), id(), instant())
+                    : new Command.SetFailcount(text(), id(), node(), text(), random.nextInt(9), instant());
             case 13 -> new Command.VoterAdmitted(number(), node(), random.nextInt(1, 9), instant());
             case 14 -> new Command.VotersSettled(number(), instant());
             case 15 -> new Command.ChangeVoters(text(), instant(), origin(), number() - 1, some(this::voter),

@@ -103,6 +103,21 @@ class OperatorIT {
     }
 
     @Test
+    void aFailCountSetByHandMovesTheResourceOnlyAtTheThreshold() throws IOException {
+        dummy("counted", "meta", "migration-threshold=3");
+        var node = test.active("counted");
+
+        test.crm(first, "-w", "resource", "failcount", "counted", "set", node.name(), "2");
+        assertThat(test.crm(first, "resource", "failcount", "counted", "show", node.name()).text())
+                .contains("value=2");
+        assertThat(count("stop_0", "counted")).isZero();
+
+        test.crm(first, "-w", "resource", "failcount", "counted", "set", node.name(), "3");
+        test.await("it has moved", ClusterUnderTest.RECOVERY,
+                () -> test.cluster().runsOn("counted").filter(other -> !other.equals(node)).isPresent());
+    }
+
+    @Test
     void whatCanMigrateIsHandedOverLive() throws IOException {
         dummy("guest", "meta", "allow-migrate=true");
         var to = test.another(test.active("guest"));

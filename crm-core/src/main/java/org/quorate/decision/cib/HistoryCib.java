@@ -7,17 +7,18 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
+import org.quorate.decision.situation.Definitions;
+import org.quorate.decision.situation.FailureResponse;
+import org.quorate.decision.situation.NodeView;
+import org.quorate.decision.situation.Observed;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.policy.operation.Digests;
-import org.quorate.decision.situation.Definitions;
-import org.quorate.decision.situation.NodeView;
-import org.quorate.decision.situation.Observed;
-import org.quorate.decision.situation.FailureResponse;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
 import org.quorate.state.Activity;
+import org.quorate.state.Failures;
 import org.quorate.state.OpRecord;
 
 /**
@@ -56,7 +57,7 @@ final class HistoryCib {
         var current = current(resource, observed);
         observed.failures().entrySet().stream()
                 .filter(entry -> resource.onFail(entry.getKey()) != FailureResponse.IGNORE
-                        && !entry.getKey().equals(current))
+                        && !entry.getKey().equals(current) && !entry.getKey().equals(Failures.MANUAL))
                 .sorted(Map.Entry.comparingByValue(Comparator.comparing(failure -> failure.at())))
                 .forEach(entry -> history.fail(entry.getKey(), entry.getValue().last()));
         history.settle(observed);

@@ -22,6 +22,7 @@ import org.quorate.rules.ResourceOptions.Recovery;
 import org.quorate.state.Action;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Failures;
 import org.quorate.state.Locks;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
@@ -78,6 +79,7 @@ final class SituationReader {
 
     private static List<String> keysOf(Observed observed) {
         var keys = new ArrayList<>(observed.known().failures().keySet());
+        keys.remove(Failures.MANUAL);
         if (observed.activity() instanceof org.quorate.state.Activity.Failing(_, var key)) {
             keys.add(key);
         }

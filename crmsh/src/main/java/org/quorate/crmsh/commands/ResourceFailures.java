@@ -6,7 +6,7 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Operation;
 
-/** {@code resource failcount}. A count can be read and reset; only real failures raise it. */
+/** {@code resource failcount}: shows, sets and resets fail counts. */
 final class ResourceFailures {
 
     private static final long INFINITY = 1_000_000;
@@ -31,28 +31,38 @@ final class ResourceFailures {
                     .mapToLong(each -> each.whole("count", 0)).sum());
             return;
         }
-        if (verb.equals("set") && !arguments.maybe(3)
-                .orElseThrow(() -> Refusal.usage("failcount: the value is missing")).equals("0")) {
-            throw Refusal.because("failures are counted, not set, except to 0; to keep " + resource + " from "
-                    + node + " type: crm resource ban " + resource + " " + node);
+        long count = verb.equals("set") ? count(arguments.maybe(3).orElse("")) : 0;
+        var operation = arguments.from(verb.equals("set") ? 4 : 3);
+        if (count == 0 && failures.stream().allMatch(of(operation))) {
+            session.post("/v1/resource/forget", Json.object().put("what", "cleanup")
+                    .put("resources", Json.texts(List.of(resource))).put("nodes", Json.texts(List.of(node))));
+        } else {
+            session.post("/v1/resource/failcount", Json.object().put("resource", resource).put("node", node)
+                    .put("operation", operation(operation)).put("count", count));
         }
-        if (!failures.stream().allMatch(of(arguments.from(verb.equals("set") ? 4 : 3)))) {
-            throw Refusal.because("other operations of " + resource + " have failed on " + node
-                    + ", and all counts are reset together; leave out the operation");
-        }
-        session.post("/v1/resource/forget", Json.object().put("what", "cleanup")
-                .put("resources", Json.texts(List.of(resource))).put("nodes", Json.texts(List.of(node))));
         session.waitIfAsked();
     }
 
-    /** Selects failures by {@code [OPERATION [INTERVAL]]}. */
-    private static Predicate<JsonAt> of(List<String> words) {
-        if (words.size() < 2) {
-            return failure -> words.isEmpty()
-                    || failure.text("operation", "").startsWith(words.getFirst() + "_");
+    private static long count(String text) {
+        if (text.matches("(?i)\\+?inf(inity)?")) {
+            return INFINITY;
         }
-        var key = Operation.key(words.getFirst(), ResourceTracing.interval(words.get(1)));
-        return failure -> failure.text("operation", "").equals(key);
+        if (!text.matches("[0-9]{1,18}")) {
+            throw Refusal.usage("'" + text + "' is no fail count, such as 0, 3 or INFINITY");
+        }
+        return Math.min(Long.parseLong(text), INFINITY);
+    }
+
+    /** The name or key that {@code [OPERATION [INTERVAL]]} gives; empty for all operations. */
+    private static String operation(List<String> words) {
+        return words.size() < 2
+                ? String.join("", words)
+                : Operation.key(words.getFirst(), ResourceTracing.interval(words.get(1)));
+    }
+
+    private static Predicate<JsonAt> of(List<String> words) {
+        var prefix = operation(words) + "_";
+        return failure -> words.isEmpty() || (failure.text("operation", "") + "_").startsWith(prefix);
     }
 
     private void show(Arguments arguments, long count) {

@@ -73,7 +73,7 @@ final class ResourceLevel implements Level {
         var values = new ResourceValues(session);
         var tracing = new ResourceTracing(session);
         return List.of(
-                Command.of("failcount", "<rsc> show|set|delete <node> [0] [<op> [<interval>]]",
+                Command.of("failcount", "<rsc> show|set|delete <node> [<count>] [<op> [<interval>]]",
                         Arity.of(3, 6), new ResourceFailures(session)::failcount).withJson(),
                 Command.of("meta", "<rsc> show|set|delete [<name> [<value>]]", Arity.of(2, 4), values::meta)
                         .withJson(),

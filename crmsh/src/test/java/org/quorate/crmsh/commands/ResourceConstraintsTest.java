@@ -172,7 +172,7 @@ class ResourceConstraintsTest {
             "resource ban web n3|there is no node 'n3'; did you mean 'n1'?",
             "resource ban web n1 soon|'soon' is no lifetime, such as PT5M, P1D or 5min",
             "resource promote web|web is no promotable clone, nor in one",
-            "resource failcount ip set n1 3|failures are counted, not set"})
+            "resource failcount ip set n1 -3|'-3' is no fail count"})
     void saysWhatIsWrongAndChangesNothing(String line, String why) {
         assertThat(crm(line)).isNotEqualTo(ExitStatus.DONE);
 
