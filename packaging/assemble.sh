@@ -1,7 +1,7 @@
 #!/bin/sh
 # Lays out the distribution from the jars in a class path: assemble.sh ROOT CLASSPATH-FILE [FOLDER]
 # Jars and start-up caches lie in a folder that no other build has: a running program has them open, and would not
-# survive that a new version is copied over them.
+# survive a new version being copied over them.
 # It is target/quorate, or FOLDER, which gets no start-up caches: they take longer to make than tests to start.
 # The new tree is built beside the old one and swapped in, so that a running daemon keeps its files.
 set -eu
@@ -17,8 +17,8 @@ find_jdk || {
     exit 1
 }
 
-# Gives each jar and start-up cache a second name. Over a file that has one, cp -a puts a new file instead of writing
-# into what a running program has open: also this very build can be copied over itself.
+# Gives each jar and start-up cache a hard link. cp -a replaces such a file instead of writing
+# into what a running program has open: so even the same build can be copied over itself.
 give_second_names() { # DISTRIBUTION
     if cp -al "$1/lib/$build" "$1/lib/$build.twins"; then
         mv "$1/lib/$build.twins" "$1/lib/$build/twins"
@@ -28,7 +28,7 @@ give_second_names() { # DISTRIBUTION
     fi
 }
 
-# Copies a folder's contents where it exists: parts of the house are optional.
+# Copies a folder's contents where it exists: some parts are optional.
 copy_tree() { # FROM TO
     [ -d "$1" ] || return 0
     mkdir -p "$2"
@@ -78,7 +78,7 @@ fi
 
 # Caches of loaded and linked classes (JEP 483, 514): one training run per program, through its launcher, so
 # that the flags are those of every later run. A program that cannot be trained still runs, only slower: that
-# is said, and not fatal.
+# is reported, and not fatal.
 train() { # PROGRAM ARGUMENTS...
     program=$1
     shift
@@ -93,8 +93,8 @@ train() { # PROGRAM ARGUMENTS...
     fi
 }
 
-# The shell learns on a living cluster of one, on loopback; without one it learns what a shell without does.
-# What decides it learns on a cluster in a file, of three nodes with something of most kinds.
+# The shell is trained on a live one-node cluster on loopback; failing that, without a cluster.
+# The decision code is trained on a three-node CIB file with most kinds of objects.
 train_shell() {
     work=$(mktemp -d) # short: the path of a socket may have 107 characters
     daemon=

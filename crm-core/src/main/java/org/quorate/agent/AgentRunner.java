@@ -17,8 +17,7 @@ public interface AgentRunner {
     void run(long ticket, AgentCall call);
 
     /**
-     * Kills the run, or takes it out of the queue; its end is reported as usual. Unknown tickets are
-     * ignored.
+     * Kills or dequeues the run. Its result is reported as usual. Unknown tickets are ignored.
      */
     void cancel(long ticket);
 }

@@ -8,8 +8,8 @@ public interface Bulletin {
     Bulletin NONE = (_, _) -> {};
 
     /**
-     * Sets an attribute and returns at once. In every life of this node, the value is submitted until the
-     * cluster has agreed on it. Setting an unchanged value costs nothing.
+     * Sets an attribute and returns at once. In every incarnation of this node, the value is submitted until
+     * the cluster has agreed on it. Setting an unchanged value costs nothing.
      *
      * @param value empty to remove the attribute
      */

@@ -52,7 +52,7 @@ final class DeviceCheck {
     private void hosts() {
         device.parameter("pcmk_host_map").flatMap(FenceDevice::unpaired)
                 .ifPresent(word -> problems.add(new Problem(path("pcmk_host_map"),
-                        "'" + word + "' is not a node with its name at the device, as in n1:1;n2:2,3")));
+                        "'" + word + "' is not a map from node to device port, as in n1:1;n2:2,3")));
         if (!device.staticHosts().isEmpty()) {
             return;
         }
@@ -61,8 +61,10 @@ final class DeviceCheck {
             problems.add(new Problem(path("pcmk_host_check"), "there is no list of nodes; " + HOSTS));
         } else if (device.covers("") == Cover.ASK && isForOneMachine()) {
             warnings.add(
-                    new Problem(path("pcmk_host_list"), "agent " + primitive.agent() + " is told no node:"
-                            + " whichever is to be fenced, the device turns off the same machine; " + HOSTS));
+                    new Problem(path("pcmk_host_list"), "agent " + primitive.agent()
+                            + " is not passed a target: whichever node is fenced, "
+                            + "the device turns off the same machine; "
+                            + HOSTS));
         }
     }
 

@@ -17,7 +17,7 @@ public final class NearTimeout {
                 ? Optional.empty()
                 : Optional.of("its " + operation + " took "
                         + Durations.text(Duration.ofMillis(took.toMillis())) + " of the "
-                        + Durations.text(timeout) + " that it may; give it timeout="
+                        + Durations.text(timeout) + " allowed; set timeout="
                         + Math.ceilDiv(2 * took.toMillis(), 1000) + "s");
     }
 }

@@ -55,12 +55,12 @@ final class AgentCommandCalls {
                 if (!(step instanceof Step.Edits(var edits, _)) || edits.isEmpty()
                         || means.edits().commit(state.cib(),
                                 new EditCalls.Change(UUID.randomUUID().toString(),
-                                        edits, origin, "asked by an agent")) == EditCalls.Effect.TAKEN) {
+                                        edits, origin, "requested by an agent")) == EditCalls.Effect.TAKEN) {
                     return reply(done(step));
                 }
             }
             return reply(Tools.failed(invocation, ExitStatus.OLD,
-                    "others change the configuration all the time; try again"));
+                    "the configuration keeps changing; try again"));
         } catch (Refusal refusal) {
             return reply(refused(invocation, refusal.reply()));
         }
@@ -82,7 +82,7 @@ final class AgentCommandCalls {
     private Step done(Step step) throws InterruptedException {
         switch (step) {
             case Step.Says _,Step.Reads _,Step.Writes _,Step.Edits _ -> {
-                // nothing is left to be agreed on
+                // nothing is left to commit
             }
             case Step.Submits(var change, _) -> submit(change.command(UUID.randomUUID().toString()));
             case Step.Attributes attributes -> submit(attributes(attributes));
@@ -139,7 +139,7 @@ final class AgentCommandCalls {
         return problem.path().isEmpty() ? problem.message() : problem.path() + ": " + problem.message();
     }
 
-    /** All fields always, in this order: the command reads them without a parser. */
+    /** Always writes all fields in this order, because the command reads them without a parser. */
     private static Reply reply(Step step) {
         return switch (step) {
             case Step.Says says -> reply(says, "", "", "");

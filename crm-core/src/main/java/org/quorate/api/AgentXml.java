@@ -8,7 +8,7 @@ import org.quorate.codec.CibXml;
 import org.quorate.codec.CodecException;
 import org.quorate.pacemaker.Xml;
 
-/** XML for the commands that agents call, by the codec. */
+/** Reads and writes XML for the commands that agents call. */
 public final class AgentXml implements Xml {
 
     @Override

@@ -134,11 +134,11 @@ public final class ApiServer implements AutoCloseable {
             return refusal.reply();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Reply.problem(Reply.UNAVAILABLE, "", "the daemon is ending");
+            return Reply.problem(Reply.UNAVAILABLE, "", "the daemon is shutting down");
         } catch (RuntimeException e) {
             LOG.error("a call of the API failed path={}", call.request().path(), e);
             return new Reply(Reply.FAULT, Reply.problems(List.of(new Problem("",
-                    "the daemon has a fault in this call; its log says more"))));
+                    "internal error in the daemon; see its log"))));
         }
     }
 

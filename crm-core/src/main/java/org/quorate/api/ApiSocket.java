@@ -59,7 +59,7 @@ final class ApiSocket {
         var rights = Files.getPosixFilePermissions(folder);
         if (rights.contains(PosixFilePermission.OTHERS_WRITE)) {
             throw new IOException("anybody may write in " + folder
-                    + ", the folder of the API socket; take that right away: chmod o-w " + folder);
+                    + ", the folder of the API socket; remove that permission: chmod o-w " + folder);
         }
     }
 
@@ -69,7 +69,8 @@ final class ApiSocket {
         }
         if (Files.isRegularFile(socket, LinkOption.NOFOLLOW_LINKS) || Files.isDirectory(socket)
                 || Files.isSymbolicLink(socket)) {
-            throw new IOException("the API socket would replace something else: " + socket + " is no socket");
+            throw new IOException(
+                    "the API socket would replace something else: " + socket + " is not a socket");
         }
         try (var probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             probe.connect(UnixDomainSocketAddress.of(socket));

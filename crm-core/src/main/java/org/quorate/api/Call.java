@@ -26,7 +26,7 @@ record Call(Caller caller, HttpRequest request) {
         return body.only(known);
     }
 
-    /** The caller's key, or one made up. */
+    /** The caller's idempotency key, or a generated one. */
     static String key(JsonAt body) {
         var key = body.text("key", "");
         if (key.length() > LONGEST_KEY) {
@@ -35,12 +35,12 @@ record Call(Caller caller, HttpRequest request) {
         return key.isEmpty() ? UUID.randomUUID().toString() : key;
     }
 
-    /** A waiting time of the body. */
+    /** Reads a timeout from the body. */
     static Duration wait(JsonAt body, String field, Duration otherwise) {
         return body.maybe(field).map(text -> checked(field, text.duration())).orElse(otherwise);
     }
 
-    /** A waiting time of the query. */
+    /** Reads a timeout from the query. */
     Duration limit(Duration otherwise) {
         return query("limit").map(text -> checked("limit", Durations.parse(text)
                 .orElseThrow(() -> new CodecException("should be a duration such as 30s", "limit"))))
@@ -66,7 +66,7 @@ record Call(Caller caller, HttpRequest request) {
     void onlyQuery(String... known) {
         for (var name : request.query().keySet()) {
             if (!List.of(known).contains(name)) {
-                throw new CodecException("there is no such thing to ask for"
+                throw new CodecException("there is no such query parameter"
                         + Suggestion.hint(name, List.of(known)), "query " + name);
             }
         }

@@ -24,7 +24,7 @@ public interface ClusterControl extends ClusterView {
     /** What this node has recorded of the past. */
     ClusterHistory history();
 
-    /** How well this daemon keeps time. */
+    /** This daemon's scheduling delays and timing margins. */
     Punctuality punctuality();
 
     @Override
@@ -47,7 +47,7 @@ public interface ClusterControl extends ClusterView {
     /**
      * Asks a member's agents to validate the calls. Empty if it does not answer within 24 s.
      *
-     * @param life names the run of its daemon
+     * @param life identifies the run of its daemon
      */
     CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls);
 
@@ -69,35 +69,34 @@ public interface ClusterControl extends ClusterView {
     CompletionStage<Long> changed(long revision, Duration limit);
 
     /**
-     * Leaves the cluster cleanly: moves the resources away or stops them, says so in the log, then ends the
-     * daemon.
-     * The stage completes before the daemon ends, early enough for the reply to go out.
+     * Leaves the cluster cleanly: moves or stops the resources, records the leave in the log, then exits. The
+     * stage completes early enough for the reply to be sent before the exit.
      *
      * @param limit how long the caller waits; leaving goes on afterwards
      */
     CompletionStage<Departure> leave(String why, Duration limit);
 
     /**
-     * Ends the daemon while everything it started runs on, for the next start of the daemon to take over.
+     * Exits the daemon and leaves its resources running. The next daemon takes them over.
      *
      * @param limit how long the caller waits; it goes on afterwards
      */
     CompletionStage<Departure> restart(Duration limit);
 
-    /** What became of a command. */
+    /** The outcome of a submitted command. */
     sealed interface Answer {
 
         /** The command is in the log, with this outcome. */
         record Said(Outcome outcome) implements Answer {}
 
-        /** It certainly is not in the log and will not come into it. */
+        /** The command is not in the log and never will be. */
         record NotAgreed(String why) implements Answer {}
 
         /** The command may be in the log, or may still get there. Retry with the same key. */
         record Unsure(String why) implements Answer {}
     }
 
-    /** How far the leaving came within the limit. */
+    /** How far the shutdown got within the limit. */
     sealed interface Departure {
 
         /** Nothing runs here any more; the daemon ends now. */

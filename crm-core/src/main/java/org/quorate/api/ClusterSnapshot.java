@@ -32,7 +32,7 @@ import org.quorate.transition.Readiness;
 /** The state, the local view and the decision, read together for one API call. */
 record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision, Optional<Alone> alone) {
 
-    /** The view first: its revision must not be newer than the state that is shown with it. */
+    /** Reads the view first: its revision must not be newer than the state shown with it. */
     static ClusterSnapshot of(ClusterView control) {
         var view = control.view();
         var alone = view.quorum().isQuorate() ? Optional.<Alone>empty() : Optional.of(control.alone());

@@ -11,7 +11,7 @@ sealed interface Condition {
 
     List<String> WORDS = List.of("settled", "idle", "quorate", "member", "gone", "running", "stopped");
 
-    /** Nothing runs and nothing is left to do. */
+    /** No action is running or pending. */
     record Settled() implements Condition {}
 
     /** This node holds its lease. */
@@ -71,10 +71,10 @@ sealed interface Condition {
         return status != null && status.isMember();
     }
 
-    /** What does not hold, in words. */
+    /** Describes the unmet part of the condition. */
     default String missing() {
         return switch (this) {
-            case Settled() -> "the cluster still has something to do";
+            case Settled() -> "the cluster still has pending actions";
             case Quorate() -> "this node is not quorate";
             case Member(var node) -> node + " is not a member";
             case Gone(var node) -> node + " is still a member";

@@ -19,7 +19,7 @@ final class ControlCharacters {
 
     private ControlCharacters() {}
 
-    /** Each value and name that has one, with its place. */
+    /** Finds each value and name with a control character, and its location. */
     static List<Problem> problems(Configuration configuration) {
         var found = new ControlCharacters();
         found.look(ConfigurationJson.json(configuration), "", "");

@@ -16,8 +16,8 @@ import org.quorate.state.Reason;
  * @param basedOn the index of that state
  * @param actionsToCome how many actions the next transition would hold that the adopted one does not; 0 when
  *        all is as it should be
- * @param resources the judgement of each primitive and group of the configuration
- * @param notes what holds for the whole cluster
+ * @param resources the decision for each primitive and group of the configuration
+ * @param notes remarks about the whole cluster
  */
 public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId, Judgement> resources,
         List<Reason> notes) {
@@ -31,7 +31,7 @@ public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId
      * The decision for one resource.
      *
      * @param wanted where it should be; empty when it should run nowhere
-     * @param why why just there, or why nowhere; never empty
+     * @param why the reasons for that placement, or for none; never empty
      * @param nodes what each node that can run resources scores
      * @param blocked what keeps the cluster from bringing it there; empty when nothing does
      */
@@ -51,7 +51,7 @@ public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId
     /** A role on a node. */
     public record Place(NodeName node, Role role) {}
 
-    /** The sum, and what it is made of. */
+    /** A total score and its parts. */
     public record NodeScore(Score total, List<Part> parts) {
 
         public NodeScore {
@@ -59,6 +59,6 @@ public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId
         }
     }
 
-    /** What one reason adds. */
+    /** The score that one reason contributes. */
     public record Part(Score score, Reason reason) {}
 }

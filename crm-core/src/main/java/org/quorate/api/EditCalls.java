@@ -55,7 +55,7 @@ final class EditCalls {
             }
             var cib = control.state().cib();
             var judged = examine(cib, base, edits, risks(body));
-            // What was judged is what is committed: the version of the judgement goes with the command.
+            // The command carries the validated version, so that exactly what was validated is committed.
             var command = new Command.EditConfiguration(key, clock.instant(), origin,
                     Printable.text(Secrets.inText(body.text("message", ""))),
                     cib.version(), edits);

@@ -37,7 +37,7 @@ final class Examination {
         }
     }
 
-    /** Whether the operator insists on what is risky. */
+    /** Whether the operator forces a risky change. */
     enum Risks {
         REFUSED, TAKEN
     }
@@ -94,8 +94,8 @@ final class Examination {
                 .filter(place -> !Secrets.isForAgentAlone(place.name())
                         || control.vault().open(place.value()).isEmpty())
                 .map(place -> new Problem(place.path(), Secrets.isForAgentAlone(place.name())
-                        ? "was sealed in another cluster, or changed since: give it anew, with crm resource"
-                                + " secret"
+                        ? "was sealed in another cluster, or changed since: "
+                                + "set it again with crm resource secret"
                         : "the cluster reads it itself, so it cannot be a secret"))
                 .toList();
     }
@@ -106,7 +106,7 @@ final class Examination {
         return old.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Problem("configuration",
-                        "it has clones, secrets or other things that the version on "
+                        "it has clones, secrets or other features that the version on "
                                 + String.join(", ", old.stream().map(Object::toString).toList())
                                 + " does not know: upgrade that first"));
     }
@@ -137,8 +137,10 @@ final class Examination {
     private void check(Primitive primitive, List<Problem> problems, List<Problem> warnings) {
         var path = "primitive " + primitive.id();
         if (primitive.isFenceDevice() && primitive.agent().type().equals("fence_watchdog")) {
-            problems.add(new Problem(path, "a watchdog needs no device here: set 'watchdog = auto' in"
-                    + " quorated.conf; it is relied on where no device fences a node, or where one fails"));
+            problems.add(new Problem(path,
+                    "a watchdog needs no device here: set 'watchdog "
+                            + "= auto' in quorated.conf; it is used when a node "
+                            + "has no fence device, or its device fails"));
             return;
         }
         switch (control.agents().metadata(primitive.agent())) {

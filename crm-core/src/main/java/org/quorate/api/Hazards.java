@@ -56,7 +56,7 @@ final class Hazards {
     /** The other resources. They stay down until an operator confirms that the node is off. */
     static List<Problem> others(ClusterState state, Configuration configuration) {
         return new Hazards(state, configuration).of(Claim.START,
-                "; or say isolation=kill, if killing its processes is enough");
+                "; or set isolation=kill, if killing its processes is enough");
     }
 
     private List<Problem> of(Claim claim, String andElse) {
@@ -66,9 +66,10 @@ final class Hazards {
         return configuration.primitives().stream()
                 .filter(primitive -> Claim.of(configuration, primitive.id()) == claim && isHard(primitive))
                 .map(primitive -> new Problem("primitive " + primitive.id(), "nothing makes sure that "
-                        + primitive.agent() + " has ended on a lost node, before another takes over:"
-                        + " configure a fence device (crm configure primitive ID stonith:AGENT ...), or set"
-                        + " 'watchdog = auto' in quorated.conf on every node" + andElse))
+                        + primitive.agent()
+                        + " has stopped on a lost node before another takes over: configure "
+                        + "a fence device (crm configure primitive ID stonith:AGENT ...), "
+                        + "or set 'watchdog = auto' in quorated.conf on every node" + andElse))
                 .toList();
     }
 

@@ -31,7 +31,7 @@ final class HttpConnection implements AutoCloseable {
     /** The longest head of a request. */
     static final int LONGEST_HEAD = 16 << 10;
 
-    /** So much of a body that is too long is read and thrown away, so that its sender reads the answer. */
+    /** How much of an oversized body is read and discarded, so that its sender gets to read the reply. */
     private static final long LONGEST_WASTE = 64L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
@@ -128,7 +128,7 @@ final class HttpConnection implements AutoCloseable {
                 wish.equalsIgnoreCase("close") ? After.CLOSE : After.KEEP));
     }
 
-    /** A line without its end; empty when the peer ended. */
+    /** Reads a line without its terminator; empty when the peer closed the connection. */
     private Optional<String> readLine() throws IOException {
         var line = new StringBuilder();
         while (line.length() <= LONGEST_HEAD) {
@@ -186,7 +186,7 @@ final class HttpConnection implements AutoCloseable {
 
     private static long length(String text) {
         if (!text.matches("\\d{1,15}")) {
-            throw new Refusal(Reply.MALFORMED, "", "Content-Length is no number: " + text);
+            throw new Refusal(Reply.MALFORMED, "", "Content-Length is not a number: " + text);
         }
         return Long.parseLong(text);
     }

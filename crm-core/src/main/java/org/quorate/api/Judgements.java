@@ -22,7 +22,7 @@ import org.quorate.model.Score;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Reason;
 
-/** The scheduler's decision in the words of the API. A group is judged by its first member. */
+/** Converts a decision to the API's types. A group is represented by its first member. */
 public final class Judgements {
 
     private Judgements() {}

@@ -13,8 +13,8 @@ import org.quorate.membership.NodeName;
  * One daemon, as it sees itself and its peers.
  *
  * @param version of the program
- * @param revision grows whenever anything that the status shows may have changed: the applied state, the DC,
- *        quorum; not for each heartbeat that is heard or missed; counts from 1 in each life of the daemon
+ * @param revision grows whenever the status may have changed (applied state, DC, quorum), but not with each
+ *     heartbeat heard or missed; restarts at 1 with the daemon
  * @param logFile where the daemon writes its log
  */
 public record LocalView(String cluster, NodeName node, String version, long revision, Quorum quorum,

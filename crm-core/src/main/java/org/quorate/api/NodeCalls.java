@@ -62,7 +62,7 @@ final class NodeCalls {
         return departed(control.leave(said, limit), limit);
     }
 
-    /** The daemon ends and what it started runs on; the caller starts it again. */
+    /** The daemon exits and its resources keep running. The caller starts it again. */
     Reply restart(Call call) throws InterruptedException {
         var body = call.body("v", "key", "client", "wait");
         var limit = Call.wait(body, "wait", STOP_LIMIT);
@@ -99,7 +99,7 @@ final class NodeCalls {
         try {
             return stage.toCompletableFuture().get(limit.plus(SLACK).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            return new Departure.Leaving(List.of("the daemon did not say how far it is"));
+            return new Departure.Leaving(List.of("the daemon did not report its progress"));
         }
     }
 

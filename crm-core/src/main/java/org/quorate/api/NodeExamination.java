@@ -22,7 +22,7 @@ import org.quorate.state.FeatureLevel;
 /** Validates a configuration with the agents of every node that could run each resource. */
 final class NodeExamination {
 
-    /** So many calls fit one entry of the log, with their answer. */
+    /** The number of calls that fit into one log entry, with their answer. */
     private static final int CALLS_AT_ONCE = 100;
 
     private final ClusterControl control;
@@ -104,7 +104,8 @@ final class NodeExamination {
                     warnings.add(new Problem(path, what + "; it runs all the same"));
                 } else if (inquiries.restsOnOthers(new ResourceId(objection.resource()))) {
                     warnings.add(
-                            new Problem(path, what + "; mend that, unless what starts before it brings it"));
+                            new Problem(path,
+                                    what + "; fix that, unless a resource that starts earlier provides it"));
                 } else {
                     problems.add(new Problem(path, what + "; mend that" + keepOff));
                 }

@@ -15,7 +15,7 @@ import org.quorate.state.ConfigurationChange.Origin;
 /** Tells what edits would do to the resources that run; changes nothing. */
 record PlanCall(ClusterControl control, InstantSource clock) {
 
-    /** The transitions of more take longer to play than anybody would wait before a commit. */
+    /** With more resources, simulating the transitions would delay a commit too long. */
     private static final int MOST_RESOURCES = 500;
 
     Reply answer(Call call) {

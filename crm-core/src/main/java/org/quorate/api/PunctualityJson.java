@@ -56,7 +56,8 @@ final class PunctualityJson {
             return Optional.empty();
         }
         var has = urgency == Urgency.FAVOURED
-                ? "have no real-time priority, only niceness, for its control group has no cpu.rt_runtime_us"
+                ? "have no real-time priority, only niceness, because its control group has no "
+                        + "cpu.rt_runtime_us"
                 : "have no real-time priority";
         var grant = urgency == Urgency.FAVOURED
                 ? "grant that"

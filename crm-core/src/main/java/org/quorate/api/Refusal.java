@@ -3,7 +3,7 @@ package org.quorate.api;
 import java.util.List;
 import org.quorate.model.Problem;
 
-/** Ends a call with a reply that is no success. Does not leave this package. */
+/** Ends a call with an error reply. Never thrown out of this package. */
 final class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -26,8 +26,8 @@ record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason
         if (running.stream().anyMatch(place -> place.isFailing() || place.isStopFailed())) {
             return is + ", and has failed there";
         }
-        return is + (places.isEmpty() && !isToRest(judged) ? ", though it is wanted" : ", as it should")
-                + (warnings(List.of()).isEmpty() ? "" : "; but look at this:");
+        return is + (places.isEmpty() && !isToRest(judged) ? ", though it should run" : ", as it should")
+                + (warnings(List.of()).isEmpty() ? "" : "; but note:");
     }
 
     private static boolean isToRest(DecisionView.Judgement judged) {

@@ -58,7 +58,7 @@ final class ResourceStatusLines {
                         .put("member", clone.member().value()).put("promotable", clone.isPromotable()),
                         clone.id()).done());
                 case Resource.Template _,Resource.Tag _,Resource.Bundle _ -> {
-                    // Templates and tags only define; no running cluster has bundles.
+                    // Templates and tags are only definitions, and a live cluster has no bundles.
                 }
             }
         }

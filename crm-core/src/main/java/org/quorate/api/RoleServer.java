@@ -86,7 +86,7 @@ public final class RoleServer implements AutoCloseable {
                 asked(exchange, path.substring(PATH.length()));
             }
         } catch (RuntimeException e) {
-            LOG.error("a question for a role failed", e);
+            LOG.error("a role query failed", e);
         }
     }
 

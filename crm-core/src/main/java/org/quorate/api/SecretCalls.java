@@ -148,13 +148,13 @@ final class SecretCalls {
         boolean isOfFenceDevice = resource instanceof Resource.Primitive primitive
                 && primitive.isFenceDevice();
         return isOfFenceDevice && value.strip().contains("\n")
-                ? "has more than one line, and a fence agent is told one for each parameter"
+                ? "has more than one line, and a fence agent reads one line per parameter"
                 : "";
     }
 
     private String opened(Parameter parameter, String sealed) {
         return vault.open(sealed).orElseThrow(() -> new Refusal(Reply.CONFLICT, path(parameter),
-                "was sealed in another cluster, or changed since; give it anew with set"));
+                "was sealed in another cluster, or changed since; set it again"));
     }
 
     private Reply shown(Parameter parameter) {

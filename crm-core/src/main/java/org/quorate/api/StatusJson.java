@@ -160,7 +160,7 @@ final class StatusJson {
         return notes;
     }
 
-    /** Settings with which the cluster cannot keep its promises. */
+    /** Settings that void the cluster's safety guarantees. */
     private List<String> unsafe() {
         var unsafe = new ArrayList<>(control.unsafe());
         var configuration = snapshot.state().configuration();
@@ -168,7 +168,7 @@ final class StatusJson {
             unsafe.add("fencing-enabled=false: a node that does not answer is taken for dead without proof");
         }
         if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
-            unsafe.add("no-quorum-policy=ignore: a partition without quorum goes on");
+            unsafe.add("no-quorum-policy=ignore: a partition without quorum keeps running resources");
         }
         if (OptionCatalog.isOn(configuration, "enable-acl")) {
             unsafe.add("enable-acl=true protects nothing: whoever may call the daemon may change everything");

@@ -61,7 +61,7 @@ final class Submitting {
             case Answer.NotAgreed(var why) -> throw new Refusal(Reply.UNAVAILABLE, "",
                     "the cluster did not agree, nothing changed: " + cause(why));
             case Answer.Unsure(var why) -> throw new Refusal(Reply.UNSURE, "",
-                    "nobody can say whether the cluster agreed; repeat it with the same key: " + cause(why));
+                    "it is unknown whether the cluster agreed; repeat it with the same key: " + cause(why));
         };
     }
 

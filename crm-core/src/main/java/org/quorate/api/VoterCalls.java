@@ -58,7 +58,7 @@ final class VoterCalls {
                         body.text("log"), heartbeats);
             case "remove" -> new VoterChange.Remove(name);
             case "replace" -> new VoterChange.Replace(name, body.text("log", ""), heartbeats);
-            default -> throw new CodecException("is add, remove or replace", "how");
+            default -> throw new CodecException("should be add, remove or replace", "how");
         };
     }
 

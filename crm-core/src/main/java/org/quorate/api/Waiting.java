@@ -1,4 +1,4 @@
 package org.quorate.api;
 
-/** What a call needs that commits something and may wait for its end. */
+/** Support for calls that commit a command and may wait for its effect. */
 record Waiting(Submitting submitting, Watch watch) {}

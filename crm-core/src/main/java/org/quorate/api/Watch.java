@@ -20,7 +20,7 @@ final class Watch {
         this.control = control;
     }
 
-    /** Waits until the revision is another one, or for the limit. */
+    /** Waits until the revision changes or the limit expires. */
     void change(long revision, Duration limit) throws InterruptedException {
         try {
             control.changed(revision, limit).toCompletableFuture().get(limit.plus(SLACK).toMillis(),

@@ -66,7 +66,7 @@ record WhyCall(ClusterView control) {
         return says;
     }
 
-    /** Nothing is decided here, and what the last decision was would only mislead. */
+    /** This node cannot decide, and its last decision would be misleading. */
     private static List<String> saysAlone(ClusterSnapshot snapshot, ResourceId id, Alone alone) {
         var self = snapshot.view().node();
         var says = new ArrayList<String>();
@@ -74,7 +74,7 @@ record WhyCall(ClusterView control) {
         for (var primitive : snapshot.primitives(id)) {
             var places = snapshot.running(primitive);
             if (alone.letGo().containsKey(primitive)) {
-                says.add(primitive + " was let go here: " + alone.letGo().get(primitive));
+                says.add(primitive + " was released here: " + alone.letGo().get(primitive));
             } else if (places.isEmpty()) {
                 says.add(primitive + " ran nowhere when that was last known");
             }

@@ -21,7 +21,7 @@ import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
 
-/** Reads constraints; one that cannot be understood is none. */
+/** Reads constraints. Returns nothing for one that is not understood. */
 record ConstraintReader(SetReader sets) {
 
     private static final String SET = "resource_set";
@@ -115,7 +115,7 @@ record ConstraintReader(SetReader sets) {
                         "first-action", "then", "then-action")))));
     }
 
-    /** An old score of 0 is advice, any other an order. */
+    /** A legacy score of 0 means Optional; any other means Mandatory. */
     private static Optional<Kind> kind(Element element) {
         return element.attribute("kind").map(word -> EnumWords.parse(Kind.class, word))
                 .orElseGet(() -> Optional.of(element.attribute("score").flatMap(Score::parse)

@@ -12,7 +12,7 @@ import org.quorate.model.TextMap;
 /**
  * An element of the CIB. What is not understood is kept, so that writing what was read loses nothing.
  *
- * @param attributes in the order in which they stand
+ * @param attributes in document order
  * @param text the character data directly inside, empty where there is none but white space
  * @param comments the comments directly inside; they are written before the children
  */

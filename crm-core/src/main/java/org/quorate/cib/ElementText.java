@@ -9,8 +9,8 @@ import java.util.SequencedMap;
 import org.quorate.model.Printable;
 
 /**
- * Elements as text. The writer is used for whole files as well; the reader is for the one element that stands
- * in a line of the crm language, and knows no declarations.
+ * Converts elements to and from text. The writer also writes whole files. The reader only handles a single
+ * element in a line of the crm language, without declarations.
  */
 public final class ElementText {
 
@@ -114,7 +114,7 @@ public final class ElementText {
     // ----- reading
 
     /**
-     * Reads the one element that a text is.
+     * Parses a text that consists of one element.
      *
      * @throws Malformed saying what is wrong and at which character
      */
@@ -124,7 +124,7 @@ public final class ElementText {
         var element = reader.element(0);
         reader.skipBlanks();
         if (reader.at < text.length()) {
-            throw reader.wrong("there is something behind the end of <" + element.name() + ">");
+            throw reader.wrong("unexpected text after the end of <" + element.name() + ">");
         }
         return element;
     }
@@ -135,7 +135,7 @@ public final class ElementText {
 
     private Element element(int depth) {
         if (depth > MAX_DEPTH) {
-            throw wrong("elements stand more than " + MAX_DEPTH + " deep inside each other");
+            throw wrong("elements are nested more than " + MAX_DEPTH + " deep");
         }
         expect("<");
         var name = name();
@@ -183,7 +183,7 @@ public final class ElementText {
             expect("=");
             var quote = at < text.length() ? text.charAt(at) : ' ';
             if (quote != '"' && quote != '\'') {
-                throw wrong("the value of " + name + " stands in quotes");
+                throw wrong("the value of " + name + " must be in quotes");
             }
             at++;
             var value = new StringBuilder();
@@ -235,7 +235,7 @@ public final class ElementText {
     private String codePoint(String number) {
         var code = Integer.parseInt(number.substring(1));
         if (!Character.isValidCodePoint(code)) {
-            throw wrong("&" + number + "; is no character");
+            throw wrong("&" + number + "; is not a character");
         }
         return Character.toString(code);
     }

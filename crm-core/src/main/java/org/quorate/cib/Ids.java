@@ -3,7 +3,7 @@ package org.quorate.cib;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Makes ids for elements that have none of their own, as crmsh does, each once. */
+/** Generates unique ids for elements that have none, as crmsh does. */
 final class Ids {
 
     private final Set<String> taken = new HashSet<>();

@@ -22,7 +22,7 @@ public final class OldSchema {
     private static final Map<String, String> RENAMED = Map.of("transition-idle-timeout", "cluster-delay",
             "crmd-integration-timeout", "join-integration-timeout", "crmd-finalization-timeout",
             "join-finalization-timeout", "crmd-transition-delay", "transition-delay");
-    /** So many failures, each of which was to make a node impossible. */
+    /** At -INFINITY one failure bans the node, so it becomes {@code migration-threshold=1}. */
     private static final String FAILURE = "default-resource-failure-stickiness";
     private static final Set<String> WITHOUT_EFFECT = Set.of("default-migration-threshold", FAILURE);
     private static final Set<String> BEFORE_START = Set.of("start", "promote");
@@ -82,7 +82,7 @@ public final class OldSchema {
         return today == null ? pair : pair.with("name", today);
     }
 
-    /** With a default, unless one of that name is there. */
+    /** Adds a default, unless one of that name exists. */
     private static Element withDefault(Element configuration, Moved to, String value) {
         var section = configuration.child(to.section()).orElseGet(() -> Element.of(to.section()));
         boolean isThere = section.children().stream().flatMap(set -> set.children().stream())

@@ -15,7 +15,7 @@ public final class OptionNames {
     private OptionNames() {}
 
     /**
-     * Whether for certain every option is one that there is.
+     * Whether every option is certainly a known one.
      *
      * @param configuration the element of that name
      */

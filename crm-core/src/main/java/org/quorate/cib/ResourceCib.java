@@ -64,7 +64,7 @@ final class ResourceCib {
         children.addAll(sets.elements("instance_attributes", id, kinds.get(0)));
         children.addAll(sets.elements("meta_attributes", id, kinds.get(1)));
         children.addAll(sets.elements("utilization", id, kinds.get(2)));
-        // The element around operations has an id, or refers to another's, where the user said so.
+        // The operations element has an id or id-ref only if the user gave one.
         var around = extras.element(OPERATIONS).map(ForeignCib::element).orElse(Element.of(OPERATIONS));
         var owner = around.id().isEmpty() ? id : ids.given(around.id());
         var listed = new ArrayList<>(operations.stream().map(one -> operation(owner, one)).toList());

@@ -18,7 +18,7 @@ record RuleCib(Ids ids) {
     /**
      * The elements of rules.
      *
-     * @param owner the id of what they are rules of
+     * @param owner the id of the object that has the rules
      */
     List<Element> elements(String owner, List<Rule> rules) {
         return rules.stream().map(rule -> {

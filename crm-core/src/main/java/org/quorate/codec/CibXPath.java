@@ -20,10 +20,9 @@ public final class CibXPath {
     private CibXPath() {}
 
     /**
-     * The elements that are selected, in the order of the document, each by the way to it from the root:
-     * which child, which child of that, and so on.
+     * Returns the selected elements in document order, each as a path of child indexes from the root.
      *
-     * @throws CodecException where the text is no XPath, or selects something that is no element
+     * @throws CodecException if the text is not valid XPath, or selects anything but elements
      */
     public static List<List<Integer>> select(Element root, String xpath) {
         try {
@@ -38,13 +37,13 @@ public final class CibXPath {
             return ways;
         } catch (XPathExpressionException e) {
             var why = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
-            throw new CodecException("this is no XPath that selects elements: " + why, "");
+            throw new CodecException("this is not an XPath that selects elements: " + why, "");
         } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("the parser of the platform is not there", e);
+            throw new IllegalStateException("the JDK's XML parser is not available", e);
         }
     }
 
-    /** The elements alone: nobody asks for the text between them. */
+    /** Elements only: no caller needs the text between them. */
     private static Node node(Document document, Element element, List<Integer> way) {
         var node = document.createElement(element.name());
         element.attributes().forEach(node::setAttribute);
@@ -62,6 +61,6 @@ public final class CibXPath {
         if (found.getUserData(WAY) instanceof List<?> way) {
             return (List<Integer>) way;
         }
-        throw new CodecException("it selects something that is no element", "");
+        throw new CodecException("it selects something that is not an element", "");
     }
 }

@@ -47,7 +47,7 @@ public final class CibXml {
         return PlainXml.read(bytes).orElseGet(() -> readAny(bytes));
     }
 
-    /** Reads any element by means of a parser that knows all of XML. */
+    /** Reads any element with the full XML parser. */
     static Element readAny(byte[] bytes) {
         try {
             var in = factory().createXMLStreamReader(new ByteArrayInputStream(bytes));
@@ -76,10 +76,10 @@ public final class CibXml {
         while (in.hasNext()) {
             switch (in.next()) {
                 case XMLStreamConstants.DTD -> throw new CodecException(
-                        "a CIB has no document type declaration", where(in.getLocation()));
+                        "a CIB must not have a document type declaration", where(in.getLocation()));
                 case XMLStreamConstants.START_ELEMENT -> root = new ElementReader(in).read();
                 default -> {
-                    // comments, processing instructions and white space around the root say nothing
+                    // ignore comments, processing instructions and white space around the root
                 }
             }
         }
@@ -103,8 +103,8 @@ public final class CibXml {
                 switch (in.next()) {
                     case XMLStreamConstants.START_ELEMENT -> {
                         if (stack.size() >= MAX_DEPTH) {
-                            throw new CodecException("elements stand more than " + MAX_DEPTH
-                                    + " deep inside each other", where(in.getLocation()));
+                            throw new CodecException("elements are nested more than " + MAX_DEPTH
+                                    + " deep", where(in.getLocation()));
                         }
                         stack.add(open());
                     }

@@ -1,6 +1,6 @@
 package org.quorate.codec;
 
-/** Bytes that are not what they should be: damaged, cut short, or of another kind. */
+/** Thrown for input that is damaged, truncated or in another format. */
 public final class CodecException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -95,7 +95,7 @@ final class ConstraintJson {
             return new Constraint.Ticket(id(in, "constraint"), in.text("ticket"), subject(in),
                     in.text("lossPolicy", ""), ExtrasJson.of(in));
         }
-        throw in.wrong("a constraint has a field 'location', 'colocation', 'order' or 'ticket'");
+        throw in.wrong("a constraint needs a field 'location', 'colocation', 'order' or 'ticket'");
     }
 
     private static Constraint location(JsonAt in) {

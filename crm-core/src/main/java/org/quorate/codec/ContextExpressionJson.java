@@ -95,7 +95,7 @@ final class ContextExpressionJson {
                 return unit;
             }
         }
-        throw in.wrong("'" + name + "' is no unit of a duration");
+        throw in.wrong("'" + name + "' is not a unit of a duration");
     }
 
     private static Expression calendar(JsonAt in) {
@@ -114,6 +114,6 @@ final class ContextExpressionJson {
                 return field;
             }
         }
-        throw in.wrong("'" + name + "' is no field of a date");
+        throw in.wrong("'" + name + "' is not a field of a date");
     }
 }

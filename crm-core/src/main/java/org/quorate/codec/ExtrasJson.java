@@ -47,7 +47,7 @@ final class ExtrasJson {
 
     private static Foreign foreign(JsonAt in, int depth) {
         if (depth > MAX_DEPTH) {
-            throw in.wrong("elements stand more than " + MAX_DEPTH + " deep inside each other");
+            throw in.wrong("elements are nested more than " + MAX_DEPTH + " deep");
         }
         in.only("element", "attributes", "children", "text", "layout");
         return new Foreign(in.text("element"), in.texts("attributes"),

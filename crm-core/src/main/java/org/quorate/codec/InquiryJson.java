@@ -6,7 +6,7 @@ import org.quorate.agent.Objection;
 import org.quorate.model.AgentName;
 import org.quorate.model.EnumWords;
 
-/** The parts of an inquiry and of its answer. Whatever an entry says, its calls only validate. */
+/** Encodes the parts of an inquiry and its answer. Decoded calls only validate, whatever the entry says. */
 final class InquiryJson {
 
     private InquiryJson() {}

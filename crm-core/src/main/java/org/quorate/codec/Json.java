@@ -67,7 +67,7 @@ public sealed interface Json {
         }
     }
 
-    /** A number without fraction that fits. */
+    /** An integer that fits into a long. */
     record Whole(long value) implements Json {
 
         @Override
@@ -109,7 +109,7 @@ public sealed interface Json {
         }
     }
 
-    /** The three words of JSON. */
+    /** The literals true, false and null. */
     enum Word implements Json {
 
         TRUE("true"), FALSE("false"), NULL("null");
@@ -131,7 +131,7 @@ public sealed interface Json {
         }
     }
 
-    /** Whether it says nothing: an empty text, list or object, {@code false} and {@code null}. */
+    /** Whether it is an empty string, list or object, {@code false} or {@code null}. */
     boolean isEmpty();
 
     /** Each kind writes itself: a switch over patterns would cost each short command 20 ms. */
@@ -177,7 +177,7 @@ public sealed interface Json {
         return new Arr(items);
     }
 
-    /** Reads one value that fills the bytes; else {@link CodecException} with line and column. */
+    /** Parses the bytes as exactly one value, or throws {@link CodecException} with line and column. */
     static Json read(byte[] utf8) {
         return JsonReader.read(utf8);
     }
@@ -206,7 +206,7 @@ public sealed interface Json {
         JsonWriter.write(this, to);
     }
 
-    /** An object being put together. Fields stand in the order in which they were put. */
+    /** Builds an object. Fields keep their insertion order. */
     final class Fields {
 
         private final LinkedHashMap<String, Json> fields = new LinkedHashMap<>();

@@ -16,8 +16,8 @@ import org.quorate.model.EnumWords;
 import org.quorate.model.Suggestion;
 
 /**
- * A JSON value and the place where it stands, for reading. Whatever is missing or of another kind is a
- * {@link CodecException} that names the place.
+ * A JSON value with its path, for reading. A missing or mistyped value throws a {@link CodecException} that
+ * names the path.
  */
 public final class JsonAt {
 
@@ -206,7 +206,7 @@ public final class JsonAt {
                 + String.join(", ", EnumWords.all(kind)) + Suggestion.hint(text(), EnumWords.all(kind))));
     }
 
-    /** Makes a value of the text; what its constructor refuses is a {@link CodecException}. */
+    /** Converts the text to a value. If its constructor rejects the text, throws {@link CodecException}. */
     public <T> T as(Function<String, T> make) {
         try {
             return make.apply(text());
@@ -215,7 +215,7 @@ public final class JsonAt {
         }
     }
 
-    /** Makes a value of the text, where that may be none. */
+    /** Converts the text with a parser that may return nothing. */
     public <T> T parsed(String kind, Function<String, Optional<T>> parse) {
         return parse.apply(text()).orElseThrow(() -> wrong("'" + text() + "' is not " + kind));
     }

@@ -15,9 +15,9 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.TokenStreamLocation;
 
 /**
- * Reads JSON by the streaming half of Jackson, which starts fast: UTF-8, every field once, no half of a
- * surrogate pair, nothing after the end, values at most 500 deep, numbers of at most 1000 characters.
- * Whatever else is a {@link CodecException} with line and column.
+ * Reads JSON with Jackson's streaming parser, which starts fast. Requires UTF-8, unique field names, no lone
+ * surrogates, no trailing input, a depth of at most 500, and numbers of at most 1000 characters. Anything
+ * else throws {@link CodecException} with line and column.
  */
 final class JsonReader {
 

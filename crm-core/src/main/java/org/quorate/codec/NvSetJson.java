@@ -100,7 +100,7 @@ final class NvSetJson {
             }
         }
         return ContextExpressionJson.read(in).orElseThrow(() -> in.wrong(
-                "an expression has a field 'defined', 'notDefined', 'compare', 'after', 'before', 'during',"
-                        + " 'calendar', 'agent', 'operation', 'and' or 'or'"));
+                "an expression needs a field 'defined', 'notDefined', 'compare', 'after', 'before', "
+                        + "'during', 'calendar', 'agent', 'operation', 'and' or 'or'"));
     }
 }

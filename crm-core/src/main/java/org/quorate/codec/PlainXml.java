@@ -14,7 +14,7 @@ import org.quorate.cib.Element;
  */
 final class PlainXml {
 
-    /** More attributes than that, or elements deeper inside each other, are not plain. */
+    /** The limit on attributes and nesting depth for plain XML. */
     private static final int MAX_ATTRIBUTES = 60;
     private static final int MAX_DEPTH = 60;
     /** Longer names are not plain. */
@@ -27,7 +27,7 @@ final class PlainXml {
     private final byte[] bytes;
     private final RepeatedTexts texts;
     private final List<Open> open = new ArrayList<>();
-    /** Elements that have been read, whose parents have not. */
+    /** Finished elements whose parents are still open. */
     private final List<Element> done = new ArrayList<>();
     private final String[] namesAndValues = new String[2 * MAX_ATTRIBUTES];
     private int attributes;
@@ -140,7 +140,7 @@ final class PlainXml {
 
     private Element element(String name) {
         var element = Element.of(name, Arrays.copyOf(namesAndValues, attributes));
-        // Fewer where a name stands there twice.
+        // Fewer if a name appears twice.
         check(2 * element.attributes().size() == attributes);
         return element;
     }

@@ -28,7 +28,7 @@ final class RepeatedTexts {
         java.util.Arrays.fill(names, "");
     }
 
-    /** @param hash of the bytes from begin to end: any, the same for the same bytes */
+    /** @param hash any deterministic hash of the bytes from begin to end */
     String text(int begin, int end, int hash) {
         if (end - begin > LONGEST) {
             return made(begin, end);

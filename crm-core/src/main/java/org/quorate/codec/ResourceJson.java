@@ -106,8 +106,9 @@ final class ResourceJson {
             in.only("tag", "objects", "extras");
             return new Resource.Tag(id(in, "tag"), in.list("objects", JsonAt::text), ExtrasJson.of(in));
         }
-        throw in.wrong("a resource has a field 'primitive', 'template', 'group', 'clone', 'ms', 'bundle' or"
-                + " 'tag'");
+        throw in.wrong(
+                "a resource needs a field 'primitive', 'template', 'group', 'clone', 'ms', 'bundle' or "
+                        + "'tag'");
     }
 
     private static Resource.Primitive primitive(JsonAt in, String keyword) {

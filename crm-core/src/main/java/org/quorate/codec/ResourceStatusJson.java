@@ -151,7 +151,7 @@ final class ResourceStatusJson {
             return switch (word) {
                 case "unknown" -> new Activity.Unknown();
                 case "inactive" -> new Activity.Inactive();
-                default -> throw in.wrong("'" + word + "' is no activity");
+                default -> throw in.wrong("'" + word + "' is not an activity");
             };
         }
         if (in.has("active")) {

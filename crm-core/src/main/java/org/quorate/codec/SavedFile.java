@@ -16,21 +16,21 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.quorate.model.Problem;
 
 /**
- * A file as people have it, read as the text that they mean: in UTF-8 or UTF-16, with or without a mark
- * before it, with the line ends of any system, with the colours of the terminal it was copied from, and
- * packed by {@code gzip} or {@code bzip2}. What it holds is told by what stands in it, not by its name.
+ * Decodes a user's file to text. Accepts UTF-8 or UTF-16, a byte-order mark, any line endings, terminal
+ * colour codes, and {@code gzip} or {@code bzip2} compression. The format is detected from the content, not
+ * the name.
  *
- * @param text with plain line feeds; of XML it begins at the outermost element, which stays where it was
- * @param problems each place where bytes are no text of any of these kinds, but not in comments
+ * @param text with plain line feeds; XML begins at the root element, which keeps its position
+ * @param problems each place outside comments where bytes cannot be decoded
  */
 public record SavedFile(Kind kind, String text, List<Problem> problems) {
 
-    /** Bytes after unpacking; the CIB of the largest clusters has a tenth of it. */
+    /** The size limit after unpacking, in bytes: ten times the CIB of the largest clusters. */
     private static final int LARGEST = 100_000_000;
     private static final int MOST_PROBLEMS = 10;
     private static final Charset WINDOWS = Charset.forName("windows-1252");
 
-    /** What other systems and terminals put into text. Apart, for most files have none of it. */
+    /** Artefacts of other systems and of terminals. Kept separate, because most files have none. */
     private static final class Foreign {
 
         /** Colours and other commands to a terminal. */
@@ -94,7 +94,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
                 : new SavedFile(Kind.XML, element(text, begin), problems);
     }
 
-    /** Behind a line that a program wrote before it; -1 where there is none. */
+    /** Where the XML begins, possibly after a line of program output; -1 if there is none. */
     private static int xmlBegin(String text) {
         if (text.indexOf('<') < 0) {
             return -1;
@@ -108,7 +108,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Its lines, for settings: without characters that look like blanks and are none. */
+    /** Its lines, for settings, without characters that only look like blanks. */
     public List<String> settings() {
         return text.replace('\u00a0', ' ').replace("\ufeff", "").lines().toList();
     }
@@ -128,7 +128,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
     private static byte[] unpacked(byte[] bytes) {
         if (begins(bytes, 0xfd, '7', 'z', 'X', 'Z') || begins(bytes, 'P', 'K', 3, 4)
                 || begins(bytes, 0x28, 0xb5, 0x2f, 0xfd)) {
-            throw new CodecException("is packed by another program than gzip or bzip2; unpack it first", "");
+            throw new CodecException("is compressed, but not with gzip or bzip2; unpack it first", "");
         }
         if (begins(bytes, 'B', 'Z', 'h')) {
             return unpacked(() -> new BZip2CompressorInputStream(new ByteArrayInputStream(bytes), true));
@@ -147,7 +147,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
         try (var in = packed.open()) {
             var unpacked = in.readNBytes(LARGEST + 1);
             if (unpacked.length > LARGEST) {
-                throw new CodecException("more than 100 MB come of the packed file", "");
+                throw new CodecException("the file unpacks to more than 100 MB", "");
             }
             return unpacked;
         } catch (IOException e) {
@@ -177,7 +177,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
         return text.startsWith("\ufeff") ? text.substring(1) : text;
     }
 
-    /** Text of two bytes a character has a zero in every other of the first, for it begins with ASCII. */
+    /** UTF-16 text that begins with ASCII has a zero in every other leading byte. */
     private static String unmarked(byte[] bytes) {
         if (bytes.length > 3 && bytes[0] == 0 && bytes[1] != 0 && bytes[2] == 0 && bytes[3] != 0) {
             return "UTF-16BE";
@@ -193,7 +193,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
                         : "UTF-8";
     }
 
-    /** Bytes that are no UTF-8 are shown as Windows would, so that one sees which word is meant. */
+    /** Bytes that are not UTF-8 are shown as on Windows, so that the word stays recognizable. */
     private static String utf8(byte[] bytes, List<Problem> problems) {
         var in = ByteBuffer.wrap(bytes);
         var out = CharBuffer.allocate(bytes.length);
@@ -239,8 +239,8 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
     // ----- XML
 
     /**
-     * What stands before the element is left out: a line that a program wrote there, and the declaration,
-     * which tells of bytes that are characters now. Blanks in its place keep lines and columns right.
+     * Blanks out what precedes the root element: a line of program output, and the declaration, whose
+     * encoding no longer applies. Lines and columns are preserved.
      */
     private static String element(String text, int begin) {
         var declaration = Xml.DECLARATION.matcher(text.substring(begin));

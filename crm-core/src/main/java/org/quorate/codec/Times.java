@@ -14,8 +14,8 @@ final class Times {
     private Times() {}
 
     /**
-     * What {@link Instant#parse} says. The usual form, {@code 2026-11-21T00:39:24.123456789Z}, is read here:
-     * the first use of the general parser takes longer than all else of a short command.
+     * Parses like {@link Instant#parse}. The usual form, {@code 2026-11-21T00:39:24.123456789Z}, has a fast
+     * path, because loading the general parser takes longer than the rest of a short command.
      */
     static Instant parse(String text) {
         int end = text.length() - 1;

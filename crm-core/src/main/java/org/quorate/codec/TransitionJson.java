@@ -15,7 +15,7 @@ import org.quorate.state.Reason;
 import org.quorate.state.Transition;
 import org.quorate.state.Work;
 
-/** Transitions, how far they are, and reasons. */
+/** Encodes transitions, their progress and reasons. */
 final class TransitionJson {
 
     private TransitionJson() {}

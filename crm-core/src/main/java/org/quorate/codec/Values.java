@@ -7,7 +7,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ActionId;
 
-/** The small values that stand everywhere in states and commands. Durations are whole nanoseconds. */
+/** Encodes the small values used throughout states and commands. Durations are whole nanoseconds. */
 final class Values {
 
     private Values() {}

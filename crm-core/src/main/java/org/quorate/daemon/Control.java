@@ -60,7 +60,7 @@ final class Control implements ClusterControl {
     private final Solitude.Self self;
     private final AtomicReference<Solitude> solitude = new AtomicReference<>(Solitude.NONE);
 
-    /** What a control works on. */
+    /** The parts of the daemon that the control uses. */
     record Parts(ReplicatedState replicated, Membership membership, Agents agents, Inbox inbox,
             CompletionStage<String> ended, Places places, Supplier<Punctuality> punctuality,
             Solitude.Self self) {}

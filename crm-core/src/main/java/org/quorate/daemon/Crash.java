@@ -16,7 +16,7 @@ final class Crash {
     private Crash() {}
 
     static void end(Thread thread, Throwable error) {
-        LOG.error("quorated ends: an error of its own in thread {}", thread.getName(), error);
+        LOG.error("quorated exits: internal error in thread {}", thread.getName(), error);
         Quorated.awaitLog();
         Runtime.getRuntime().halt(EXIT_STATUS);
     }

@@ -241,7 +241,7 @@ final class Daemon implements AutoCloseable {
                 detection.atStart());
     }
 
-    /** Waits until the daemon is to end, and says why. */
+    /** Waits until the daemon must exit, and returns the reason. */
     String await() throws InterruptedException {
         try {
             return effects.ended().get();
@@ -255,7 +255,7 @@ final class Daemon implements AutoCloseable {
         return effects.failure();
     }
 
-    /** Asks for a clean leave; the wait for it is {@link #await}. */
+    /** Requests a clean leave; {@link #await} waits for it. */
     void leave() {
         loop.offer(new NodeEvent.LeaveAsked());
     }

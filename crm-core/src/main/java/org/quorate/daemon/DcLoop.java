@@ -41,7 +41,7 @@ final class DcLoop implements AutoCloseable {
         thread.start();
     }
 
-    /** Takes an event in; from any thread. */
+    /** Queues an event. Thread-safe. */
     void offer(DcEvent event) {
         thread.offer(() -> step(event));
     }
@@ -64,7 +64,7 @@ final class DcLoop implements AutoCloseable {
         dc = step.state();
         for (var effect : step.effects()) {
             switch (effect) {
-                // Rounded up: too early is as good as never, or turns in circles until it is time.
+                // Round up: an early wake-up is either lost or spins until the deadline.
                 case DcEffect.WakeAt(var when) -> thread.wakeAt(clock.nanos()
                         + Math.clamp(Duration.between(now, when).toMillis() + 1, 0, LONGEST_SLEEP_MS)
                                 * 1_000_000L);

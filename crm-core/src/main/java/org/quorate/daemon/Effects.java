@@ -55,7 +55,7 @@ final class Effects {
     /** The limit for commands that are soon out of date. */
     private static final Duration BRIEF_LIMIT = Duration.ofSeconds(3);
 
-    /** No deadline is further away: the longest lease and the longest budget. */
+    /** The furthest possible deadline: the longest lease plus the longest budget. */
     private static final long LONGEST_GUARD = Duration.ofMinutes(11).toNanos();
 
     private final ReplicatedState replicated;
@@ -70,11 +70,11 @@ final class Effects {
     /** What recurring monitors run, by their ticket. */
     private final ConcurrentMap<Long, AgentCall> monitors = new ConcurrentHashMap<>();
     private final ConcurrentMap<Long, ActionId> questions = new ConcurrentHashMap<>();
-    /** How much of {@link #LONGEST_GUARD} was not left when the guardian's deadline was extended. */
+    /** {@link #LONGEST_GUARD} minus the time left when the guardian's deadline was extended. */
     private final RecentWorst guardUsed;
     private NodeEffect.GuardUntil guard = new NodeEffect.GuardUntil(NodeEffect.GuardUntil.NOTHING);
 
-    /** What the effects are performed with. */
+    /** The components that perform the effects. */
     record Parts(Membership membership, LocalExecutor executor, Guardian guardian, Watchdog watchdog,
             Isolator isolator,
             JoinGate admission, Inbox inbox) {}
@@ -151,7 +151,7 @@ final class Effects {
             case NodeEffect.KillAction(var action) -> kill(action);
             case NodeEffect.RunFence fence -> fence(fence);
             case NodeEffect.StartMonitor(var ticket, var call, var interval) -> {
-                // The executor ends those of a resource that is stopped, and nobody says so here.
+                // The executor cancels the monitors of a stopped resource without notifying this class.
                 monitors.values().removeIf(earlier -> earlier.resource().equals(call.resource())
                         && earlier.meta().equals(call.meta()));
                 monitors.put(ticket, call);
@@ -250,7 +250,7 @@ final class Effects {
         FenceOrders.of(replicated.current(), fence, Instant.now()).ifPresentOrElse(
                 order -> parts.executor().fencing().fence(ticket, order),
                 () -> fenced(ticket,
-                        new FenceOutcome.NotInstalled(fence.device() + " is no fence device any more")));
+                        new FenceOutcome.NotInstalled(fence.device() + " is no longer a fence device")));
     }
 
     /** The end of an agent's run; from any thread. */

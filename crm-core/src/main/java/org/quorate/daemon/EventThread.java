@@ -21,7 +21,7 @@ final class EventThread<E> implements AutoCloseable {
     /** More waiting events than this mean that the thread is stuck: the daemon ends. */
     private static final int LONGEST_QUEUE = 100_000;
 
-    /** So many events are taken at once; the next ones after that. */
+    /** The most events handled in one batch. */
     private static final int MOST_AT_ONCE = 1_000;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -57,7 +57,7 @@ final class EventThread<E> implements AutoCloseable {
         thread.start();
     }
 
-    /** Takes an event in; from any thread. */
+    /** Queues an event. Thread-safe. */
     void offer(E event) {
         if (!queue.offer(new Waiting<>(event, clock.nanos()))) {
             Crash.end(thread, new IllegalStateException(

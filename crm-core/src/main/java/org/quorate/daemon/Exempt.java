@@ -42,7 +42,7 @@ final class Exempt {
             guardian.exempt(exempt);
             told = exempt;
         } catch (IOException e) {
-            LOG.warn("the guardian could not be told what to leave alone why=\"{}\"", e.getMessage());
+            LOG.warn("the guardian could not be told which resources are exempt why=\"{}\"", e.getMessage());
         }
     }
 }

@@ -14,7 +14,7 @@ final class HangUp {
 
     private HangUp() {}
 
-    /** Does this at each SIGHUP from now on, on a thread of the virtual machine. */
+    /** Runs the action on each SIGHUP from now on, on a JVM thread. */
     static void handle(Runnable what) {
         try {
             var signal = Class.forName("sun.misc.Signal");

@@ -2,7 +2,7 @@ package org.quorate.daemon;
 
 import org.quorate.node.NodeEvent;
 
-/** Where events for the loop go in; from any thread, never blocks. */
+/** Accepts events for the loop. Thread-safe; never blocks. */
 @FunctionalInterface
 interface Inbox {
 

@@ -22,7 +22,7 @@ import org.quorate.state.Command;
 /** Asks other nodes through the log whether they could run resources, and answers when this one is asked. */
 final class InquiryDesk {
 
-    /** Longer than a node takes for its agents, shorter than the shell waits. */
+    /** Longer than a node needs to run its agents, and shorter than the shell's timeout. */
     private static final Duration LIMIT = Duration.ofSeconds(24);
 
     private final String life;

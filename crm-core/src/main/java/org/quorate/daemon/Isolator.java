@@ -76,7 +76,9 @@ final class Isolator {
         int addresses = executor.removeAddresses(call.resource());
         var how = "killed, as its " + call.action().word() + " had not succeeded after " + waited.toMillis()
                 + " ms: " + processes + " processes ended, " + addresses + " addresses removed"
-                + (processes + addresses == 0 ? "; nothing of it was found, look whether it still runs" : "");
+                + (processes + addresses == 0
+                        ? "; nothing of it was found, check whether it still runs"
+                        : "");
         LOG.warn("without quorum {} was {}", call.resource(), how);
         return how;
     }

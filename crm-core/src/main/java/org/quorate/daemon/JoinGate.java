@@ -24,7 +24,7 @@ final class JoinGate {
     private final Membership membership;
     private long nextSayAt = Long.MIN_VALUE;
 
-    /** What came of waiting. */
+    /** The result of the wait. */
     enum Verdict {
         READY, NOT_READY
     }
@@ -79,8 +79,9 @@ final class JoinGate {
                 return;
             }
             LOG.warn(
-                    "this node does not ask to join: it hears true heartbeats of fewer than a majority of the"
-                            + " voters {} (is the UDP port open, and cluster.key the same everywhere?)",
+                    "this node does not ask to join: it hears authentic heartbeats "
+                            + "from fewer than a majority of the voters {} (is the UDP "
+                            + "port open, and cluster.key the same everywhere?)",
                     voters);
         }
     }

@@ -41,7 +41,8 @@ final class KeptDetection {
                 throw new IllegalArgumentException("it is too long");
             }
             return Timings.from(Durations.parse(Files.readString(file).strip())
-                    .orElseThrow(() -> new IllegalArgumentException("it is no duration such as 500ms, 2s")));
+                    .orElseThrow(
+                            () -> new IllegalArgumentException("it is not a duration such as 500ms, 2s")));
         } catch (NoSuchFileException e) {
             return Timings.DEFAULT;
         } catch (IOException | IllegalArgumentException | ArithmeticException e) {
@@ -56,7 +57,7 @@ final class KeptDetection {
         return atStart;
     }
 
-    /** Keeps what is in force now. Called after each entry of the log, by one thread at a time. */
+    /** Saves the value in force. Called after each log entry, by one thread at a time. */
     void look(Timings inForce) {
         var detection = inForce.failureDetection();
         if (detection.equals(kept)) {

@@ -89,7 +89,7 @@ final class LogFile extends OutputStream {
         write(new byte[]{(byte) one}, 0, 1);
     }
 
-    /** Takes lines in; from any thread. */
+    /** Queues lines. Thread-safe. */
     @Override
     public void write(byte[] bytes, int from, int length) {
         if (!queue.offer(new Item.Lines(Arrays.copyOfRange(bytes, from, from + length)))) {
@@ -102,7 +102,7 @@ final class LogFile extends OutputStream {
         queue.offer(new Item.Reopen());
     }
 
-    /** Waits until all that was said is written; false when that takes longer than the limit. */
+    /** Waits until all queued lines are written; false if the limit expires first. */
     boolean await(Duration limit) {
         var mark = new Item.Mark(new CountDownLatch(1));
         long deadline = System.nanoTime() + limit.toNanos();

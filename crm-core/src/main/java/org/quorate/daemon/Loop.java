@@ -36,7 +36,7 @@ final class Loop implements AutoCloseable {
 
         record Heard(NodeEvent event) implements News {}
 
-        /** A newer state is there to be looked at. */
+        /** A newer state is available. */
         record StateChanged() implements News {}
 
         /** This node cannot go on. */
@@ -57,7 +57,7 @@ final class Loop implements AutoCloseable {
         thread.start();
     }
 
-    /** Takes an event in; from any thread. */
+    /** Queues an event. Thread-safe. */
     void offer(NodeEvent event) {
         thread.offer(new News.Heard(event));
     }

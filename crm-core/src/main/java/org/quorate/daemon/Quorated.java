@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The daemon's command line. Exit status: 0 left in good order, 1 cannot start or go on, 2 usage, 70 an error
- * of its own.
+ * The daemon's command line. Exit status: 0 clean leave, 1 cannot start or continue, 2 usage, 70 internal
+ * error.
  */
 public final class Quorated {
 
@@ -39,7 +39,7 @@ public final class Quorated {
               quorated --help
 
             SIGTERM makes it move its resources away, leave the cluster and end. SIGHUP makes it open its log
-            file anew.
+            file again.
             """;
 
     /** How long the end of the daemon waits for a slow disk to take the last lines of its log. */
@@ -65,7 +65,7 @@ public final class Quorated {
         Runtime.getRuntime().halt(status);
     }
 
-    /** Waits until the log holds all that was said, at most {@link #LOG_LIMIT}. */
+    /** Flushes the log, waiting at most {@link #LOG_LIMIT}. */
     static void awaitLog() {
         var log = LOG_FILE.get();
         if (log != null) {
@@ -80,7 +80,7 @@ public final class Quorated {
         System.setOut(new PrintStream(log, false, StandardCharsets.UTF_8));
         HangUp.handle(() -> {
             log.reopen();
-            log().info("the log goes on here: SIGHUP");
+            log().info("log reopened on SIGHUP");
         });
     }
 

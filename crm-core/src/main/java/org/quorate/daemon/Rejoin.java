@@ -88,14 +88,14 @@ final class Rejoin {
                         data + " belongs to node " + before.get().node() + ", not to " + settings.node());
             }
             var aside = data.resolveSibling(data.getFileName() + ".before-" + number);
-            // As the marker says, or when that is lost too, the certificate of the cluster's CA.
+            // Taken from the marker or, if that is lost too, from the certificate of the cluster's CA.
             var cluster = before.isPresent()
                     ? before.get().cluster()
                     : ClusterSetup.clusterOf(file.toAbsolutePath().resolveSibling(""));
             var kept = ClusterSetup.rejoin(data, VoterMarker.joining(cluster, settings.node(), number),
                     aside);
             out.println("node " + settings.node() + " returns as voter " + number
-                    + (Files.exists(kept) ? "; what it had before is in " + kept : ""));
+                    + (Files.exists(kept) ? "; its old data is in " + kept : ""));
             out.println("Now: crm cluster start");
             return 0;
         } catch (IOException e) {

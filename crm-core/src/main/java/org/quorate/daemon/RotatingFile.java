@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class RotatingFile implements AutoCloseable {
 
     /**
-     * @param longest in bytes; a longer file is put aside before the next line
+     * @param longest in bytes; a longer file is rotated before the next line
      * @param kept how many older files stay
      */
     record Limits(long longest, int kept) {
@@ -37,7 +37,7 @@ final class RotatingFile implements AutoCloseable {
     private final Path file;
     private final Limits limits;
     private @Nullable FileChannel channel;
-    /** Names the file that is open, whatever its path is by now. */
+    /** Identifies the open file, even after a rename. */
     private @Nullable Object key;
 
     RotatingFile(Path file, Limits limits) {
@@ -76,7 +76,7 @@ final class RotatingFile implements AutoCloseable {
         return open;
     }
 
-    /** Names a file as long as it exists; null when there is none. */
+    /** Identifies a file for as long as it exists; null if it does not exist. */
     static @Nullable Object keyOf(Path file) throws IOException {
         try {
             return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
@@ -98,7 +98,7 @@ final class RotatingFile implements AutoCloseable {
         return file.resolveSibling(file.getFileName() + "." + number);
     }
 
-    /** Closes the file; the next line opens that of its name. */
+    /** Closes the file. The next line reopens it by name. */
     @Override
     public void close() throws IOException {
         var open = channel;

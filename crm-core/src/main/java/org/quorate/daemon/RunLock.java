@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Held as long as a daemon lives: no two use one run folder. */
+/** A lock held while the daemon runs, so that two daemons never share a run folder. */
 final class RunLock {
 
-    /** A daemon that was just told to stop may take so long to be gone. */
+    /** How long a daemon that was just told to stop may take to exit. */
     private static final Duration ENDING = Duration.ofSeconds(5);
     private static final Duration LOOK = Duration.ofMillis(20);
 

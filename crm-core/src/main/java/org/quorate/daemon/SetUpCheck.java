@@ -85,10 +85,10 @@ final class SetUpCheck {
             return "stands for every address of a machine; the others need one to find this node by";
         }
         if (address.isMulticastAddress() || address.getHostAddress().equals("255.255.255.255")) {
-            return "is the address of a group of machines, not of one";
+            return "is a multicast address, not the address of one machine";
         }
         return address instanceof Inet6Address six && six.isLinkLocalAddress() && six.getScopeId() == 0
-                ? "is valid on one network alone; name that, as in fe80::1%eth0, or take another address"
+                ? "is link-local; name the interface, as in fe80::1%eth0, or use another address"
                 : "";
     }
 
@@ -154,8 +154,9 @@ final class SetUpCheck {
         }
         if (voters == 2) {
             return Optional
-                    .of("two voters: when one is gone the other one stops its services, for it cannot know"
-                            + " whether it is the one that was cut off; add a third node, or an --arbiter");
+                    .of("two voters: when one is gone the other one stops its "
+                            + "services, because it cannot know whether it is the one "
+                            + "that was cut off; add a third node, or an --arbiter");
         }
         if (voters > Voters.MOST) {
             return Optional
@@ -163,7 +164,7 @@ final class SetUpCheck {
                             + " can be added while the cluster runs");
         }
         return voters % 2 == 0
-                ? Optional.of(voters + " voters: no more of them can fail than of " + (voters - 1)
+                ? Optional.of(voters + " voters: they tolerate no more failures than " + (voters - 1)
                         + "; one more, such as an --arbiter, would change that")
                 : Optional.empty();
     }

@@ -13,13 +13,13 @@ import org.quorate.membership.assembly.PeerSettings;
 import org.quorate.membership.setup.Security;
 
 /**
- * What one daemon is told when it starts. All else is in the replicated configuration.
+ * One daemon's start-up settings. Everything else is in the replicated configuration.
  *
  * @param cluster the name of the cluster, for display
  * @param folders where it keeps things
  * @param tracking how processes of resources are known: by control groups where the kernel lets us, or by
  *        marks alone
- * @param watchdog what resets this machine when its guardian stands still; empty for nothing
+ * @param watchdog the watchdog that resets this machine if its guardian stalls; empty for none
  */
 public record Settings(String cluster, NodeName node, SortedMap<NodeName, PeerSettings> peers,
         Folders folders,

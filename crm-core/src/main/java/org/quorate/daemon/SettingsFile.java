@@ -66,7 +66,7 @@ public final class SettingsFile {
         this.file = file;
     }
 
-    /** What came of reading. */
+    /** The result of reading the file. */
     sealed interface Result {
 
         record Read(Settings settings) implements Result {}
@@ -87,7 +87,7 @@ public final class SettingsFile {
         try {
             if (Files.size(file) > LONGEST) {
                 return wrong(file.toString(),
-                        "is longer than " + LONGEST + " bytes; this is no settings file");
+                        "is longer than " + LONGEST + " bytes; this is not a settings file");
             }
             var saved = SavedFile.of(Files.readAllBytes(file));
             saved.problems().forEach(problem -> problems
@@ -129,7 +129,7 @@ public final class SettingsFile {
             return;
         }
         if (values.put(key, text.substring(equals + 1).strip()) != null) {
-            problem(number, "'" + key + "' stands twice, first in line " + lines.get(key));
+            problem(number, "'" + key + "' is set twice, first in line " + lines.get(key));
         }
         lines.put(key, number);
     }

@@ -18,17 +18,17 @@ import org.quorate.state.ClusterState;
  * those only later. Immutable.
  *
  * @param lostAt when its lease ended; empty while it holds one, and before the first
- * @param was the incarnation that let go
- * @param letGo how each resource was let go, in words
+ * @param was the incarnation that released the resources
+ * @param letGo how each resource was released, as text
  */
 record Solitude(Optional<Instant> lostAt, Incarnation was, Map<ResourceId, String> letGo) {
 
     static final Solitude NONE = new Solitude(Optional.empty(), Incarnation.NONE, Map.of());
 
-    /** How the isolation says that something was demoted and runs on. */
+    /** The text with which isolation reports that a resource was demoted and keeps running. */
     static final String DEMOTED = "demoted";
 
-    /** This daemon: its node, its life, and the start of the machine in which it runs. */
+    /** Identifies this daemon: its node, its run, and the machine's boot. */
     record Self(NodeName node, String life, Boot boot) {}
 
     Solitude {

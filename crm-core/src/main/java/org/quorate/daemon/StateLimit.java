@@ -68,7 +68,7 @@ final class StateLimit {
     /**
      * Why a command cannot be taken, if it would make the state larger than it may be.
      *
-     * @param atMost what the state takes now, or more: what is far from the limit is not measured
+     * @param atMost an upper bound on the state's size; a state far below the limit is not measured
      */
     Optional<Problem> refusal(ClusterState state, Command command, long atMost) {
         boolean adds = command instanceof Command.EditConfiguration

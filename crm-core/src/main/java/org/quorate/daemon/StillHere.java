@@ -19,7 +19,7 @@ final class StillHere {
                     lines.add(id + " could not be stopped; end it by hand, then: crm resource refresh " + id);
                 case Activity.Active _,Activity.Failing _ -> lines.add(id + " still runs here");
                 case Activity.Unknown _,Activity.Inactive _ -> {
-                    // It is in nobody's way.
+                    // It blocks nothing.
                 }
             }
         });

@@ -149,7 +149,7 @@ final class Training {
         var answer = daemon.control().submit(edit, LIMIT).toCompletableFuture().get(LIMIT.toMillis(),
                 TimeUnit.MILLISECONDS);
         if (!(answer instanceof Answer.Said)) {
-            throw new IOException("the configuration was not taken: " + answer);
+            throw new IOException("the configuration was refused: " + answer);
         }
     }
 

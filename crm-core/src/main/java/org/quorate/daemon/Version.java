@@ -5,7 +5,7 @@ final class Version {
 
     static final String TEXT = "0.1.0";
 
-    /** What this version understands; the cluster works at the lowest of its members. */
+    /** This version's feature level. The cluster works at the lowest level among its members. */
     static final int FEATURE_LEVEL = org.quorate.state.FeatureLevel.NEWEST;
 
     private Version() {}

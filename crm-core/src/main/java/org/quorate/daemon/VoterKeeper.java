@@ -39,7 +39,7 @@ final class VoterKeeper implements AutoCloseable {
         this.membership = membership;
     }
 
-    /** Something has changed: begins to work if there is anything to do. From any thread, at once. */
+    /** Signals a change, and starts work if there is any. Thread-safe; returns at once. */
     void look() {
         if (isNeeded() && working.compareAndSet(false, true)) {
             Thread.ofVirtual().name("voters").start(this::work);
@@ -70,7 +70,7 @@ final class VoterKeeper implements AutoCloseable {
         return switch (duty) {
             case VoterDuty.Nothing() -> LOOK_EVERY;
             case VoterDuty.Waits(var why) -> {
-                say("a voter is awaited and is not taken in yet", why);
+                say("a voter is awaited and has not been added yet", why);
                 yield LOOK_EVERY;
             }
             case VoterDuty.Propose(var command) -> {

@@ -34,7 +34,7 @@ final class GratuitousArp {
             var frame = arena.allocate(FRAME);
             boolean isTold = Sockets.bind(socket, place);
             for (int turn = 0; turn < TIMES && PresentAddresses.now().all().contains(address); turn++) {
-                // Some devices heed only one of the two.
+                // Some devices accept only one of the two.
                 for (short operation : new short[]{REQUEST, REPLY}) {
                     write(frame.asByteBuffer(), operation, mac, address.address());
                     isTold &= Sockets.send(socket, frame);
@@ -42,7 +42,7 @@ final class GratuitousArp {
                 Thread.sleep(PAUSE);
             }
             if (!isTold) {
-                LOG.warn("not every announcement of {} went out: neighbours may find out late", address);
+                LOG.warn("not every gratuitous ARP for {} was sent: neighbours may update late", address);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

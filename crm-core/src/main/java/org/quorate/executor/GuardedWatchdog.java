@@ -43,7 +43,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
 
     /**
      * Tells the guardian which device to use. Call it before the guardian starts. A watchdog that an earlier
-     * life armed stays armed.
+     * daemon armed stays armed.
      *
      * @param wanted empty for none
      */
@@ -136,7 +136,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
     /** Waits for a matching status from the guardian. Returns the last status on timeout. */
     private String await(Pattern wanted) {
         long deadline = System.nanoTime() + ANSWER.toNanos();
-        var said = "the guardian says nothing";
+        var said = "the guardian does not answer";
         while (System.nanoTime() < deadline) {
             try {
                 said = Files.exists(says) ? Files.readString(says).strip() : said;

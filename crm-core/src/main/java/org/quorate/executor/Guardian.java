@@ -29,7 +29,7 @@ public final class Guardian implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Guardian.class);
     private static final Pattern WATCHING = Pattern.compile("watching (\\d{1,18})\n");
     private static final Duration READY = Duration.ofSeconds(30);
-    /** The timeout for killing resources that an earlier life left without a guardian. */
+    /** The timeout for killing resources that an earlier daemon left without a guardian. */
     private static final Duration GIVING_UP = Duration.ofSeconds(10);
     /** The file that holds the /proc stat line of the current guardian. */
     private static final String NOTED = "guardian.stat";
@@ -58,8 +58,8 @@ public final class Guardian implements AutoCloseable {
     }
 
     /**
-     * Starts the guardian for this process and waits until it is ready. An earlier life's deadline stays in
-     * force until this life sets its own. When that deadline passes, the resources are killed but this
+     * Starts the guardian for this process and waits until it is ready. An earlier daemon's deadline stays in
+     * force until this daemon sets its own. When that deadline passes, the resources are killed but this
      * process is not. If it has already passed, they are killed first.
      *
      * @param script the guardian, {@code lib/guardian/quorate-guardian} of the distribution
@@ -87,7 +87,7 @@ public final class Guardian implements AutoCloseable {
         return guardian;
     }
 
-    /** Records the guardian's process for the daemon's next life. */
+    /** Records the guardian's process for the daemon's next run. */
     private void note() throws IOException {
         var stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), StandardCharsets.ISO_8859_1);
         GuardianNotes.write(runFolder.resolve(NOTED), List.of(stat.strip()));
@@ -148,7 +148,7 @@ public final class Guardian implements AutoCloseable {
         deadline = NONE;
     }
 
-    /** The deadline in force, which may be an earlier life's; empty when there is none. */
+    /** The deadline in force, possibly from an earlier run of the daemon; empty if there is none. */
     public synchronized Optional<Duration> deadline() {
         return deadline.equals(NONE) ? Optional.empty() : Optional.of(deadline);
     }

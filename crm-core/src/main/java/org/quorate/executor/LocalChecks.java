@@ -164,7 +164,7 @@ final class LocalChecks implements Operations {
         return folder.resolve("quorate-Check-" + call.resource() + ".state");
     }
 
-    /** The state saved by an earlier life of the daemon. */
+    /** The state saved by an earlier run of the daemon. */
     private Optional<CheckState> kept(AgentCall call) {
         try {
             return CheckState.parse(Files.readString(file(call), StandardCharsets.UTF_8));

@@ -89,7 +89,7 @@ public final class LocalExecutor implements AutoCloseable {
     }
 
     /**
-     * Creates the folders and kills the agents that an earlier life left running. Their services keep
+     * Creates the folders and kills the agents that an earlier daemon left running. Their services keep
      * running.
      *
      * @param vault decrypts sealed parameters for agents

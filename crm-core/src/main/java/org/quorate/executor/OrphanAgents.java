@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kills the agents that an earlier life of this daemon left running. Their results would reach nobody, and
- * they could act after this life's probes. Each agent records its {@code /proc/PID/stat} line in a file
+ * Kills the agents that an earlier run of this daemon left running. Their results would reach nobody, and
+ * they could act after this daemon's probes. Each agent records its {@code /proc/PID/stat} line in a file
  * before it starts.
  */
 final class OrphanAgents {

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages the folder of output files. A service may keep writing to one after its agent has exited. Such
- * files are truncated, and removed once they have no writer, even if an earlier life created them.
+ * files are truncated, and removed once they have no writer, even if an earlier daemon created them.
  */
 final class OutputFolder {
 

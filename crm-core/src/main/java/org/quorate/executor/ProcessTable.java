@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads {@code /proc}. A process that ends meanwhile is simply not there. */
+/** Reads {@code /proc}. Processes that exit meanwhile are skipped. */
 final class ProcessTable {
 
     private static final Path PROC = Path.of("/proc");

@@ -103,8 +103,9 @@ final class RegisteredDevices {
                 case FenceOutcome.IsOff _ -> {
                     if (isSelf) {
                         return exited(ExitCode.ERROR,
-                                "the device says that " + node + ", which asks, is off: it"
-                                        + " is another machine that it knows as " + device.alias(node));
+                                "the device says that " + node
+                                        + ", which asks, is off: it knows a different machine as "
+                                        + device.alias(node));
                     }
                 }
                 case FenceOutcome.Failed(var why, var output) -> {

@@ -68,7 +68,7 @@ final class ResourceAddresses {
         Files.deleteIfExists(earlier.resolve(resource));
     }
 
-    /** Records an active resource that this version, or this life of the daemon, did not start. */
+    /** Records an active resource that this version, or this run of the daemon, did not start. */
     void found(AgentCall call) throws IOException {
         var address = address(call);
         if (address.isPresent() && !brought.containsKey(call.resource())) {

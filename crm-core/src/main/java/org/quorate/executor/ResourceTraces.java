@@ -32,7 +32,7 @@ final class ResourceTraces {
         this.unkillables = unkillables;
     }
 
-    /** Loads the records of an earlier life. Its agents must have exited. */
+    /** Loads the records of an earlier daemon. Its agents must have exited. */
     static ResourceTraces open(ExecutorSettings settings) throws IOException {
         var run = settings.folders().run();
         return new ResourceTraces(

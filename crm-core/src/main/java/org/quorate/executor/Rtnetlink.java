@@ -114,7 +114,7 @@ final class Rtnetlink {
             socket = Sockets.open(AF_NETLINK);
             if (socket < 0) {
                 arena.close();
-                throw new IOException("this node's addresses cannot be asked for: no netlink socket");
+                throw new IOException("this node's addresses cannot be listed: no netlink socket");
             }
         }
 
@@ -181,14 +181,14 @@ final class Rtnetlink {
             buffer.asByteBuffer().order(ByteOrder.nativeOrder()).putInt(length).putShort(type).putShort(flags)
                     .putInt(1).putInt(0).put(body.duplicate());
             if (!Sockets.send(socket, buffer.asSlice(0, length))) {
-                throw new IOException("the kernel took no question about addresses");
+                throw new IOException("the kernel refused the address query");
             }
         }
 
         private ByteBuffer receive() throws IOException {
             long length = Sockets.receive(socket, buffer);
             if (length < HEADER) {
-                throw new IOException("the kernel did not tell this node's addresses");
+                throw new IOException("the kernel did not report this node's addresses");
             }
             return buffer.asSlice(0, length).asByteBuffer().order(ByteOrder.nativeOrder());
         }

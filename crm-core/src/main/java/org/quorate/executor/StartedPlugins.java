@@ -42,7 +42,7 @@ final class StartedPlugins {
                             "");
             };
         } catch (IOException e) {
-            return new AgentOutcome.CouldNotRun("it cannot be written down that it is checked: "
+            return new AgentOutcome.CouldNotRun("cannot record that the plugin is started: "
                     + e.getMessage());
         }
     }

@@ -42,7 +42,7 @@ final class TwinRecord implements AutoCloseable {
         }
     }
 
-    /** The numbers that an earlier life wrote; none where there is no such file, or nothing in it. */
+    /** The numbers that an earlier run of the daemon wrote; none if the file is missing or empty. */
     static List<Long> read(Path file) throws IOException {
         var lines = Files.exists(file)
                 ? Files.readAllLines(file, StandardCharsets.US_ASCII)

@@ -74,8 +74,8 @@ final class Unfencing {
         try {
             if (Files.exists(mark)) {
                 if (Files.getLastModifiedTime(mark).toInstant().isBefore(call.admission().cutOffAt())) {
-                    return Optional.of("this node was cut off by fencing and has not been started anew since;"
-                            + " reboot it");
+                    return Optional.of(
+                            "this node was cut off by fencing and has not been restarted since; reboot it");
                 }
                 if (Files.readString(mark).equals(definition(device))) {
                     return Optional.empty();
@@ -84,7 +84,7 @@ final class Unfencing {
             var node = call.meta().getOrDefault("on_node", "");
             var outcome = attempts.run(new FenceCall(device, FenceAction.ON, node, call.timeout()), run);
             if (!(outcome instanceof FenceOutcome.Done)) {
-                return Optional.of("fence device " + device.id() + " does not let this node in: " + outcome);
+                return Optional.of("fence device " + device.id() + " did not unfence this node: " + outcome);
             }
             LOG.info("unfenced device={} node={}", device.id(), node);
             Files.createDirectories(folder);
@@ -92,7 +92,7 @@ final class Unfencing {
             return Optional.empty();
         } catch (IOException e) {
             return Optional
-                    .of("cannot note that " + device.id() + " has let this node in: " + e.getMessage());
+                    .of("cannot record that " + device.id() + " has unfenced this node: " + e.getMessage());
         }
     }
 

@@ -36,14 +36,14 @@ final class Unsealing {
         }
     }
 
-    /** A value that this node cannot open. */
+    /** A value that this node cannot unseal. */
     static final class SealedElsewhere extends Exception {
 
         private static final long serialVersionUID = 1L;
 
         private SealedElsewhere(String name) {
             super("the value of " + name.replaceFirst("^OCF_RESKEY_", "")
-                    + " was sealed in another cluster; give it anew: crm resource secret");
+                    + " was sealed in another cluster; set it again: crm resource secret");
         }
     }
 

@@ -55,7 +55,7 @@ public final class Validations {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return objection(call, Objection.Kind.UNANSWERED, "other agents took all the time");
+        return objection(call, Objection.Kind.UNANSWERED, "the time limit was used up by other agents");
     }
 
     /** Skips checks: their parameters were validated when they were entered. */

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * The clone variables that the agent of an instance gets with every action, including monitors and probes.
  * Notification variables such as {@code notify_start_uname} come from the transition.
  *
- * @param number    of the instance, from 0; 0 where instances are not told apart
+ * @param number of the instance, from 0; 0 in an anonymous clone
  * @param instances how many there may be
  * @param promoted  how many of them may be promoted; {@link Limits#NONE} where the clone is not promotable
  */
@@ -46,12 +46,10 @@ public record CloneFacts(int number, Limits instances, Limits promoted, Set<Trai
     }
 
     /**
-     * Of the clone that the primitive belongs to, with the meta-attributes that hold always; empty for one in
-     * no clone.
+     * The facts of the primitive's clone, from its unconditional meta-attributes; empty if it is not cloned.
      *
-     * @param instance the name by which the agent knows itself: with {@code :N} where instances are told
-     *         apart
-     * @param nodes    how many nodes run resources: as many instances there are where nothing else is said
+     * @param instance the name passed to the agent; with {@code :N} in a globally unique clone
+     * @param nodes how many nodes run resources; the default number of instances
      */
     public static Optional<CloneFacts> of(Configuration configuration, ResourceId primitive, String instance,
             int nodes) {

@@ -39,7 +39,7 @@ public sealed interface Constraint {
     Extras extras();
 
     /**
-     * Where a resource likes to run.
+     * A location constraint for a resource.
      *
      * @param extras {@code role}, {@code resource-discovery}
      */
@@ -51,7 +51,7 @@ public sealed interface Constraint {
         }
     }
 
-    /** Where several resources like to run, each by itself. */
+    /** A location constraint that applies to each of several resources. */
     record LocationOfMany(ResourceId id, Subject subject, Preference preference,
             Extras extras) implements Constraint {}
 

@@ -77,7 +77,7 @@ final class ConstraintValidation {
                 try {
                     Pattern.compile(regex.startsWith("!") ? regex.substring(1) : regex);
                 } catch (PatternSyntaxException e) {
-                    problem(path, "'" + regex + "' is no regular expression: " + e.getDescription());
+                    problem(path, "'" + regex + "' is not a regular expression: " + e.getDescription());
                 }
             }
         }
@@ -111,7 +111,7 @@ final class ConstraintValidation {
         var count = 0;
         for (var set : sets) {
             if (set.members().isEmpty()) {
-                problem(path, "a set names at least one resource");
+                problem(path, "a set must name at least one resource");
             }
             var seen = new HashSet<ResourceId>();
             for (var member : set.members()) {
@@ -124,7 +124,7 @@ final class ConstraintValidation {
             set.option("role").ifPresent(word -> checkRole(path, word));
         }
         if (count < least) {
-            problem(path, "sets bind at least " + least + " resources");
+            problem(path, "sets must name at least " + least + " resources");
         }
     }
 

@@ -49,7 +49,7 @@ final class Deletion {
     private Configuration result() {
         var resources = before.resources().stream().filter(resource -> !gone.contains(resource.id()))
                 .toList();
-        // A container that loses its last member goes, and then perhaps the container around it.
+        // Deleting the last member deletes its container, and possibly the container around that.
         List<Resource> kept;
         do {
             kept = resources;

@@ -52,7 +52,7 @@ public final class Difference {
         if (!gone.isEmpty()) {
             edits.add(new ConfigurationEdit.Delete(gone));
         }
-        // A deletion takes constraints and empty groups with it; what stays is put back by these.
+        // A deletion also removes constraints and empty groups; these edits restore those that should stay.
         var afterwards = ConfigurationEdits.apply(from, edits) instanceof EditResult.Edited(var left)
                 ? left
                 : from;

@@ -5,7 +5,7 @@ import java.util.List;
 /** The result of applying edits to a configuration. */
 public sealed interface EditResult {
 
-    /** All edits were applied. Whether the result is valid is another question, for validation. */
+    /** All edits were applied. The result has not been validated. */
     record Edited(Configuration configuration) implements EditResult {}
 
     /** At least one edit names something that does not exist. Nothing was applied. */

@@ -40,7 +40,7 @@ public sealed interface Expression {
     /**
      * From one instant to another, both included; one of them may be open.
      *
-     * @param duration how long after the start it ends, by unit, where no end is told
+     * @param duration the length of the range, by unit, if no end is given
      */
     record During(Optional<Instant> start, Optional<Instant> end,
             SortedMap<DateUnit, Integer> duration) implements Expression {

@@ -13,9 +13,9 @@ public final class IdleOptions {
     private record Idle(Predicate<String> asks, String why) {}
 
     private static final Map<String, Idle> PROPERTIES = Map.of("enable-startup-probes",
-            new Idle(IdleOptions::isFalse, "every node that joins is asked what runs there, for safety"),
+            new Idle(IdleOptions::isFalse, "every node that joins is probed, for safety"),
             "enable-acl",
-            new Idle(OptionKind::isTrue, "who may change what is set by the groups in quorated.conf"),
+            new Idle(OptionKind::isTrue, "access is controlled by 'callers' in quorated.conf"),
             "fencing-reaction",
             new Idle("panic"::equalsIgnoreCase, "a node that is fenced stops its resources"),
             "transition-delay", new Idle(IdleOptions::isLong, "the cluster acts on a change at once"),
@@ -25,7 +25,8 @@ public final class IdleOptions {
     private static final Map<String, Idle> ENDING = Map.of(OperationTimes.DELAY,
             new Idle(IdleOptions::isLong, "a stop or a demotion begins at once, for safety"));
     private static final Map<String, Idle> NOT_RECURRING = Map.of("interval",
-            new Idle(IdleOptions::isLong, "only monitors recur; a deeper look is one with OCF_CHECK_LEVEL"));
+            new Idle(IdleOptions::isLong,
+                    "only monitors recur; for a deeper check use a monitor with OCF_CHECK_LEVEL"));
     /** These actions run once regardless of their interval, as in Pacemaker. */
     private static final Set<String> STANDARD = Set.of("start", "stop", "promote", "demote", "notify",
             "reload",
@@ -34,7 +35,7 @@ public final class IdleOptions {
             new Idle(value -> !value.isEmpty() && OperationTimes.parseOrigin(value).isEmpty(),
                     "it takes a time such as 02:00 or 2030-01-06T02:00+01:00"),
             "role", new Idle(value -> value.toLowerCase(Locale.ROOT).equals("stopped"),
-                    "only what runs is monitored; nodes are asked as they join"));
+                    "only running resources are monitored; nodes are probed when they join"));
 
     private final List<Problem> problems = new ArrayList<>();
 

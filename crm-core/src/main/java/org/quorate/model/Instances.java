@@ -5,12 +5,14 @@ import org.quorate.model.Resource.Clone;
 /** The instances of globally unique clones. Each is a resource of its own and runs on one node. */
 public final class Instances {
 
-    /** As many as a clone may have. */
+    /** The most instances that a clone may have. */
     public static final int MOST = 100;
 
     private Instances() {}
 
-    /** Whether they are: by {@code globally-unique}, else where a node may have several. */
+    /**
+     * Whether instances are unique: as {@code globally-unique} says, or by default if a node may run several.
+     */
     public static boolean areToldApart(Clone clone) {
         return NvSet.unconditional(clone.meta(), "globally-unique").map(OptionKind::isTrue)
                 .orElseGet(() -> number(clone, "clone-node-max") > 1);

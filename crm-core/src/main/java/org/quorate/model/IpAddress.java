@@ -25,7 +25,7 @@ public record IpAddress(BigInteger bits, int width) {
         return text.contains(":") ? ipv6(text) : ipv4(text);
     }
 
-    /** Whether the text can only be meant as an address, right or wrong: numbers with dots between. */
+    /** Whether the text looks like an address, valid or not: numbers separated by dots. */
     public static boolean isMeant(String text) {
         return DOTTED.matcher(text).matches() && text.contains(".");
     }

@@ -61,7 +61,7 @@ public final class LiveLimits {
                     .filter(LiveLimits::makesNode)
                     .ifPresent(_ -> refuse(path, "a running cluster has no remote or guest nodes"));
             case Resource.Group _,Resource.Template _,Resource.Tag _ -> {
-                // all of it is done
+                // fully supported
             }
         }
     }
@@ -72,8 +72,8 @@ public final class LiveLimits {
         }
         int count = Instances.configured(clone);
         if (count < 1 || count > Instances.MOST) {
-            problems.add(new Problem(path, "where instances are told apart (globally-unique=true) clone-max"
-                    + " says how many there are: 1 to " + Instances.MOST));
+            problems.add(new Problem(path,
+                    "a clone with globally-unique=true needs clone-max, from 1 to " + Instances.MOST));
         }
     }
 

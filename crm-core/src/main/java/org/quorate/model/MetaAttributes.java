@@ -39,9 +39,9 @@ public final class MetaAttributes {
     /** The guarantee for a resource during a network partition. */
     public enum Exclusivity {
 
-        /** Never on two nodes, even if that means on none: data. */
+        /** Never runs on two nodes, even if it then runs nowhere. For data. */
         AT_MOST_ONE,
-        /** Never on none, even if that means on two: a stateless address. */
+        /** Always runs somewhere, even if it then runs on two nodes. For a stateless address. */
         AT_LEAST_ONE;
 
         public static Optional<Exclusivity> parse(String word) {

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id empty where the user gave none; the shell derives one when it has to
  * @param score among several sets of one owner the higher score wins
- * @param rules none: holds always; else where one of them holds
+ * @param rules the set applies where one of them holds; always if there are none
  * @param pairIds the ids of pairs that others refer to, by the name of the pair
- * @param extras {@code id-ref} where the set of that id stands in its place; elements {@code nvpair} with an
- *        {@code id-ref}, a pair that stands elsewhere, or without a value
+ * @param extras {@code id-ref} if this is a reference to another set; {@code nvpair} elements that have an
+ *     {@code id-ref} or no value
  */
 public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, String> values,
         SortedMap<String, String> pairIds, Extras extras) {

@@ -34,7 +34,7 @@ public final class OptionCatalog {
     private final Set<String> others;
     private final TreeMap<String, Option> byName = new TreeMap<>();
 
-    /** @param others names that are as good as options, and do nothing */
+    /** @param others names that are accepted like options but have no effect */
     private OptionCatalog(String what, List<Option> options, Set<String> others) {
         this.what = what;
         this.others = others;
@@ -67,7 +67,7 @@ public final class OptionCatalog {
                 .orElseGet(() -> unknown(name));
     }
 
-    /** That there is no such option, with the nearest one that there is; empty when there is one. */
+    /** The message for an unknown option, with the nearest known name; empty if the option exists. */
     public Optional<String> unknown(String name) {
         return find(name).isPresent() || others.contains(name.replace('_', '-'))
                 ? Optional.empty()

@@ -17,7 +17,7 @@ public sealed interface OptionKind {
     /** A score such as 100 or -INFINITY. */
     record AnyScore() implements OptionKind {}
 
-    /** A number without fraction. */
+    /** An integer. */
     record Whole(long least, long most) implements OptionKind {}
 
     /** Such as 80%. */

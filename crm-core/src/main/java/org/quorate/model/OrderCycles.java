@@ -31,8 +31,8 @@ final class OrderCycles {
     }
 
     /**
-     * The configuration without the orders that close a circle. None is taken any more; one that was taken by
-     * other means must not keep a cluster from its rest.
+     * The configuration without the orders that close a cycle. Validation rejects cycles, but one that got in
+     * by other means must not keep the cluster from settling.
      */
     static Configuration without(Configuration configuration) {
         var left = configuration;
@@ -141,7 +141,7 @@ final class OrderCycles {
         because.add(closing.because());
         words.add(closing.to());
         problems.add(new Problem(closing.because(),
-                "the orders run in a circle: " + String.join(" -> ", words) + " ("
+                "the order constraints form a cycle: " + String.join(" -> ", words) + " ("
                         + String.join(", ", because) + ")"));
     }
 }

@@ -8,7 +8,7 @@ public final class Printable {
 
     private Printable() {}
 
-    /** Whether a character steers instead of being shown; a tab and a line feed do too. */
+    /** Whether a character is a control character, including tab and line feed. */
     public static boolean isControl(char each) {
         return each < ' ' || each == 0x7f || (each >= FIRST_OF_C1 && each <= LAST_OF_C1);
     }

@@ -9,7 +9,7 @@ public enum QuorumLoss {
     STOP,
     /** Like STOP, but promoted instances are demoted and may keep running. */
     DEMOTE,
-    /** All goes on there, so nothing but fencing lets others take over. */
+    /** Resources keep running there, so others can take over only after fencing. */
     FREEZE,
     /** The nodes keep their resources, and go on deciding where they can. */
     IGNORE,

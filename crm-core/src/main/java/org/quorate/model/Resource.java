@@ -41,7 +41,7 @@ public sealed interface Resource {
             this(id, agent, params, meta, operations, List.of(), Extras.NONE);
         }
 
-        /** Under another name, as an instance has one of its own. */
+        /** A copy under another id, as for a clone instance. */
         Primitive withId(ResourceId other) {
             return new Primitive(other, agent, params, meta, operations, utilization, extras);
         }

@@ -19,12 +19,12 @@ public record ResourceId(String value) implements Comparable<ResourceId> {
         }
     }
 
-    /** Whether an object can be called so. */
+    /** Whether this is a valid object id. */
     public static boolean isValid(String value) {
         return VALID.matcher(value).matches();
     }
 
-    /** Whether an object, or an instance of one, can be. */
+    /** Whether this is a valid id for an object or a clone instance. */
     public static boolean isKnown(String value) {
         return KNOWN.matcher(value).matches();
     }
@@ -37,12 +37,12 @@ public record ResourceId(String value) implements Comparable<ResourceId> {
         return new ResourceId(value + ":" + number);
     }
 
-    /** Of an instance the resource that it is one of. */
+    /** For a clone instance, the id of the cloned resource. */
     public ResourceId resource() {
         return isInstance() ? new ResourceId(value.substring(0, value.indexOf(':'))) : this;
     }
 
-    // Written out: what a record makes of itself is slow under the compiler that the daemon runs with.
+    // Explicit, because a record's generated method is slow under the daemon's JIT compiler.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ResourceId same && value.equals(same.value);

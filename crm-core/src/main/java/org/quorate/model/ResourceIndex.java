@@ -14,7 +14,7 @@ import org.quorate.model.Resource.Primitive;
  *
  * @param containers the group, clone or bundle of each member
  * @param primitives whole, in order of definition
- * @param instances as they run: with a number each where the instances of a clone are told apart
+ * @param instances as they run; numbered in a globally unique clone
  */
 record ResourceIndex(Map<ResourceId, Resource> byId, Map<ResourceId, Resource> containers,
         SequencedMap<ResourceId, Primitive> primitives, SequencedMap<ResourceId, Primitive> instances) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class ResourceList extends AbstractList<Resource> implements RandomAccess {
 
     private final List<Resource> resources;
-    /** Made when it is first asked for, and again if two threads ask at once. */
+    /** Built on first use. Two racing threads may each build it. */
     private @Nullable Made made;
 
     /** An index, with the values outside the resources that it depends on. */

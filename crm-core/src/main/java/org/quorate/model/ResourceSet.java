@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Resources that a constraint speaks of together.
+ * A resource set of a constraint.
  *
  * @param id empty where the user gave none
  * @param options {@code sequential}, {@code require-all}, {@code role}, {@code action}, {@code score}, ... as

@@ -64,7 +64,7 @@ public final class RoleChecks {
             case Constraint.ColocationOfSets colocation -> colocation.sets().forEach(set -> set(path, set));
             case Constraint.OrderOfSets order -> order.sets().forEach(set -> set(path, set));
             case Constraint.Ticket _ -> {
-                // Without its ticket a resource is demoted where it has roles, and stopped else.
+                // Without its ticket a resource is demoted if it is promotable, and otherwise stopped.
             }
         }
     }

@@ -6,8 +6,8 @@ import java.util.Optional;
  * A rule: where its expression holds, its score counts.
  *
  * @param scoreAttribute the node attribute that holds the score, empty where {@code score} counts
- * @param extras {@code role} where it holds for that role only; {@code id-ref} where the rule of that id
- *        stands in its place, and then the expression says nothing
+ * @param extras {@code role} if it applies to that role only; {@code id-ref} if it refers to another rule, in
+ *     which case the expression is ignored
  */
 public record Rule(String id, Score score, String scoreAttribute, Expression expression, Extras extras) {
 

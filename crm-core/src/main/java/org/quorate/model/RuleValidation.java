@@ -33,7 +33,7 @@ final class RuleValidation {
         switch (expression) {
             case Expression.Combined(_, var parts) -> {
                 if (parts.isEmpty()) {
-                    problem(path, "an 'and' or 'or' joins at least one expression");
+                    problem(path, "an 'and' or 'or' needs at least one expression");
                 }
                 parts.forEach(part -> checkExpression(path, part));
             }
@@ -42,7 +42,7 @@ final class RuleValidation {
             case Expression.Compare compare -> checkAttribute(path, compare.attribute());
             case Expression.During(var start, var end, var duration) -> {
                 if (start.isEmpty() && end.isEmpty()) {
-                    problem(path, "a range of dates has a start or an end");
+                    problem(path, "a range of dates needs a start or an end");
                 }
                 if (start.isEmpty() && !duration.isEmpty()) {
                     problem(path, "a duration needs a start");
@@ -50,21 +50,21 @@ final class RuleValidation {
             }
             case Expression.Calendar(var fields) -> {
                 if (fields.isEmpty()) {
-                    problem(path, "a recurring time names at least one field, such as hours or weekdays");
+                    problem(path, "a recurring time must name at least one field, such as hours or weekdays");
                 }
             }
             case Expression.Unread _ -> {
                 // kept as it is
             }
             case Expression.After _,Expression.Before _,Expression.OfAgent _,Expression.OfOperation _ -> {
-                // whatever they hold is right
+                // any content is valid
             }
         }
     }
 
     private void checkAttribute(String path, String attribute) {
         if (attribute.isEmpty()) {
-            problem(path, "an expression names an attribute");
+            problem(path, "an expression must name an attribute");
         }
     }
 }

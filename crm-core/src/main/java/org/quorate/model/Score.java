@@ -72,8 +72,8 @@ public record Score(int value) implements Comparable<Score> {
         return value <= -LIMIT;
     }
 
-    // Written out, as for other records that are compared without end: what a record has by itself is made by
-    // the virtual machine when it is first asked for, which takes a program that has just begun a while.
+    // Explicit, as in other records that are compared often: the JVM generates a record's own method on first
+    // use, which slows start-up.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Score score && score.value == value;

@@ -16,7 +16,7 @@ public final class Secrets {
     /** The prefix of an encrypted value. Only letters, digits, '_' and '-' follow it. */
     public static final String SEALED = "sealed:";
 
-    /** A shorter value would be found in words that have nothing to do with it. */
+    /** A shorter value would match unrelated words. */
     private static final int SHORTEST = 4;
 
     /** {@code password=x}, {@code password="x y"}, as people type it and {@code configure show} prints it. */
@@ -81,7 +81,7 @@ public final class Secrets {
                 .replaceAll(pair -> quoted(pair.group(1) + shown(pair.group(2), pair.group(3))));
     }
 
-    /** A value as people see it; of a sealed one that it is sealed. */
+    /** A value for display. A sealed value is shown only as being sealed. */
     private static String shown(String name, String value) {
         var sealed = SEALED_VALUE.matcher(value);
         return sealed.find() ? sealed.replaceFirst("$1" + MASK) : isSecret(name) ? MASK : value;

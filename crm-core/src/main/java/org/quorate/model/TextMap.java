@@ -69,7 +69,7 @@ public final class TextMap extends AbstractMap<String, String> implements Sequen
         return isSorted() ? this : new TextMap(sorted(namesAndValues.clone()));
     }
 
-    /** All of both, by name; of a name that both have the other's value. */
+    /** Merges both maps by name. The other map's value wins. */
     public TextMap withAll(Map<String, String> other) {
         var one = sorted().namesAndValues;
         var two = sorted(other).namesAndValues;
@@ -96,7 +96,7 @@ public final class TextMap extends AbstractMap<String, String> implements Sequen
         return true;
     }
 
-    /** Each brought down to its place: there are few. */
+    /** Insertion sort, because there are few entries. */
     private static String[] sorted(String... some) {
         for (var i = 2; i < some.length; i += 2) {
             for (var k = i; k > 0 && some[k - 2].compareTo(some[k]) > 0; k -= 2) {
@@ -122,9 +122,9 @@ public final class TextMap extends AbstractMap<String, String> implements Sequen
     }
 
     /**
-     * One more, or another value.
+     * Adds an entry or replaces its value.
      *
-     * @param value of the same name before, or of a new name at the end
+     * @param value replaces the value of an existing name; a new name is appended
      */
     public TextMap with(String name, String value) {
         var at = indexOf(name);

@@ -58,12 +58,12 @@ public final class Validation {
         return ValidationWarnings.of(configuration, members);
     }
 
-    /** Nodes that are named and not there. */
+    /** Nodes that are named but do not exist. */
     public static List<Problem> unknownNodes(Configuration configuration, Collection<NodeName> members) {
         return UnknownNodes.of(configuration, members);
     }
 
-    /** Names of options and meta-attributes that mean nothing, each with the nearest that does. */
+    /** Unknown options and meta-attributes, each with the nearest known name. */
     public static List<Problem> unknownOptions(Configuration configuration) {
         var unknown = new ArrayList<Problem>();
         ValidationWarnings.unknownOptions(configuration, unknown);
@@ -92,7 +92,7 @@ public final class Validation {
             problem(path, "the id '" + id + "' is taken by " + before);
         }
         if (id.isInstance()) {
-            problem(path, "only instances of clones have a ':' in their ids, and nobody defines those");
+            problem(path, "':' is reserved for the ids of clone instances, which cannot be defined");
         }
     }
 
@@ -139,7 +139,7 @@ public final class Validation {
                 case Resource.Bundle bundle -> checkBundle(path, bundle);
                 case Resource.Tag tag -> {
                     if (tag.objects().isEmpty()) {
-                        problem(path, "a tag names at least one object");
+                        problem(path, "a tag must name at least one object");
                     }
                 }
             }
@@ -158,11 +158,11 @@ public final class Validation {
 
     private void checkBundle(String path, Resource.Bundle bundle) {
         if (!Container.ENGINES.contains(bundle.container().engine())) {
-            problem(path, "'" + bundle.container().engine() + "' runs no containers: "
+            problem(path, "'" + bundle.container().engine() + "' is not a container engine: "
                     + String.join(", ", Container.ENGINES) + " do");
         }
         if (!bundle.container().options().containsKey("image")) {
-            problem(path, "a bundle has an image: " + bundle.container().engine() + " image=NAME");
+            problem(path, "a bundle needs an image: " + bundle.container().engine() + " image=NAME");
         }
         if (bundle.members().size() > 1) {
             problem(path, "a bundle contains at most one primitive");
@@ -268,7 +268,7 @@ public final class Validation {
                 problem(path, "a level is a number from 1 to 9, not " + level.index());
             }
             if (level.devices().isEmpty()) {
-                problem(path, "a level names at least one fence device");
+                problem(path, "a level must name at least one fence device");
             }
             for (var device : level.devices()) {
                 if (!resourceIds.contains(device)) {

@@ -28,11 +28,11 @@ final class ValidationWarnings {
     private static void keptElsewhere(Configuration configuration, List<Problem> warnings) {
         SealedValues.places(configuration).filter(place -> place.value().equals("lrm://"))
                 .forEach(place -> warnings.add(new Problem(place.path(),
-                        "its value stands in files of the nodes that ran Pacemaker; give it here with"
-                                + " crm resource secret")));
+                        "its value is in files on the nodes that ran Pacemaker; "
+                                + "set it here with crm resource secret")));
     }
 
-    /** A name that means nothing is kept, and does nothing. */
+    /** An unknown name is kept and has no effect. */
     static void unknownOptions(Configuration configuration, List<Problem> warnings) {
         // Sets of other names hold what agents keep there.
         unknown("property", OptionCatalog.PROPERTIES, configuration.properties().stream()

@@ -65,7 +65,7 @@ class UnfencingTest {
 
         assertThat(outcome.code()).isEqualTo(ExitCode.ERROR);
         assertThat(outcome).isInstanceOfSatisfying(AgentOutcome.Exited.class,
-                exited -> assertThat(exited.exitReason()).contains("scsi does not let this node in"));
+                exited -> assertThat(exited.exitReason()).contains("scsi did not unfence this node"));
         assertThat(shop.file("started")).doesNotExist();
     }
 

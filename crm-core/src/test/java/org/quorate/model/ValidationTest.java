@@ -103,7 +103,7 @@ class ValidationTest {
                 List.of(order("o1", "g", "c"), order("o2", "c", "a")));
 
         assertThat(Validation.problems(circle)).extracting(Problem::message).containsExactly(
-                "the orders run in a circle: start a -> start b -> start c -> start a "
+                "the order constraints form a cycle: start a -> start b -> start c -> start a "
                         + "(group g, order o1, order o2)");
     }
 

@@ -26,7 +26,7 @@ public record VoterList(long version, NavigableMap<NodeName, Long> since, Sorted
         since = Collections.unmodifiableNavigableMap(new TreeMap<>(since));
         former = Collections.unmodifiableSortedSet(new TreeSet<>(former));
         if (since.isEmpty()) {
-            throw new IllegalArgumentException("a cluster has at least one voter");
+            throw new IllegalArgumentException("a cluster needs at least one voter");
         }
     }
 

@@ -26,7 +26,8 @@ public record CheckState(Verdict verdict, int against, long number, String why) 
         return switch (settings.beginning()) {
             case UNDECIDED -> of(settings.judged(finding));
             case FAILED -> new CheckState(Verdict.FAILS, 0, 0,
-                    "it passes after " + settings.rise() + " good looks in a row").after(finding, settings);
+                    "it passes after " + settings.rise() + " successful checks in a row")
+                    .after(finding, settings);
         };
     }
 
@@ -75,7 +76,7 @@ public record CheckState(Verdict verdict, int against, long number, String why) 
         return passes == weight > 0 ? Long.toString(weight) : "0";
     }
 
-    /** On one line, for {@link #parse}. */
+    /** Formats the state as one line, for {@link #parse}. */
     public String text() {
         return verdict + " " + against + " " + number + " " + Printable.line(why);
     }

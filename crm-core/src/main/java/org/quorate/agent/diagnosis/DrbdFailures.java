@@ -58,8 +58,9 @@ public final class DrbdFailures {
         if (unreadable.find()) {
             return "DRBD's files on " + facts.node() + " cannot be read: " + unreadable.group(1) + ": "
                     + unreadable.group(2)
-                    + (unreadable.group(3) == null ? "" : " " + unreadable.group(3)) + ". Mend that line, try"
-                    + " with 'drbdadm dump " + facts.name() + "', then type " + facts.again();
+                    + (unreadable.group(3) == null ? "" : " " + unreadable.group(3))
+                    + ". Fix that line, test with 'drbdadm dump " + facts.name() + "', then type "
+                    + facts.again();
         }
         var file = "/etc/drbd.d/" + facts.name() + ".res";
         return facts.node() + " has no definition of DRBD " + facts.name() + " with a section 'on "
@@ -83,7 +84,7 @@ public final class DrbdFailures {
     }
 
     private static String noMetadata(DrbdFacts facts, Matcher found) {
-        return "the disk of " + facts.node() + " has not been made for DRBD " + facts.name()
+        return "the disk of " + facts.node() + " was not initialized for DRBD " + facts.name()
                 + ", or was overwritten. If nothing on it is needed, type there: 'drbdadm create-md "
                 + facts.name() + "', then " + facts.again() + "; the data are copied from the other machine";
     }

@@ -61,7 +61,7 @@ public final class Trial {
         trial.stopped();
     }
 
-    /** Whether nothing runs yet. */
+    /** Whether the resource is not running yet. */
     private boolean isFree() {
         var step = contract.look() + " before start";
         if (subject.ask(AgentAction.MONITOR) instanceof Answer.Ended(int status, var said)

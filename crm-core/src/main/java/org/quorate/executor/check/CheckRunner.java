@@ -35,7 +35,7 @@ public final class CheckRunner {
         long end = System.nanoTime() + timeout.toNanos();
         var earlier = open.get(who);
         if (earlier != null && await(earlier, end, cancelled).isEmpty()) {
-            return new Finding.Failed("an earlier look hangs");
+            return new Finding.Failed("an earlier check hangs");
         }
         try (var look = new CheckAttempt(timeout)) {
             var task = new FutureTask<>(() -> seen(subject, look));

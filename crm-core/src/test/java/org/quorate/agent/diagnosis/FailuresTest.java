@@ -63,7 +63,7 @@ class FailuresTest {
 
         assertThat(drbd(output, definition))
                 .startsWith("DRBD's files on n1 cannot be read: drbd.d/mysql.res:3:"
-                        + " Parse error: ';' expected, but got 'ping-int' (TK 289). Mend that line");
+                        + " Parse error: ';' expected, but got 'ping-int' (TK 289). Fix that line");
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.quorate.membership.lease.Message;
  * @param link the index of its link, from 0
  * @param life identifies the sender's process: a random number chosen at its start, never 0
  * @param toLife the receiver's life as the sender knows it; 0 if unknown
- * @param sequence grows with every datagram of this life
+ * @param sequence grows with every datagram of this run of the daemon
  * @param wallMillis the sender's wall clock, used only to report clock skew
  */
 record Frame(int link, NodeName from, NodeName to, long life, long toLife, long sequence, long wallMillis,

@@ -50,7 +50,7 @@ final class Session {
         this.lastSequence = new long[links];
     }
 
-    /** The peer's current life; {@link Frame#NO_LIFE} before it has proved one. */
+    /** Identifies the peer daemon's current run; {@link Frame#NO_LIFE} until the peer has proved one. */
     long life() {
         return life;
     }

@@ -29,7 +29,7 @@ public sealed interface HeartbeatEvent {
      */
     record LogApplied(long commandIndex, long logIndex) implements HeartbeatEvent {}
 
-    /** The entry at {@code index} carries the token of this life; it may not have been applied yet. */
+    /** The entry at {@code index} carries the token of this daemon run; it may not have been applied yet. */
     record TokenAgreed(long index) implements HeartbeatEvent {}
 
     record LeadershipKnown(Leadership leadership) implements HeartbeatEvent {}

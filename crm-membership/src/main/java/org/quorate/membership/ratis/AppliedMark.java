@@ -55,10 +55,11 @@ final class AppliedMark {
                     return index;
                 }
             }
-            throw new LogStartFailed("the mark of what this node had applied is damaged", file.toString(),
+            throw new LogStartFailed("the file with this node's applied index is damaged", file.toString(),
                     Advice.RETURN);
         } catch (IOException e) {
-            throw new LogStartFailed("the mark of what this node had applied cannot be read", file.toString(),
+            throw new LogStartFailed("the file with this node's applied index cannot be read",
+                    file.toString(),
                     String.valueOf(e.getMessage()));
         }
     }
@@ -93,7 +94,7 @@ final class AppliedMark {
     private void write() throws IOException {
         bytes.clear().putLong(highest).putLong(~highest).flip();
         if (channel.write(bytes, 0) != SIZE) {
-            throw new IOException("half of the mark was written");
+            throw new IOException("the applied index was only partly written");
         }
     }
 

@@ -44,7 +44,7 @@ public record StoredLog(VoterMarker marker, long last) {
             }
             return new StoredLog(marker, last);
         } catch (IOException e) {
-            throw new LogStartFailed("the log cannot be read or mended", group.toString(),
+            throw new LogStartFailed("the log cannot be read or repaired", group.toString(),
                     String.valueOf(e.getMessage()));
         }
     }

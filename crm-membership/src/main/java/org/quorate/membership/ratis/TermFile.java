@@ -47,6 +47,6 @@ final class TermFile {
     static void mend(Path file, long lastTerm) throws IOException {
         DurableFile.replace(file,
                 ("term=" + (lastTerm + LEAP) + "\nvotedFor=\n").getBytes(StandardCharsets.US_ASCII));
-        LOG.warn("the log's term was lost, as on a full disk, and was mended: file={}", file);
+        LOG.warn("the log's term was lost, as on a full disk, and was repaired: file={}", file);
     }
 }

@@ -38,7 +38,7 @@ public final class ClusterSetup {
     /** Creates a cluster of these nodes and returns its id. Refuses a target that already holds a cluster. */
     public UUID make(SortedSet<NodeName> nodes) throws IOException, InterruptedException {
         if (nodes.isEmpty()) {
-            throw new IllegalArgumentException("a cluster has at least one node");
+            throw new IllegalArgumentException("a cluster needs at least one node");
         }
         for (var node : nodes) {
             refuseAuthority(node);

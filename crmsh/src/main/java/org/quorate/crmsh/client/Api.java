@@ -15,10 +15,10 @@ public interface Api extends AutoCloseable {
         return new CibFile(cib);
     }
 
-    /** Asks; the answer may take as long as the limit, from now. */
+    /** Sends a query and waits up to the limit for the reply. */
     Reply get(String pathAndQuery, Duration limit);
 
-    /** Asks for a change; the answer may take as long as the limit, from now. */
+    /** Sends a change and waits up to the limit for the reply. */
     Reply post(String path, Json body, Duration limit);
 
     @Override

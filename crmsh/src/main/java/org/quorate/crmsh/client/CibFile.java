@@ -115,7 +115,7 @@ final class CibFile implements Api {
         try {
             var element = CibXml.readElement(SavedFile.of(Files.readAllBytes(file)).bytes());
             if (!element.is("cib")) {
-                throw new Unusable("a <cib> is meant, not <" + element.name() + ">");
+                throw new Unusable("expected <cib>, not <" + element.name() + ">");
             }
             return OldSchema.upgraded(new Cib(element));
         } catch (NoSuchFileException e) {
@@ -193,7 +193,7 @@ final class CibFile implements Api {
         return done(Json.object().put("problems", ConfigurationJson.problems(problems)));
     }
 
-    /** All but the configuration stays, and the number by which Pacemaker knows newer from older grows. */
+    /** Replaces only the configuration, and increments the CIB's version number. */
     private void write(Cib cib, Configuration changed) {
         var children = new ArrayList<Element>();
         children.add(ConfigurationCib.element(changed));

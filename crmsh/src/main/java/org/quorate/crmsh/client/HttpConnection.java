@@ -81,7 +81,7 @@ final class HttpConnection {
             line();
         }
         while (!line().isEmpty()) {
-            // Trailers say nothing here.
+            // Trailers are ignored.
         }
         return out.toByteArray();
     }

@@ -24,6 +24,6 @@ public sealed interface Reply {
     /** The connection ended, or time ran out, before the answer was complete: it may have been done. */
     record Broken(String why) implements Reply {}
 
-    /** The person at the keyboard gave up waiting: it may have been done. */
+    /** The user interrupted the wait. The request may have taken effect. */
     record Interrupted() implements Reply {}
 }

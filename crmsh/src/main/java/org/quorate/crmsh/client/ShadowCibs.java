@@ -23,7 +23,7 @@ public record ShadowCibs(Path folder) {
                 named.isEmpty() ? StateFolder.of(environment).resolve("shadow") : Path.of(named));
     }
 
-    /** Its file, whether or not it is there; empty for what is no name. */
+    /** The path of its file, which need not exist; empty for an invalid name. */
     public Optional<Path> file(String name) {
         return name.matches(NAME) ? Optional.of(folder.resolve(PREFIX + name)) : Optional.empty();
     }

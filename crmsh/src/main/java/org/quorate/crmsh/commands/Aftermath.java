@@ -9,7 +9,7 @@ import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Reply;
 import org.quorate.model.Problem;
 
-/** What failed since a command began, and was not made good elsewhere: for those who wait for its end. */
+/** Finds failures since a command began that were not recovered elsewhere. Used by commands that wait. */
 final class Aftermath {
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -39,7 +39,7 @@ final class Aftermath {
                 + " " + failure.text("at", "");
     }
 
-    /** Each resource that is wanted and does not run, or not soundly, because of a new failure. */
+    /** Each resource that should run but is stopped or unhealthy because of a new failure. */
     List<Problem> problems() {
         var problems = new ArrayList<Problem>();
         for (var resource : session.get("/v1/status").list("resources", one -> one)) {

@@ -177,7 +177,7 @@ final class AgentLevel implements Level {
         }
     }
 
-    /** What the agent of that name says of itself; refuses where there is none that does. */
+    /** Returns the agent's metadata; refuses if there is none. */
     private AgentMetadata metadata(String word) {
         var local = agents.get();
         var name = switch (new AgentResolver(local).resolve(word)) {

@@ -8,7 +8,7 @@ import org.quorate.agent.AgentMetadata.Action;
 import org.quorate.agent.AgentMetadata.Parameter;
 import org.quorate.model.Durations;
 
-/** What an agent says of itself, for people. */
+/** Formats an agent's metadata for display. */
 final class AgentText {
 
     private static final String INDENT = "    ";

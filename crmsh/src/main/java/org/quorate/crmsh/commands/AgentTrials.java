@@ -44,7 +44,7 @@ final class AgentTrials {
         judge(candidate);
         if (!name.isOcf()) {
             session.say(name + ": agents of class " + name.standard()
-                    + " do not judge parameters; only their names and types were looked at");
+                    + " do not validate parameters; only their names and types were checked");
             return;
         }
         var answer = session.localAgents().subject(candidate).ask(AgentAction.VALIDATE_ALL);
@@ -79,7 +79,7 @@ final class AgentTrials {
                 new TreeMap<>()));
     }
 
-    /** Refuses what the agent does not know or misses, all at once. */
+    /** Refuses unknown and missing parameters, reporting all at once. */
     private void judge(ConfiguredAgent candidate) {
         var agent = candidate.metadata();
         var params = new NvSet("", Score.ZERO, List.of(), candidate.parameters());
@@ -91,7 +91,7 @@ final class AgentTrials {
         }
     }
 
-    /** There is no primitive that the person has heard of. */
+    /** The user defined no primitive, so none is named. */
     private static List<Problem> named(AgentMetadata agent, List<Problem> problems) {
         return problems.stream().map(problem -> new Problem(
                 problem.path().replace("primitive " + TRIAL, agent.name().toString()), problem.message()))

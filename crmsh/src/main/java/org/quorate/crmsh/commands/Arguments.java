@@ -59,7 +59,7 @@ public record Arguments(Token command, List<Token> words, boolean wantsJson) {
         return java.util.stream.Stream.concat(java.util.stream.Stream.of(command), words.stream()).toList();
     }
 
-    /** The arguments from one on. */
+    /** The arguments from the given index on. */
     public List<String> from(int index) {
         return index >= words.size() ? List.of() : texts().subList(index, words.size());
     }

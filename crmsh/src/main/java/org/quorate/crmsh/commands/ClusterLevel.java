@@ -143,7 +143,7 @@ final class ClusterLevel implements Level {
             session.accept(reply);
         }
         if (!new DaemonStarter(session).waitUntilGone()) {
-            throw Refusal.because("the daemon says that it ends, but has not ended yet; its log: "
+            throw Refusal.because("the daemon is shutting down, but has not exited yet; its log: "
                     + session.place().log());
         }
     }

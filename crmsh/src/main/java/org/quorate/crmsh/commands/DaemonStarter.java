@@ -151,7 +151,7 @@ final class DaemonStarter {
         return answers(place);
     }
 
-    /** Whether nobody answers any more within the limit. */
+    /** Whether the daemon stops answering within the limit. */
     boolean waitUntilGone() {
         long deadline = System.nanoTime() + END_LIMIT.toNanos();
         try {

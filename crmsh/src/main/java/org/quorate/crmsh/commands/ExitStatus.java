@@ -1,6 +1,6 @@
 package org.quorate.crmsh.commands;
 
-/** What a command came to, as the exit code of the process. */
+/** A command's result, as the exit code of the process. */
 public enum ExitStatus {
 
     DONE(0), REFUSED(1), USAGE(2),
@@ -17,7 +17,7 @@ public enum ExitStatus {
         return code;
     }
 
-    /** The graver of two. */
+    /** The more severe of two. */
     public ExitStatus and(ExitStatus other) {
         return code >= other.code ? this : other;
     }

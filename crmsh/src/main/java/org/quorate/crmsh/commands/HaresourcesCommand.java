@@ -4,7 +4,7 @@ import java.util.List;
 import org.quorate.crmsh.heartbeat.Haresources;
 import org.quorate.crmsh.imported.SavedText;
 
-/** {@code crm import haresources}: prints the configuration, and beside it what has no place there. */
+/** {@code crm import haresources}: prints the configuration, and warns of what has no equivalent. */
 final class HaresourcesCommand {
 
     static final String USAGE = "<haresources> [<ha.cf>] [--load]";

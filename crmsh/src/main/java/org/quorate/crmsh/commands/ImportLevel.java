@@ -40,8 +40,8 @@ final class ImportLevel implements Level {
     }
 
     /**
-     * The configuration in the crm language, once what is to be known of it has been said; a refusal where
-     * something was not understood, unless it is forced.
+     * Prints the warnings, then returns the configuration in the crm language. Refuses input that was not
+     * understood, unless forced.
      */
     private static String text(Imported imported, Collection<SavedText> files, Session session) {
         session.warn(imported.leftOut());

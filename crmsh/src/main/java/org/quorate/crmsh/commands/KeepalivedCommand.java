@@ -16,7 +16,7 @@ import org.quorate.crmsh.keepalived.RouterIds;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 
-/** {@code crm import keepalived}: prints the configuration, and beside it what has no place there. */
+/** {@code crm import keepalived}: prints the configuration, and warns of what has no equivalent. */
 final class KeepalivedCommand {
 
     static final String USAGE = "<node>=<keepalived.conf> ... [--load]";

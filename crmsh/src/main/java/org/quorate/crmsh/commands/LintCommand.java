@@ -86,7 +86,7 @@ final class LintCommand {
         return findings;
     }
 
-    /** What is wrong with a file of another cluster manager; what has no place here is no mistake. */
+    /** Finds mistakes in another cluster manager's file. A line without an equivalent is not a mistake. */
     private static List<Problem> ofOther(Imported imported, SavedText source) {
         var findings = new ArrayList<>(imported.problems());
         Lint.findings(imported.configuration(), MACHINE)

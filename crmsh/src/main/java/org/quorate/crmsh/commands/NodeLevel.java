@@ -206,7 +206,7 @@ final class NodeLevel implements Level {
                 .flatMap(each -> each.maybe("incarnation").stream())
                 .forEach(life -> request.put("incarnation", life.whole()));
         session.post("/v1/node/confirm-dead", request);
-        session.say(node + " is taken for dead; its resources are recovered now");
+        session.say(node + " is confirmed dead; its resources are recovered now");
         session.waitIfAsked();
     }
 }

@@ -100,7 +100,7 @@ final class ObjectCommands {
         }
         var where = arguments.text(3);
         if (!List.of("after", "before").contains(where) || arguments.size() != 5) {
-            throw Refusal.usage("modgroup: expected after <id> or before <id> behind the new member");
+            throw Refusal.usage("modgroup: expected after <id> or before <id> after the new member");
         }
         int at = words(members).indexOf(arguments.text(4));
         if (at < 0) {

@@ -8,9 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was said on the command line before the first command.
+ * The command-line options before the first command.
  *
- * @param limit how long a command that waits waits
+ * @param limit the timeout of commands that wait
  * @param message why something is changed, kept with the change; empty: the command itself
  */
 public record Options(Set<Flag> flags, Duration limit, String message, @Nullable Path settings,

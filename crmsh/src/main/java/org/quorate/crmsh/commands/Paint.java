@@ -35,7 +35,7 @@ record Paint(boolean isOn) {
         return columns;
     }
 
-    /** The text with nothing in it that steers a terminal but the colour. */
+    /** The text with no terminal control codes other than the colour. */
     String as(Tone tone, String text) {
         var shown = Printable.line(text);
         return isOn && !text.isEmpty() ? tone.around(shown) : shown;

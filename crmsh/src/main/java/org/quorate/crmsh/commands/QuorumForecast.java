@@ -5,7 +5,7 @@ import java.util.TreeSet;
 import java.util.function.IntFunction;
 import org.quorate.codec.JsonAt;
 
-/** What becomes of quorum, and with it of services, when a voter stops or votes no more. */
+/** Predicts the effect on quorum and services when a voter stops or is removed. */
 final class QuorumForecast {
 
     private final int voters;
@@ -32,7 +32,8 @@ final class QuorumForecast {
     static Optional<String> afterRemovalOf(String node, JsonAt status) {
         var now = new QuorumForecast(status, node);
         int later = now.voters - 1;
-        return now.forecast(later, left -> "of then " + later + " voters " + left + " will be there")
+        return now
+                .forecast(later, left -> "of the remaining " + later + " voters " + left + " will be online")
                 .or(() -> few(later));
     }
 
@@ -50,15 +51,16 @@ final class QuorumForecast {
         int left = isPresent ? present - 1 : present;
         return left == 0 || left > later / 2
                 ? Optional.empty()
-                : Optional.of(words.apply(left) + ", which is no quorum: services stop everywhere"
-                        + " (no-quorum-policy), and nothing can be changed until more voters are there");
+                : Optional.of(words.apply(left)
+                        + ", which is no quorum: services stop everywhere (no-quorum-policy), "
+                        + "and nothing can be changed until more voters are online");
     }
 
-    /** Says it; at the prompt it also asks, but a script goes on. */
+    /** Prints the warning. At the prompt it also asks for confirmation; a script continues. */
     static void tell(Session session, Optional<String> warning) {
         warning.ifPresent(text -> {
             session.screen().errorLine("warning: " + text);
-            if (session.isAtPrompt() && !session.confirms("Do it all the same?")) {
+            if (session.isAtPrompt() && !session.confirms("Do it anyway?")) {
                 throw Refusal.because("nothing was done");
             }
         });

@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import org.quorate.model.Problem;
 
-/** Ends a command that cannot be done; what it says is shown as it stands, and nothing else. */
+/** Ends a command that cannot be done. Only its message is shown, unchanged. */
 public final class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -61,7 +61,7 @@ record ReportCommand(Session session) {
         }
         if (options.has("-d") && !(Files.exists(target.resolve(SavedReport.DESCRIPTION))
                 && Files.isDirectory(target.resolve("nodes")))) {
-            throw Refusal.because(target + " exists and is no report; name another directory");
+            throw Refusal.because(target + " exists and is not a report; name another directory");
         }
         if (!options.has("-Z")) {
             throw Refusal.because(target + " exists; name another, or replace it with -Z");

@@ -44,7 +44,7 @@ final class ResourceSecrets {
         session.waitIfAsked();
     }
 
-    /** What is typed here stands in no list of processes and in no history. */
+    /** A value typed here appears in neither the process list nor the history. */
     private String asked(Arguments arguments) {
         return session.screen().askSecret("value of " + arguments.text(2) + ": ")
                 .orElseThrow(() -> Refusal.usage("secret: the value is missing"));

@@ -94,7 +94,7 @@ final class ResourceSwitches {
         }
         var own = value(member, name);
         if (wanted.value().equals("Started") && own.equalsIgnoreCase("Stopped")) {
-            session.say(member.id() + " was stopped by itself; it is started with its group");
+            session.say(member.id() + " was stopped individually; it is started with its group");
             return true;
         }
         return agrees(member.id() + " has its own " + name + "=" + own + ". Remove it?");

@@ -36,8 +36,10 @@ final class ResourceTracing {
         var primitive = primitive(arguments.text(0));
         if (primitive.agent().isOcf() && primitive.agent().provider().equals("quorate")) {
             throw Refusal
-                    .because("agents ocf:quorate:* write no traces; what it printed when it failed says: crm"
-                            + " resource why " + primitive.id());
+                    .because(
+                            "agents ocf:quorate:* write no traces; for the "
+                                    + "output of a failure, see: crm resource why "
+                                    + primitive.id());
         }
         var wanted = wanted(primitive, words);
         var operations = new ArrayList<>(primitive.operations());
@@ -107,7 +109,7 @@ final class ResourceTracing {
 
     static Duration interval(String word) {
         return Durations.parse(word)
-                .orElseThrow(() -> Refusal.usage("'" + word + "' is no interval, such as 10s"));
+                .orElseThrow(() -> Refusal.usage("'" + word + "' is not an interval, such as 10s"));
     }
 
     private static Operation added(String key) {

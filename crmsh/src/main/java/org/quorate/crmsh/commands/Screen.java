@@ -2,7 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.util.Optional;
 
-/** Where a command shows what it has to say, and whom it can ask. */
+/** A command's output, and its way to ask the user. */
 public interface Screen {
 
     /** One line of the answer (standard output); may hold newlines. */
@@ -33,8 +33,8 @@ public interface Screen {
     Optional<String> ask(String question);
 
     /**
-     * Asks for what must not be seen and returns the answer; where nobody is at a keyboard, the next line of
-     * standard input. Empty at end of input.
+     * Reads a secret without echo, or the next line of standard input if there is no keyboard. Empty at end
+     * of input.
      */
     Optional<String> askSecret(String question);
 

@@ -46,7 +46,7 @@ public final class Session implements AutoCloseable {
     private Api client;
     private Optional<Path> cibFile;
     private Optional<String> shadow = Optional.empty();
-    /** Looked at once: to ask for each of many lines takes longer than to print them. */
+    /** Cached, because checking for each line takes longer than printing it. */
     private final boolean isForPeople;
     private final boolean hasColours;
     private final AgentKnowledge agents;
@@ -171,17 +171,17 @@ public final class Session implements AutoCloseable {
         return local;
     }
 
-    /** To people without what would steer their terminal; a pipe gets it as it is. */
+    /** Prints text: without control codes on a terminal, and unchanged to a pipe. */
     void say(String text) {
         screen.line(isForPeople ? Printable.text(text) : text);
     }
 
-    /** Text in colours ({@link Paint}), which has nothing else in it that steers a terminal. */
+    /** Prints coloured text ({@link Paint}) that has no other control codes. */
     void sayPainted(String text) {
         screen.line(preferences().hasOutput("plain") ? OutputStyle.plain(text) : text);
     }
 
-    /** The same value to a program, and harmless to people. */
+    /** Prints a value so that a program reads it unchanged and a terminal shows it safely. */
     void say(Json value) {
         screen.line(value.line());
     }
@@ -191,7 +191,10 @@ public final class Session implements AutoCloseable {
         say(Json.object().put(field, value).done());
     }
 
-    /** A part of the configuration: to people without secrets; a pipe gets all, for it may restore it. */
+    /**
+     * Prints part of the configuration. Secrets are hidden on a terminal; a pipe gets them, as it may be a
+     * backup.
+     */
     void sayOf(String configuration) {
         var text = isForPeople ? Secrets.inText(configuration) : configuration;
         if (preferences().hasOutput("uppercase")) {
@@ -216,7 +219,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Yes or no from the person at the keyboard; what was said on the command line answers for them. */
+    /** Asks the user yes or no, unless a command-line option gives the answer. */
     boolean confirms(String question) {
         if (options.has(Options.Flag.FORCE)) {
             return true;
@@ -231,7 +234,7 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Whether commands come from a person at the prompt, who is asked before anything is taken for granted.
+     * Whether commands come from a user at the prompt, who can be asked to confirm.
      */
     boolean isAtPrompt() {
         return options.has(Options.Flag.PROMPT) && !options.has(Options.Flag.FORCE);
@@ -254,7 +257,7 @@ public final class Session implements AutoCloseable {
         return done(client.get(pathAndQuery, limit.plus(MARGIN)));
     }
 
-    /** The answer as it is, where the caller knows better what a refusal means. */
+    /** Returns the raw reply, for callers that interpret refusals themselves. */
     Reply tryGet(String pathAndQuery, Duration limit) {
         return client.get(pathAndQuery, limit);
     }
@@ -273,7 +276,7 @@ public final class Session implements AutoCloseable {
         return done(tryAsk(path, fields));
     }
 
-    /** The same, whatever the daemon answers; who gives up waiting gives the command up. */
+    /** The same, but returns any reply. Interrupting the wait aborts the command. */
     Reply tryAsk(String path, Json.Fields fields) {
         var reply = client.post(path, fields.done(), ANSWER_LIMIT);
         if (reply instanceof Reply.Interrupted) {
@@ -328,7 +331,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** The same where a failure is for the caller to judge: what failed for good. */
+    /** The same, but returns the lasting failures for the caller to judge. */
     List<Problem> waitAndSee() {
         if (options.has(Options.Flag.WAIT)) {
             waitUntil("settled", options.limit());
@@ -349,7 +352,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** The body of what was done; what was not is a refusal. */
+    /** Returns the body of a successful reply; otherwise throws a refusal. */
     JsonAt accept(Reply reply) {
         return done(reply);
     }
@@ -363,8 +366,8 @@ public final class Session implements AutoCloseable {
             case Reply.Done done -> done.body();
             case Reply.Refused(var status, var problems) -> throw refusal(status, problems);
             case Reply.Unreachable(var why) -> throw notRunning(why);
-            case Reply.Interrupted() -> throw Refusal.because("given up waiting; what was asked for goes on");
-            case Reply.Broken(var why) -> throw Refusal.because("the daemon did not answer to the end (" + why
+            case Reply.Interrupted() -> throw Refusal.because("stopped waiting; the request continues");
+            case Reply.Broken(var why) -> throw Refusal.because("the daemon's answer was incomplete (" + why
                     + "); whether it was done is not known. Its log: " + place.log());
         };
     }
@@ -375,7 +378,7 @@ public final class Session implements AutoCloseable {
         }
         return Refusal.because(switch (status) {
             case NOT_AGREED -> "the cluster did not agree: it has no quorum, or no DC; nothing changed";
-            case NOBODY_KNOWS -> "nobody can say whether it was done; look, and try again";
+            case NOBODY_KNOWS -> "it is unknown whether it was done; check, and try again";
             default -> "the daemon refused (HTTP " + status + ")";
         });
     }

@@ -53,7 +53,7 @@ public final class Shell {
         return hasEnded;
     }
 
-    /** The level that commands are taken for. */
+    /** The current level. */
     public Level level() {
         return path.element();
     }
@@ -160,7 +160,7 @@ public final class Shell {
             return reported(refusal);
         } catch (CodecException e) {
             return reported(Refusal.because("the daemon's answer is not understood: " + e.getMessage()
-                    + "; are crm and quorated of one version?"));
+                    + "; are crm and quorated the same version?"));
         }
     }
 

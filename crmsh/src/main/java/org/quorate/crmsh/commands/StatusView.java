@@ -98,8 +98,7 @@ final class StatusView {
         lines.add(hasRoom ? head + paint.as(Tone.QUIET, seenBy) : head);
         if (status.flag("maintenance", false)) {
             lines.add(paint.as(Tone.WARNING,
-                    "The whole cluster is in maintenance: nothing is started, stopped or"
-                            + " watched."));
+                    "The whole cluster is in maintenance: nothing is started, stopped or monitored."));
         }
         status.list("unsafe", JsonAt::text).forEach(text -> wrapped(mark('!') + " UNSAFE: ", text, Tone.BAD));
     }
@@ -279,7 +278,7 @@ final class StatusView {
                 + (place.flag("lastKnown", false) ? " (last known)" : "");
     }
 
-    /** What monitors found that runs, and is to be looked at all the same; once where nodes say the same. */
+    /** Monitor warnings about running resources. A warning shared by several nodes is shown once. */
     private void warnings(List<JsonAt> resources) {
         var said = new LinkedHashMap<String, List<String>>();
         for (var resource : resources) {
@@ -295,7 +294,7 @@ final class StatusView {
                 text.replaceFirst("%s", Matcher.quoteReplacement(String.join(", ", where))), Tone.WARNING));
     }
 
-    /** What is degraded stands among the failures too, for older shells. */
+    /** Degraded results are also listed among the failures, for older shells. */
     private static boolean isWarning(JsonAt failed) {
         return ExitCode.of(Math.toIntExact(failed.whole("exit", 0))).isDegraded();
     }

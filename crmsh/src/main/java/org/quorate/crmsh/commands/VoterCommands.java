@@ -110,7 +110,7 @@ final class VoterCommands {
     private void remove(String name) {
         QuorumForecast.tell(session, QuorumForecast.afterRemovalOf(name, session.get("/v1/status")));
         session.post(PATH, request("remove", name));
-        session.say("node " + name + " votes no more; crm cluster status says when that has settled");
+        session.say("node " + name + " is no longer a voter; crm cluster status says when that has settled");
     }
 
     private void replace(Arguments arguments) {

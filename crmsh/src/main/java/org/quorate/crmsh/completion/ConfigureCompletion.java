@@ -109,7 +109,7 @@ final class ConfigureCompletion {
         return words;
     }
 
-    /** What is a member of nothing yet. */
+    /** Resources that are not in any container yet. */
     private List<String> free(boolean withGroups) {
         var contained = knowledge.configuration().contained();
         return knowledge.configuration().resources().stream()

@@ -37,7 +37,7 @@ public interface Knowledge {
 
     List<AgentName> agents();
 
-    /** What the agent of that name says, as someone types it (perhaps without class and provider). */
+    /** The metadata of an agent, by its name as typed (possibly without class and provider). */
     Optional<AgentMetadata> metadata(String agent);
 
     List<Option> options(Section section);

@@ -9,7 +9,7 @@ import org.quorate.policy.Plan;
 /**
  * A transition as a graph: its actions, and which comes before which.
  *
- * @param edges the order; what follows from the rest is left out
+ * @param edges the ordering, without transitive edges
  */
 public record PlanGraph(List<Box> boxes, List<Edge> edges) {
 
@@ -18,7 +18,7 @@ public record PlanGraph(List<Box> boxes, List<Edge> edges) {
         edges = List.copyOf(edges);
     }
 
-    /** Whether somebody carries an action out, or it is only a point in the order. */
+    /** Whether an action is real or a pseudo-action. */
     public enum Kind {
         ACTION, POINT
     }
@@ -66,7 +66,7 @@ public record PlanGraph(List<Box> boxes, List<Edge> edges) {
         return new PlanGraph(boxes, edges.stream().filter(edge -> !ways.isDetoured(edge)).toList());
     }
 
-    /** Which boxes are reached from which; boxes stand in an order in which they can be carried out. */
+    /** Reachability between boxes. The boxes are in topological order. */
     private static final class Ways {
 
         private final java.util.Map<Integer, Set<Integer>> reached = new java.util.HashMap<>();

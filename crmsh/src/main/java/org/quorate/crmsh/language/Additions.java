@@ -26,13 +26,13 @@ final class Additions {
     private final Supplier<Configuration> base;
     private final List<ConfigurationEdit> edits;
 
-    /** @param edits those of the text so far; they are changed, so that each object stands once in them */
+    /** @param edits the edits parsed so far; modified so that each object appears once */
     Additions(Supplier<Configuration> base, List<ConfigurationEdit> edits) {
         this.base = base;
         this.edits = edits;
     }
 
-    /** An alert or a right joins its section; any other element is kept as it is. */
+    /** An alert or ACL object joins its section; any other element is kept as it is. */
     void keep(Foreign element) {
         var whole = KeptObjects.section(element).map(name -> KeptObjects.with(section(name), element))
                 .orElse(element);
@@ -40,7 +40,7 @@ final class Additions {
                 && KeptObjects.SECTIONS.contains(other.name()) && other.name().equals(whole.name()));
     }
 
-    /** Whether it was an alert or a right, and is gone now. */
+    /** Whether it was an alert or ACL object, and has been removed. */
     boolean delete(ResourceId id) {
         if (base.get().resource(id).isPresent() || base.get().constraint(id).isPresent()) {
             return false;

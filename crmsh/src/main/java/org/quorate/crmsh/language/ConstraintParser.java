@@ -139,7 +139,7 @@ final class ConstraintParser {
         if (words.stream().anyMatch(value::equalsIgnoreCase)) {
             return true;
         }
-        cursor.problem(token, "'" + value + "' is no value of " + name + ": " + String.join(", ", words)
+        cursor.problem(token, "'" + value + "' is not a value of " + name + ": " + String.join(", ", words)
                 + Suggestion.hint(value, words));
         return false;
     }

@@ -73,7 +73,7 @@ final class ContextTestParser {
             case "in", "in_range" -> during(word);
             case "spec", "date_spec" -> calendar(word);
             default -> {
-                cursor.problem(word, "'" + word + "' does not test a date: lt, gt, in or spec does"
+                cursor.problem(word, "'" + word + "' is not a date operator; use lt, gt, in or spec"
                         + Suggestion.hint(word.text(), DATE_WORDS));
                 yield Optional.empty();
             }
@@ -152,7 +152,7 @@ final class ContextTestParser {
             }
         }
         if (pairs.isEmpty()) {
-            cursor.problem(after, "behind '" + after + "' at least one of " + String.join("=, ", names)
+            cursor.problem(after, "after '" + after + "' at least one of " + String.join("=, ", names)
                     + "= is missing");
         }
         return pairs;

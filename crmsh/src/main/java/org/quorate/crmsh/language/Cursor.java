@@ -30,7 +30,7 @@ final class Cursor {
         return next >= words.size();
     }
 
-    /** The next word, still there. Only where one is left. */
+    /** Peeks at the next word. One must be left. */
     Token peek() {
         return words.get(next);
     }
@@ -59,7 +59,7 @@ final class Cursor {
         return there;
     }
 
-    /** The words that are left, still there. */
+    /** The remaining words, without consuming them. */
     List<Token> rest() {
         return words.subList(next, words.size());
     }

@@ -8,7 +8,7 @@ import org.quorate.model.Extras;
 import org.quorate.model.Foreign;
 import org.quorate.model.Layout;
 
-/** Alerts and rights: objects to the shell, and children of a section that the configuration keeps whole. */
+/** Alerts and ACLs. The shell treats them as objects; the configuration keeps their sections verbatim. */
 final class KeptObjects {
 
     static final List<String> SECTIONS = List.of("acls", "alerts");

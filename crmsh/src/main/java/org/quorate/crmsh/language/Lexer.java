@@ -144,7 +144,7 @@ public final class Lexer {
     }
 
     /**
-     * A line of a statement that was made a comment leaves the statement whole: its backslash still counts.
+     * A commented-out line does not end its statement: its backslash still counts.
      */
     private void skipComment() {
         if (at > 0 || !text.startsWith("#!")) {

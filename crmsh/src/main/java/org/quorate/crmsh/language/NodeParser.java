@@ -31,7 +31,7 @@ record NodeParser(Cursor cursor) {
                 case "remote" -> extras = extras.with("type", "remote");
                 case "member" -> extras = extras.withLayout(Layout.NONE.withSpelling("type", "member"));
                 default ->
-                    cursor.problem(token, "'" + words[1] + "' is not a type of node: member or remote is");
+                    cursor.problem(token, "'" + words[1] + "' is not a type of node; use member or remote");
             }
         }
         if (!NodeName.isValid(name)) {

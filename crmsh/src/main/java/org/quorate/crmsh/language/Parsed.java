@@ -73,7 +73,7 @@ public record Parsed(List<NodeEntry> nodes, List<ConfigurationEdit> edits, List<
                     case RSC_DEFAULTS -> rscDefaults;
                     case OP_DEFAULTS -> opDefaults;
                 }, OptionSets.unmarked(values));
-                // No definitions; node attributes are in the nodes.
+                // These define nothing; node attributes are in the nodes.
                 case ConfigurationEdit.SetNodeAttribute _ -> {
                 }
                 case ConfigurationEdit.UnsetNodeAttribute _ -> {

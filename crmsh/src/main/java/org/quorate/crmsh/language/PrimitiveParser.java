@@ -102,7 +102,7 @@ final class PrimitiveParser {
         body();
         var template = token.text().substring(1);
         if (cursor.keyword().is("rsc_template")) {
-            cursor.problem(token, "a template has an agent, and comes from no other template");
+            cursor.problem(token, "a template needs an agent and cannot use another template");
             return Optional.empty();
         }
         if (!ResourceId.isValid(template)) {
@@ -151,7 +151,7 @@ final class PrimitiveParser {
         return new SetParser(cursor, KEYWORDS).read(mayStandAlone);
     }
 
-    /** The set of operations has an id, for others to refer to, or is another's. */
+    /** The set of operations may have an id, or refer to another set. */
     private void operationsId() {
         parts.add(Part.OPERATIONS);
         if (cursor.atEnd() || !cursor.peek().text().startsWith("$id")) {
@@ -232,7 +232,7 @@ final class PrimitiveParser {
         }
         if (!values.isEmpty()) {
             cursor.problem(token,
-                    "'" + name + "' must stand before '" + values.sequencedKeySet().getFirst() + "'");
+                    "'" + name + "' must come before '" + values.sequencedKeySet().getFirst() + "'");
         }
         checkAttribute(token, name, value);
         if (attributes.put(name, value) != null) {

@@ -109,8 +109,9 @@ final class RightsSyntax {
                 .flatMap(one -> rewritten(word.text(), one.getKey(), one.getValue())).findFirst();
         if (path.isEmpty()) {
             cursor.problem(word,
-                    "'" + word + "' is nothing that a right is for: xpath:PATH, ref:ID, type:ELEMENT,"
-                            + " attr:NAME, or a word such as cib, status or meta:RESOURCE");
+                    "'" + word
+                            + "' is not an ACL target: xpath:PATH, ref:ID, type:ELEMENT, "
+                            + "attr:NAME, or a word such as cib, status or meta:RESOURCE");
         }
         return Map.entry("xpath", path.orElse(""));
     }

@@ -54,7 +54,7 @@ final class RuleParser {
                 checkRole(token, value);
             } else {
                 cursor.problem(token,
-                        "'" + token + "' does not belong in a rule; $id=, $id-ref= and $role= do");
+                        "'" + token + "' does not belong in a rule; use $id=, $id-ref= or $role=");
             }
         }
         return expression(scored(head)).map(ConfigurationReader::rule);
@@ -159,7 +159,7 @@ final class RuleParser {
         var word = token.text().substring(colon + 1).toLowerCase(Locale.ROOT);
         if (!OPERATORS.contains(word)) {
             cursor.problem(token, "'" + token + "' does not compare '" + attribute
-                    + "' with a value: lt, gt, lte, gte, eq or ne does" + Suggestion.hint(word, OPERATORS));
+                    + "' with a value; use lt, gt, lte, gte, eq or ne" + Suggestion.hint(word, OPERATORS));
             if (!cursor.atEnd() && !cursor.peekIs("and") && !cursor.peekIs("or")) {
                 cursor.take();
             }
@@ -192,7 +192,7 @@ final class RuleParser {
             case "number" -> ValueType.NUMBER;
             case "version" -> ValueType.VERSION;
             default -> {
-                cursor.problem(token, "'" + word + "' is not a type: string, integer, number or version is");
+                cursor.problem(token, "'" + word + "' is not a type; use string, integer, number or version");
                 yield ValueType.DEFAULT;
             }
         };

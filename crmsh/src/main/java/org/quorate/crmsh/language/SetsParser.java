@@ -32,7 +32,7 @@ final class SetsParser {
 
     /**
      * @param qualifier what stands behind a colon: {@code role} or {@code action}
-     * @param words those that are right there
+     * @param words the words that are valid there
      */
     SetsParser(Cursor cursor, String qualifier, List<String> words) {
         this.cursor = cursor;
@@ -87,7 +87,7 @@ final class SetsParser {
         for (var token : items) {
             switch (token.text()) {
                 case FORCED -> {
-                    // said already
+                    // already reported
                 }
                 case "(", "[" -> open(token);
                 case ")", "]" -> close(token);
@@ -105,7 +105,7 @@ final class SetsParser {
 
     private void open(Token token) {
         if (open != ' ') {
-            cursor.problem(token, "a set cannot stand inside another");
+            cursor.problem(token, "sets cannot be nested");
         }
         end();
         open = token.text().charAt(0);

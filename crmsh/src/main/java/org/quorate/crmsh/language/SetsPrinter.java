@@ -11,7 +11,7 @@ final class SetsPrinter {
     /**
      * Prints the sets in order.
      *
-     * @param few up to how many resources in a row would be read as no set
+     * @param few the most resources in a row that would not be parsed as a set
      */
     static String print(List<ResourceSet> sets, int few) {
         var text = new StringBuilder();

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Characters that word processors, mail programs and web pages put where a person typed a blank, a quote or a
- * minus, or where nothing is to be seen.
+ * Invisible characters, and those that word processors, mail programs and web pages substitute for a blank, a
+ * quote or a minus.
  */
 final class Typography {
 
@@ -17,7 +17,7 @@ final class Typography {
 
     private Typography() {}
 
-    /** Whether it separates words: also a blank at which a line must not break. */
+    /** Whether it separates words. Includes no-break spaces. */
     static boolean isBlank(char c) {
         return Character.isWhitespace(c) || Character.isSpaceChar(c);
     }

@@ -38,7 +38,7 @@ final class XmlStatement {
         try {
             var element = ElementText.read(text);
             if (element.is("cib") || element.is("configuration")) {
-                cursor.problem(first, "one object or one section is meant, not <" + element.name()
+                cursor.problem(first, "expected one object or one section, not <" + element.name()
                         + ">; a whole CIB is read with: configure load xml update FILE");
                 return Configuration.EMPTY;
             }
@@ -46,7 +46,7 @@ final class XmlStatement {
             var inside = section == null ? element : Element.of(section).withChild(element);
             return ConfigurationReader.configuration(Element.of("configuration").withChild(inside));
         } catch (ElementText.Malformed e) {
-            cursor.problem(first, "this is no element: " + e.getMessage());
+            cursor.problem(first, "this is not an XML element: " + e.getMessage());
             return Configuration.EMPTY;
         }
     }

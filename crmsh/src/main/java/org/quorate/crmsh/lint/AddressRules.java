@@ -14,7 +14,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.Suggestion;
 
-/** Addresses that are none, that belong to no network here, or that a network keeps for itself. */
+/** Finds addresses that are invalid, outside every local network, or reserved by their network. */
 final class AddressRules {
 
     /** Names under which agents take addresses. */
@@ -102,7 +102,7 @@ final class AddressRules {
             found("ip", "'" + parameters.get("ip") + "' is in no network of this node ("
                     + reached.stream().map(one -> one.text() + "/" + one.prefixLength())
                             .collect(Collectors.joining(", "))
-                    + "), so nobody there reaches it; an address without a network is meant by cidr_netmask="
+                    + "), so nobody there reaches it; for a standalone address, set cidr_netmask="
                     + ip.width());
         }
         length.or(() -> own.map(Machine.Network::prefixLength)).ifPresent(number -> reserved(ip, number));
@@ -128,6 +128,6 @@ final class AddressRules {
                 .filter(broadcast -> !broadcast.isInNetworkOf(ip, length) || broadcast.equals(ip))
                 .ifPresent(_ -> found("broadcast", "'" + parameters.get("broadcast")
                         + "' is no broadcast address of the network of " + parameters.get("ip")
-                        + "; leave it out, and it is the right one"));
+                        + "; leave it out to get the right one"));
     }
 }

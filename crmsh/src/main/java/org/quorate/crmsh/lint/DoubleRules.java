@@ -26,8 +26,8 @@ final class DoubleRules {
             var parameters = Parameters.of(primitive);
             for (var name : IDENTITIES) {
                 var value = parameters.getOrDefault(name, "");
-                // An address serves several ports: what is at it is no second address.
-                // An interface, as a route has one, is no disk.
+                // A service at an address does not duplicate it, as an address has many ports. A route's
+                // interface is not a disk.
                 boolean isIdentity = !value.isEmpty() && (!name.equals("device") || value.contains("/"))
                         && (!name.equals("ip") || primitive.agent().type().startsWith("IPaddr"));
                 var before = isIdentity

@@ -16,7 +16,7 @@ final class MonitorRules {
             boolean isMonitored = primitive.operations().stream()
                     .anyMatch(operation -> operation.name().equals("monitor")
                             && operation.interval().isPositive() && operation.isEnabled())
-                    // Its operations stand elsewhere.
+                    // Its operations are defined elsewhere.
                     || primitive.extras().element("operations").isPresent();
             if (!isMonitored && !primitive.isFenceDevice()) {
                 findings.add(new Problem("primitive " + primitive.id(),

@@ -34,7 +34,7 @@ final class PlacementRules {
 
     static List<Problem> findings(Configuration configuration) {
         var rules = new PlacementRules(configuration);
-        // Where nodes must be named to be allowed, equal scores only allow.
+        // In an opt-in cluster, equal scores just allow the nodes.
         boolean isOptIn = !OptionCatalog.isOn(configuration, "symmetric-cluster");
         var byResource = new LinkedHashMap<ResourceId, List<Location>>();
         for (var constraint : configuration.constraints()) {

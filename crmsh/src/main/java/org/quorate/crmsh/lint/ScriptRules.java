@@ -66,12 +66,13 @@ final class ScriptRules {
             case Look.Found(var script) -> {
                 if ((parameter.startsWith("monitor") || parameter.equals(CHECKED))
                         && script.filter(ShellText::onlySucceeds).isPresent()) {
-                    findings.add(Parameters.problem(primitive, parameter, "'" + path + "' always ends with 0,"
-                            + " so it never tells a failure; let it exit 1 when that does not work"));
+                    findings.add(Parameters.problem(primitive, parameter, "'" + path
+                            + "' always ends with 0, so it never reports a failure; "
+                            + "let it exit 1 when that does not work"));
                 }
             }
             case Look.Unknown() -> {
-                // Nobody can say.
+                // Unknown.
             }
         }
     }
@@ -87,7 +88,7 @@ final class ScriptRules {
                 && script.filter(ShellText::statusOnlySucceeds).isPresent()) {
             findings.add(new Problem("primitive " + primitive.id(), "the status of " + primitive.agent()
                     + " always ends with 0, so it seems to run everywhere and never to fail; let it exit 3"
-                    + " when it does not run, or use heartbeat:" + name + ", which goes by what it says"));
+                    + " when it does not run, or use heartbeat:" + name + ", which reads its output"));
         }
     }
 }

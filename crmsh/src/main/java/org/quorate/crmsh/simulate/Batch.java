@@ -73,7 +73,7 @@ public final class Batch {
         return dates;
     }
 
-    /** When the CIB was written down to be looked at again. */
+    /** The time at which the CIB was saved for replay. */
     public static Optional<Instant> recordedClock(Cib cib) {
         return cib.root().attribute("execution-date").filter(text -> text.matches("\\d{1,12}"))
                 .map(text -> Instant.ofEpochSecond(Long.parseLong(text)));

@@ -17,8 +17,8 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.decision.fencing.KillableAgents;
 
 /**
- * What the running cluster would not recover from a lost node, for want of a fence device: that node may
- * still run it, and nothing ends it there for certain (docs/fencing.md).
+ * Finds resources that a live cluster would not recover from a lost node without a fence device. That node
+ * may still run them, and nothing is certain to stop them there (docs/fencing.md).
  *
  * @param cib in which it starts nowhere
  * @param warnings a line for each such resource
@@ -33,7 +33,7 @@ public record NoProof(Cib cib, List<String> warnings) {
         return configuration.primitives().stream().anyMatch(Resource.Primitive::isFenceDevice);
     }
 
-    /** Looks at the nodes that are lost in that CIB, be it in truth or to see what would be. */
+    /** Examines the nodes that are lost in that CIB, whether really or by simulation. */
     public static NoProof of(Cib cib, Instant now) {
         var configuration = ConfigurationReader.configuration(cib.configuration());
         var lost = cib.nodeStates().stream()
@@ -56,7 +56,7 @@ public record NoProof(Cib cib, List<String> warnings) {
                 warnings.add(
                         primitive.id() + " is not recovered: " + node.get() + " may still run it, and only a"
                                 + " fence device, or crm node confirm-dead " + node.get()
-                                + ", tells that it does not");
+                                + ", proves that it does not");
                 cib.nodeStates()
                         .forEach(state -> bans.add(ban(primitive.id(), state.attribute("uname", ""))));
             }
@@ -64,7 +64,7 @@ public record NoProof(Cib cib, List<String> warnings) {
         return new NoProof(bans.isEmpty() ? cib : with(cib, bans), warnings);
     }
 
-    /** As if each node were there: of one that is not, policy looks at nothing that it ran. */
+    /** Treat every node as online, because the policy ignores what an absent node ran. */
     private static Cib heard(Cib cib) {
         var states = cib.status().children().stream()
                 .map(state -> state.is("node_state")

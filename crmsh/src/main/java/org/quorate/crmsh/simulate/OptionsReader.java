@@ -107,7 +107,7 @@ public final class OptionsReader {
             case "--graph" -> graph = picture(value);
             case "--save" -> save = path(value);
             case "--date" -> date = Instants.parse(value).orElseThrow(() -> new Wrong("'" + value
-                    + "' is no date; 2026-01-31T12:00:00Z is one"));
+                    + "' is not a date such as 2026-01-31T12:00:00Z"));
             case "--format" -> format = format(value);
             case "--operation-fails" -> failures.add(failure(value));
             default -> whatIfs.add(whatIf(name, value));
@@ -118,13 +118,13 @@ public final class OptionsReader {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new Wrong("'" + text + "' is no name of a file: " + e.getReason());
+            throw new Wrong("'" + text + "' is not a file name: " + e.getReason());
         }
     }
 
     private static Path picture(String text) {
         if (!text.endsWith(".svg") && !text.endsWith(".dot")) {
-            throw new Wrong("--graph " + text + ": a picture is a FILE.svg or a FILE.dot");
+            throw new Wrong("--graph " + text + ": expected FILE.svg or FILE.dot");
         }
         return path(text);
     }
@@ -133,7 +133,7 @@ public final class OptionsReader {
         return switch (text) {
             case "text" -> Format.TEXT;
             case "json" -> Format.JSON;
-            default -> throw new Wrong("--format " + text + ": text and json are formats");
+            default -> throw new Wrong("--format " + text + ": expected text or json");
         };
     }
 
@@ -141,8 +141,9 @@ public final class OptionsReader {
         var match = FAILURE.matcher(text);
         if (!match.matches()) {
             throw new Wrong(
-                    "--operation-fails " + text + ": RESOURCE_OPERATION_INTERVAL@NODE=CODE is meant, as in"
-                            + " web_start_0@n1=1 or web_monitor_10000@n1=7");
+                    "--operation-fails " + text
+                            + ": expected RESOURCE_OPERATION_INTERVAL@NODE=CODE, as in web_start_0@n1=1 or "
+                            + "web_monitor_10000@n1=7");
         }
         return new Failure(match.group(1), match.group(2), Long.parseLong(match.group(3)), match.group(4),
                 Integer.parseInt(match.group(5)));
@@ -162,7 +163,7 @@ public final class OptionsReader {
             default -> new WhatIf.Quorum(switch (value) {
                 case "lost" -> WhatIf.Quorum.State.LOST;
                 case "held" -> WhatIf.Quorum.State.HELD;
-                default -> throw new Wrong("--quorum " + value + ": it is lost or held");
+                default -> throw new Wrong("--quorum " + value + ": expected lost or held");
             });
         };
     }
@@ -177,7 +178,7 @@ public final class OptionsReader {
         if (count != 1) {
             throw new Wrong(count == 0
                     ? "say what to simulate: --input FILE, --live, or --inputs DIR --out DIR"
-                    : "one of --input, --live and --inputs is enough");
+                    : "give only one of --input, --live and --inputs");
         }
         if (isLive) {
             return new Source.Live();
@@ -193,7 +194,7 @@ public final class OptionsReader {
             throw new Wrong("--inputs DIR needs --out DIR, where the answers go");
         }
         if (!whatIfs.isEmpty() || !failures.isEmpty() || graph != null || save != null || date != null) {
-            throw new Wrong("with --inputs every file is simulated as it is; dates stand in its dates.tsv");
+            throw new Wrong("with --inputs every file is simulated as it is; dates come from its dates.tsv");
         }
         return new Source.Directory(inputs, out);
     }

@@ -43,7 +43,7 @@ public final class SimulationText {
                     .containsAll(simulation.before().resources().keySet());
             lines.add(simulation.plan().steps().stream().allMatch(step -> step.what().isPseudo())
                     ? isLost ? "Nothing can be done for what no longer runs." : "Nothing is to be done."
-                    : "Nothing starts, stops or moves; the cluster only looks.");
+                    : "Nothing starts, stops or moves; the cluster only probes or monitors.");
         } else {
             lines.add("Transition:");
         }

@@ -1,5 +1,5 @@
 /**
- * What {@code crm simulate} was asked for, what it reads and what it says.
+ * The options, input and output of {@code crm simulate}.
  *
  * <p>Kind: edge (it reads files).
  */

@@ -36,7 +36,7 @@ record CommandLine(Options options, String script, Colours colours, String shado
         AUTO, ALWAYS, NEVER
     }
 
-    /** What the arguments came to. */
+    /** The result of parsing the arguments. */
     sealed interface Result {
 
         record Run(CommandLine line) implements Result {}

@@ -17,7 +17,7 @@ import org.quorate.crmsh.language.Lexer;
  */
 public final class Crm {
 
-    /** What Java puts where bytes are no character. */
+    /** The replacement character for undecodable bytes. */
     private static final char LOST = '\ufffd';
 
     private Crm() {}
@@ -42,8 +42,8 @@ public final class Crm {
         var lost = arguments.stream().filter(argument -> argument.indexOf(LOST) >= 0).findFirst();
         if (lost.isPresent()) {
             screen.errorLine("error: '" + lost.get().replace(LOST, '?')
-                    + "' holds characters that the locale has"
-                    + " not; set LC_ALL to an installed one that ends in UTF-8 (locale -a lists them)");
+                    + "' holds characters that the locale lacks; set LC_ALL to an installed one that ends in "
+                    + "UTF-8 (locale -a lists them)");
             return ExitStatus.USAGE;
         }
         if (arguments.size() == 2 && arguments.getFirst().equals("--compgen")) {

@@ -100,8 +100,8 @@ final class Prompt {
     }
 
     /**
-     * While a command waits, Ctrl-C ends its waiting; while a line is read the reader hears it. In between it
-     * must find somebody too, or it would end the shell.
+     * Ctrl-C interrupts a waiting command, and the reader handles it during input. A handler is also needed
+     * in between, or it would end the shell.
      */
     private static final class Interruption {
 
@@ -137,7 +137,7 @@ final class Prompt {
         } catch (UserInterruptException e) {
             // Ctrl-C gives up the line, and nothing else.
         } catch (EndOfFileException e) {
-            // Twice in a row: nobody is there any more, and nobody can be asked what to do with the changes.
+            // Twice in a row means that the user is gone and cannot be asked about the changes.
             if (wasAtEnd) {
                 shell.abandon();
             } else {

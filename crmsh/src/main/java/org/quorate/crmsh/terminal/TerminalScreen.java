@@ -13,7 +13,7 @@ import org.quorate.crmsh.commands.Screen;
 final class TerminalScreen implements Screen {
 
     private static final int WIDTH = 80;
-    /** Shown for each character that is typed where none is to be seen. */
+    /** Echoed for each character of hidden input. */
     private static final char NOTHING = '\0';
 
     private final Terminal terminal;

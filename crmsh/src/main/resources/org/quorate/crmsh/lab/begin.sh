@@ -1,4 +1,4 @@
-# What a machine does once it has its root: its name, its network, then the lab's commands.
+# Runs once a machine has its root file system: sets its name and network, then runs the lab's commands.
 # shellcheck disable=SC2154
 umount -l /mnt
 hostname "$lab_name" 2>/dev/null || echo "$lab_name" >/proc/sys/kernel/hostname
@@ -7,7 +7,7 @@ if [ ! -r /etc/shadow ]; then
     rm -f /etc/shadow
     (umask 077 && sed 's/^\([^:]*\):.*/\1:*:19000:0:99999:7:::/' /etc/passwd >/etc/shadow)
 fi
-# Not User Mode Linux's own kind of disk: that loses an answer now and then, and who waits for it waits for ever.
+# Not User Mode Linux's own block device: it sometimes loses a reply, and the caller hangs.
 modprobe loop
 losetup /dev/loop0 /run/calls/block
 modprobe ipv6

@@ -3,7 +3,7 @@ set -e
 # Only the system call: the file in /proc belongs to a root who is not ours in a user namespace.
 hostname "$1" 2>/dev/null || perl -e 'exit !(syscall(+(`uname -m` =~ /^x86/ ? 170 : 161), $ARGV[0], length $ARGV[0]) == 0)' "$1"
 mount --bind "$2" /mnt
-# The machine's sockets, cgroups and watchdog are none of the node's business.
+# Hide the host's sockets, cgroups and watchdog from the node.
 mount -t tmpfs -o size=64m,mode=755 run /run
 mkdir /run/disk /run/lock
 mount --move /mnt /run/disk
@@ -26,6 +26,6 @@ address add $3/24 dev eth0
 address add $4/64 dev eth0 nodad
 END
 echo ready
-# Ignored here, the kernel itself buries the orphans that end up with process 1. A shell's trap does not last: dash
-# takes this signal back.
+# With the signal ignored, the kernel reaps the orphans of process 1. A shell's trap does not last: dash
+# resets this signal.
 exec env --ignore-signal=CHLD cat >/dev/null

@@ -134,7 +134,7 @@ class PastCommandsTest {
             history source ~/log                | 1 | cannot be read as a report
             history session load none           | 1 | no history session
             report -n n9 ~/r                    | 1 | there is no node
-            report -dZ ~                        | 1 | is no report
+            report -dZ ~                        | 1 | is not a report
             report ~/r;report ~/r               | 1 | replace it with -Z
             """)
     void answersAndChangesNothing(String line, String exit, String part) {

@@ -37,7 +37,8 @@ class QuorumForecastTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"n1 n2 -n3 | two voters are left", "n1 -n2 | one voter is left",
-            "n1 n2 n3 -n4 | ''", "n1 -n2 -n3 | of then 2 voters 1 will be there, which is no quorum"})
+            "n1 n2 n3 -n4 | ''",
+            "n1 -n2 -n3 | of the remaining 2 voters 1 will be online, which is no quorum"})
     void whatTheNextListOfVotersMeansIsTold(String voters, String warning) {
         var absent = voters.substring(voters.lastIndexOf('-') + 1);
 

@@ -214,16 +214,16 @@ class SimulateTest {
             "x.xml|2|'x.xml' belongs to no option; a file is given as --input x.xml",
             "--imput x|2|unknown option '--imput'; did you mean '--input'?",
             "--input|2|the value of --input is missing",
-            "--live --input x|2|one of --input, --live and --inputs is enough",
+            "--live --input x|2|give only one of --input, --live and --inputs",
             "--inputs x|2|--inputs DIR needs --out DIR, where the answers go",
             "--inputs x --out y --node-up n|2|with --inputs every file is simulated as it is; "
-                    + "dates stand in its dates.tsv",
-            "--live --date soon|2|'soon' is no date; 2026-01-31T12:00:00Z is one",
-            "--live --format yaml|2|--format yaml: text and json are formats",
-            "--live --graph x.png|2|--graph x.png: a picture is a FILE.svg or a FILE.dot",
-            "--live --quorum gone|2|--quorum gone: it is lost or held",
+                    + "dates come from its dates.tsv",
+            "--live --date soon|2|'soon' is not a date such as 2026-01-31T12:00:00Z",
+            "--live --format yaml|2|--format yaml: expected text or json",
+            "--live --graph x.png|2|--graph x.png: expected FILE.svg or FILE.dot",
+            "--live --quorum gone|2|--quorum gone: expected lost or held",
             "--live --operation-fails web|2|--operation-fails web: "
-                    + "RESOURCE_OPERATION_INTERVAL@NODE=CODE is meant"})
+                    + "expected RESOURCE_OPERATION_INTERVAL@NODE=CODE"})
     void saysWhatWasTypedWrong(String words, int code, String message) {
         var status = simulate(words == null ? new String[0] : words.split(" "));
 

@@ -210,8 +210,8 @@ class CrmLanguageTest {
                 "line 6, column 20: colocation: the id of a resource is missing",
                 "line 7, column 9: 'Mandatry:' is not a kind of order: Mandatory:, Optional: or "
                         + "Serialize:; did you mean 'Mandatory'?",
-                "line 8, column 26: '=' does not compare '#uname' with a value: lt, gt, lte, gte, eq or "
-                        + "ne does",
+                "line 8, column 26: '=' does not compare '#uname' with a value; use lt, gt, lte, gte, "
+                        + "eq or ne",
                 "line 9, column 20: location: unexpected 'n2'");
     }
 
