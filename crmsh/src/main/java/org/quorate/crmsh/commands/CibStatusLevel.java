@@ -69,7 +69,7 @@ final class CibStatusLevel implements Level {
         var cib = status.cib();
         if (Files.exists(Path.of(file))) {
             cib = StatusOverlay.withConfiguration(cib,
-                    ConfigurationFiles.configurationElement(file, session.readFile(file).bytes()));
+                    ConfigurationFiles.configurationElement(file, NamedFiles.readFile(file).bytes()));
         }
         ConfigurationFiles.write(session, file, CibXml.write(CibLevel.versioned(cib.root())));
     }

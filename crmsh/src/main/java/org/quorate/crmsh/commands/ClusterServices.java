@@ -59,8 +59,8 @@ final class ClusterServices {
     void stop(List<String> named) {
         var nodes = new ArrayList<>(selfLast(named));
         for (var probe : hosts.runOnAll(List.copyOf(nodes), hosts.crm("cluster", "status"))) {
-            if (probe.error().contains(Session.NOT_RUNNING)) {
-                session.say(Session.NOT_RUNNING + " on " + probe.host());
+            if (probe.error().contains(Replies.NOT_RUNNING)) {
+                session.say(Replies.NOT_RUNNING + " on " + probe.host());
                 nodes.remove(probe.host());
             } else {
                 probe.orRefuse();

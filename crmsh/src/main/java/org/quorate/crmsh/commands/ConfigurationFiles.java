@@ -56,7 +56,7 @@ final class ConfigurationFiles {
             throw Refusal.because("load reads files only; use: curl -fo FILE URL, then load FILE");
         }
         boolean isUpdate = method.equals("update");
-        var saved = session.readFile(file);
+        var saved = NamedFiles.readFile(file);
         var read = isXml || saved.kind() == SavedFile.Kind.XML
                 ? xml(file, saved)
                 : CrmLanguage.parse(saved.text(), session.agents(), () -> isUpdate

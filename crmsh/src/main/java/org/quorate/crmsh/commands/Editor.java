@@ -35,7 +35,7 @@ final class Editor {
             } else {
                 runUnattended("the editor", editor.redirectInput(new File("/dev/null")));
             }
-            return session.read(file.toString());
+            return NamedFiles.read(file.toString());
         });
     }
 
@@ -44,7 +44,7 @@ final class Editor {
         return withFile(text, ".in", input -> withFile("", ".out", output -> {
             runUnattended("the filter", new ProcessBuilder("/bin/sh", "-c", program).inheritIO()
                     .redirectInput(input.toFile()).redirectOutput(output.toFile()));
-            return session.read(output.toString());
+            return NamedFiles.read(output.toString());
         }));
     }
 

@@ -27,6 +27,6 @@ final class HaresourcesCommand {
     }
 
     private SavedText read(String file) {
-        return new SavedText(file, session.read(file));
+        return new SavedText(file, NamedFiles.read(file));
     }
 }

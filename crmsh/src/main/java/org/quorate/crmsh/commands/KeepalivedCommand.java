@@ -56,7 +56,7 @@ final class KeepalivedCommand {
             }
             var file = word.substring(equals + 1);
             try {
-                if (confs.put(new NodeName(node), new SavedText(file, session.read(file))) != null) {
+                if (confs.put(new NodeName(node), new SavedText(file, NamedFiles.read(file))) != null) {
                     problems.add(new Problem("", "node " + node + " is named twice"));
                 }
             } catch (Refusal refusal) {

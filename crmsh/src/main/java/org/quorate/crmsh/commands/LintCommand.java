@@ -56,7 +56,7 @@ final class LintCommand {
     }
 
     private List<Problem> ofFile(String file) {
-        var saved = session.readFile(file);
+        var saved = NamedFiles.readFile(file);
         if (saved.kind() == SavedFile.Kind.XML) {
             return of(ConfigurationFiles.xml(file, saved).configuration());
         }

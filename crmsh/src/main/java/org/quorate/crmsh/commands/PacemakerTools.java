@@ -44,7 +44,7 @@ final class PacemakerTools {
 
     private String onFile(String file, String tool, List<String> arguments) {
         var call = new Invocation(tool, arguments, new TreeMap<>(Map.of("CIB_file", file)),
-                new TreeMap<>(Map.of(file, session.read(file))));
+                new TreeMap<>(Map.of(file, NamedFiles.read(file))));
         var noCluster = new LocalCluster(ClusterState.EMPTY, new NodeName("localhost"), "",
                 LocalCluster.Quorum.LOST, Set.of(), Instant.now());
         if (Tools.run(call, noCluster, new AgentXml()) instanceof Step.Says(var exit, var out, var error)) {

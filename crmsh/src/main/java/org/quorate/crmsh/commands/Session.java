@@ -1,6 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,10 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.SavedFile;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.DaemonPlace;
@@ -28,14 +25,10 @@ import org.quorate.model.Secrets;
 /** What all commands share: the screen, the options and the daemon. One thread. */
 public final class Session implements AutoCloseable {
 
-    static final String NOT_RUNNING = "quorated is not running";
-
     /** For calls that do not wait for the cluster to do anything. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
     /** What the network and the daemon may add to the limit of a call that waits. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
-    private static final int NOT_AGREED = 503;
-    private static final int NOBODY_KNOWS = 504;
 
     private final Screen screen;
     private Options options;
@@ -249,12 +242,12 @@ public final class Session implements AutoCloseable {
     }
 
     JsonAt get(String pathAndQuery) {
-        return done(client.get(pathAndQuery, ANSWER_LIMIT));
+        return accept(client.get(pathAndQuery, ANSWER_LIMIT));
     }
 
     /** A call that waits up to a limit for something to happen. */
     JsonAt getWithin(String pathAndQuery, Duration limit) {
-        return done(client.get(pathAndQuery, limit.plus(MARGIN)));
+        return accept(client.get(pathAndQuery, limit.plus(MARGIN)));
     }
 
     /** Returns the raw reply, for callers that interpret refusals themselves. */
@@ -273,7 +266,7 @@ public final class Session implements AutoCloseable {
 
     /** A call that changes nothing. */
     JsonAt ask(String path, Json.Fields fields) {
-        return done(tryAsk(path, fields));
+        return accept(tryAsk(path, fields));
     }
 
     /** The same, but returns any reply. Interrupting the wait aborts the command. */
@@ -286,11 +279,12 @@ public final class Session implements AutoCloseable {
     }
 
     JsonAt post(String path, Json.Fields fields) {
-        return done(client.post(path, keyed(fields), ANSWER_LIMIT));
+        return accept(client.post(path, keyed(fields), ANSWER_LIMIT));
     }
 
     JsonAt postWithin(String path, Json.Fields fields, Duration limit) {
-        return done(client.post(path, keyed(fields.put("wait", Durations.text(limit))), limit.plus(MARGIN)));
+        return accept(
+                client.post(path, keyed(fields.put("wait", Durations.text(limit))), limit.plus(MARGIN)));
     }
 
     /** With a key of its own, so that sending it twice changes nothing the second time. */
@@ -354,42 +348,7 @@ public final class Session implements AutoCloseable {
 
     /** Returns the body of a successful reply; otherwise throws a refusal. */
     JsonAt accept(Reply reply) {
-        return done(reply);
-    }
-
-    private JsonAt done(Reply reply) {
-        // Not in the switch: the first switch over patterns takes longer than all else of a short command.
-        if (reply instanceof Reply.Done(var body)) {
-            return body;
-        }
-        return switch (reply) {
-            case Reply.Done done -> done.body();
-            case Reply.Refused(var status, var problems) -> throw refusal(status, problems);
-            case Reply.Unreachable(var why) -> throw notRunning(why);
-            case Reply.Interrupted() -> throw Refusal.because("stopped waiting; the request continues");
-            case Reply.Broken(var why) -> throw Refusal.because("the daemon's answer was incomplete (" + why
-                    + "); whether it was done is not known. Its log: " + place.log());
-        };
-    }
-
-    private static Refusal refusal(int status, List<Problem> problems) {
-        if (!problems.isEmpty()) {
-            return Refusal.of(problems);
-        }
-        return Refusal.because(switch (status) {
-            case NOT_AGREED -> "the cluster did not agree: it has no quorum, or no DC; nothing changed";
-            case NOBODY_KNOWS -> "it is unknown whether it was done; check, and try again";
-            default -> "the daemon refused (HTTP " + status + ")";
-        });
-    }
-
-    Refusal notRunning(String why) {
-        if (why.contains("Permission denied")) {
-            return Refusal.because("you may not use " + place.socket()
-                    + ": be root, or a member of the group that the daemon's settings name (callers)");
-        }
-        return Refusal.because(NOT_RUNNING + " on this node: nobody answers at " + place.socket()
-                + " (" + why + ")\n  its log:  " + place.log() + "\n  start it: crm cluster start");
+        return new Replies(place).body(reply);
     }
 
     @Override
@@ -398,29 +357,5 @@ public final class Session implements AutoCloseable {
             local.close();
         }
         cluster.close();
-    }
-
-    /** The text of a file that a command names, or of standard input for {@code -}. */
-    public String read(String file) {
-        return readFile(file).text();
-    }
-
-    /** The same with what kind of file it is. */
-    SavedFile readFile(String file) {
-        try {
-            var saved = SavedFile.of(file.equals("-")
-                    ? System.in.readAllBytes()
-                    : java.nio.file.Files.readAllBytes(Path.of(file)));
-            if (!saved.problems().isEmpty()) {
-                throw Refusal.of(saved.problems());
-            }
-            return saved;
-        } catch (CodecException e) {
-            throw Refusal.because(file + ": " + e.what());
-        } catch (IOException | java.nio.file.InvalidPathException e) {
-            throw Refusal.because(file + ": cannot be read ("
-                    + (e instanceof java.nio.file.NoSuchFileException ? "no such file" : e.getMessage())
-                    + ")");
-        }
     }
 }

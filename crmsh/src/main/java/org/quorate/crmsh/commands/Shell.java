@@ -90,7 +90,7 @@ public final class Shell {
     /** Runs a batch file, or standard input for {@code -}. Each error names its line. */
     public ExitStatus runFile(String file) {
         try {
-            return runEach(session.read(file), line -> {
+            return runEach(NamedFiles.read(file), line -> {
                 batchLine = line;
                 return run(line);
             });

@@ -1,0 +1,36 @@
+package org.quorate.crmsh.commands;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.quorate.codec.CodecException;
+import org.quorate.codec.SavedFile;
+
+/** Reads the files that commands name. */
+final class NamedFiles {
+
+    private NamedFiles() {}
+
+    /** The text of a file that a command names, or of standard input for {@code -}. */
+    static String read(String file) {
+        return readFile(file).text();
+    }
+
+    /** Like {@link #read}, with the kind of file. */
+    static SavedFile readFile(String file) {
+        try {
+            var saved = SavedFile.of(file.equals("-")
+                    ? System.in.readAllBytes()
+                    : java.nio.file.Files.readAllBytes(Path.of(file)));
+            if (!saved.problems().isEmpty()) {
+                throw Refusal.of(saved.problems());
+            }
+            return saved;
+        } catch (CodecException e) {
+            throw Refusal.because(file + ": " + e.what());
+        } catch (IOException | java.nio.file.InvalidPathException e) {
+            throw Refusal.because(file + ": cannot be read ("
+                    + (e instanceof java.nio.file.NoSuchFileException ? "no such file" : e.getMessage())
+                    + ")");
+        }
+    }
+}

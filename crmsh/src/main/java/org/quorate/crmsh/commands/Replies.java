@@ -1,0 +1,51 @@
+package org.quorate.crmsh.commands;
+
+import java.util.List;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.crmsh.client.Reply;
+import org.quorate.model.Problem;
+
+/** Turns a reply of the daemon into its body, or into an error for the user. */
+record Replies(DaemonPlace place) {
+
+    static final String NOT_RUNNING = "quorated is not running";
+
+    private static final int NOT_AGREED = 503;
+    private static final int NOBODY_KNOWS = 504;
+
+    JsonAt body(Reply reply) {
+        // Not in the switch: the first switch over patterns takes longer than all else of a short command.
+        if (reply instanceof Reply.Done(var body)) {
+            return body;
+        }
+        return switch (reply) {
+            case Reply.Done done -> done.body();
+            case Reply.Refused(var status, var problems) -> throw refusal(status, problems);
+            case Reply.Unreachable(var why) -> throw notRunning(why);
+            case Reply.Interrupted() -> throw Refusal.because("stopped waiting; the request continues");
+            case Reply.Broken(var why) -> throw Refusal.because("the daemon's answer was incomplete (" + why
+                    + "); whether it was done is not known. Its log: " + place.log());
+        };
+    }
+
+    private static Refusal refusal(int status, List<Problem> problems) {
+        if (!problems.isEmpty()) {
+            return Refusal.of(problems);
+        }
+        return Refusal.because(switch (status) {
+            case NOT_AGREED -> "the cluster did not agree: it has no quorum, or no DC; nothing changed";
+            case NOBODY_KNOWS -> "it is unknown whether it was done; check, and try again";
+            default -> "the daemon refused (HTTP " + status + ")";
+        });
+    }
+
+    Refusal notRunning(String why) {
+        if (why.contains("Permission denied")) {
+            return Refusal.because("you may not use " + place.socket()
+                    + ": be root, or a member of the group that the daemon's settings name (callers)");
+        }
+        return Refusal.because(NOT_RUNNING + " on this node: nobody answers at " + place.socket()
+                + " (" + why + ")\n  its log:  " + place.log() + "\n  start it: crm cluster start");
+    }
+}
