@@ -227,8 +227,8 @@ class PromptIT {
                 type(keyboard, "art nothing\r");
 
                 waitForPrompt("crm(live/n1)# ");
-                assertThat(daemon.posted("/v1/edit")).singleElement().asString()
-                        .contains("crm resource start nothing");
+                assertThat(home.resolve("quorate/crm-history")).content()
+                        .endsWith(":resource start nothing\n");
             } finally {
                 process.destroyForcibly();
             }
