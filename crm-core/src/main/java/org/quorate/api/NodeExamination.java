@@ -101,7 +101,7 @@ final class NodeExamination {
             case UNANSWERED -> warnings.add(new Problem(path, "not verified " + what));
             case INVALID -> {
                 if (doubted.contains(objection.resource())) {
-                    warnings.add(new Problem(path, what + "; it runs all the same"));
+                    warnings.add(new Problem(path, what + "; it runs anyway"));
                 } else if (inquiries.restsOnOthers(new ResourceId(objection.resource()))) {
                     warnings.add(
                             new Problem(path,

@@ -63,7 +63,7 @@ final class PunctualityJson {
                 ? "grant that"
                 : "run quorated as root or with LimitRTPRIO=" + NEEDED;
         return Optional.of("this node's heartbeats " + has + ": with failure-detection="
-                + Durations.text(detection) + " it may be taken for dead when it is busy; " + grant
+                + Durations.text(detection) + " it may be considered dead when it is busy; " + grant
                 + ", or set failure-detection=" + Durations.text(Timings.CALM_WITHOUT_PRIORITY)
                 + " or more");
     }

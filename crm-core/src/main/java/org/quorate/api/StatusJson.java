@@ -165,7 +165,7 @@ final class StatusJson {
         var unsafe = new ArrayList<>(control.unsafe());
         var configuration = snapshot.state().configuration();
         if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
-            unsafe.add("fencing-enabled=false: a node that does not answer is taken for dead without proof");
+            unsafe.add("fencing-enabled=false: a node that does not answer is considered dead without proof");
         }
         if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
             unsafe.add("no-quorum-policy=ignore: a partition without quorum keeps running resources");

@@ -131,7 +131,7 @@ final class ConstraintValidation {
     private void checkPair(String path, ResourceId one, ResourceId other) {
         checkReference(path, one);
         if (one.equals(other)) {
-            problem(path, "'" + one + "' stands on both sides");
+            problem(path, "'" + one + "' is on both sides");
             return;
         }
         checkReference(path, other);

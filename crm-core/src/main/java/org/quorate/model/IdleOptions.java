@@ -14,8 +14,6 @@ public final class IdleOptions {
 
     private static final Map<String, Idle> PROPERTIES = Map.of("enable-startup-probes",
             new Idle(IdleOptions::isFalse, "every node that joins is probed, for safety"),
-            "enable-acl",
-            new Idle(OptionKind::isTrue, "access is controlled by 'callers' in quorated.conf"),
             "fencing-reaction",
             new Idle("panic"::equalsIgnoreCase, "a node that is fenced stops its resources"),
             "transition-delay", new Idle(IdleOptions::isLong, "the cluster acts on a change at once"),

@@ -38,7 +38,8 @@ public final class LiveLimits {
     public static List<Problem> warnings(Configuration configuration) {
         return configuration.extras().elements().stream()
                 .filter(kept -> !EFFECTIVE.contains(kept.name()) && !kept.name().equals("alerts"))
-                .map(kept -> new Problem("xml " + kept.name(), "is kept as it is, and nothing acts on it"))
+                .map(kept -> new Problem("xml " + kept.name(), "is stored but has no effect"
+                        + (kept.name().equals("acls") ? "; 'callers' in quorated.conf controls access" : "")))
                 .toList();
     }
 

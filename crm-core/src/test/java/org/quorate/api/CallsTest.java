@@ -178,7 +178,7 @@ class CallsTest {
         assertThat(json(get("/v1/status")).list("notes", note -> note.text()))
                 .containsExactly(
                         "this node's heartbeats have no real-time priority: with failure-detection=500ms it "
-                                + "may be taken for dead when it is busy; run quorated as root or with "
+                                + "may be considered dead when it is busy; run quorated as root or with "
                                 + "LimitRTPRIO=2, or set failure-detection=2s or more");
     }
 

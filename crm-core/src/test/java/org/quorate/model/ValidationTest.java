@@ -50,7 +50,7 @@ class ValidationTest {
                 "group h: 'web' is listed twice",
                 "group i: 'web' is in group h already; a resource is in at most one group, clone or "
                         + "bundle",
-                "colocation c: 'web' stands on both sides",
+                "colocation c: 'web' is on both sides",
                 "order web: there is no resource 'db'",
                 "location l: a location has a node with a score, or at least one rule");
     }
@@ -180,7 +180,7 @@ class ValidationTest {
         assertThat(Validation.warnings(hasty)).extracting(Problem::toString).containsExactly(
                 "property failure-detection: 300ms is for nodes with real-time priority alone "
                         + "('crm status' on a "
-                        + "node says when it has none); without it a busy node may be taken for dead with "
+                        + "node says when it has none); without it a busy node may be considered dead with "
                         + "anything under 2s");
     }
 

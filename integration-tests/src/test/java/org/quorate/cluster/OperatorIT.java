@@ -118,6 +118,20 @@ class OperatorIT {
     }
 
     @Test
+    void accessRulesAreStoredWithAWarningAndShownAsUnsafe() throws IOException {
+        dummy("unprotected");
+        assertThat(test.crm(first, "configure", "role", "reader", "read", "cib").text()).contains("warning:",
+                "no effect");
+        test.crm(first, "configure", "property", "enable-acl=true");
+        try {
+            assertThat(test.crm(first, "status").text()).contains("UNSAFE: enable-acl=true");
+        } finally {
+            test.crm(first, "configure", "unset", "property", "enable-acl");
+            test.crm(first, "configure", "delete", "reader");
+        }
+    }
+
+    @Test
     void whatCanMigrateIsHandedOverLive() throws IOException {
         dummy("guest", "meta", "allow-migrate=true");
         var to = test.another(test.active("guest"));
@@ -260,7 +274,7 @@ class OperatorIT {
         assertThat(taken.exit()).as(taken.text()).isZero();
         awaitRunning("lacking");
         first.exec("rm", "/run/only-here");
-        assertThat(test.crm(first, "verify").text()).contains("warning: ", "it runs all the same");
+        assertThat(test.crm(first, "verify").text()).contains("warning: ", "it runs anyway");
     }
 
     private Output typed(String lines) throws IOException {

@@ -14,7 +14,7 @@ class StatusViewTest {
             {"v":1,"revision":1,"at":"2026-01-01T00:10:00Z","cluster":"demo","node":"n1",\
             "dc":"n3","settled":false,
              "transition":{"id":3,"basedOn":1,"total":4,"done":1},"quorum":{"quorate":true},
-             "unsafe":["fencing-enabled=false: a node that does not answer is taken for dead \
+             "unsafe":["fencing-enabled=false: a node that does not answer is considered dead \
              without proof at all"],
              "pending":[{"action":"3.1","does":"start","resource":"ip","node":"n1","running":true,
                          "why":"its node n2 was lost and nobody else may run it"}],
@@ -94,7 +94,7 @@ class StatusViewTest {
 
         assertThat(page).isEqualTo("""
                 demo  quorate, 3 of 4 nodes, DC n3, working (1 of 4 actions done)  (seen by n1)
-                ! UNSAFE: fencing-enabled=false: a node that does not answer is taken for dead
+                ! UNSAFE: fencing-enabled=false: a node that does not answer is considered dead
                           without proof at all
 
                   * n1  online        for 10 min, site=a
