@@ -91,8 +91,8 @@ final class ValidationWarnings {
                 .ifPresent(detection -> warnings.add(new Problem("property " + FAILURE_DETECTION,
                         Durations.text(detection)
                                 + " is for nodes with real-time priority alone ('crm status' "
-                                + "on a node says when it has none); without it a busy node may be considered "
-                                + "dead with anything under "
+                                + "on a node says when it has none); without it a busy node may be "
+                                + "considered dead with anything under "
                                 + Durations.text(Timings.CALM_WITHOUT_PRIORITY))));
     }
 
