@@ -60,8 +60,8 @@ class TerminalIT {
             terminal.run("location far wbe 5: n2");
             terminal.run("commit", "wbe", "error:");
             terminal.run("refresh");
-            terminal.run("delete web", "near");
-            terminal.enter("commit", "stop", "web", "?");
+            terminal.run("delete web");
+            terminal.enter("commit", "deleted with it", "near", "web: stop", "?");
             terminal.press("C-c");
             terminal.awaitPrompt();
         }
