@@ -43,7 +43,9 @@ final class Prompt {
     }
 
     ExitStatus run() throws IOException {
-        try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build();
+        // jline's JNI provider would unpack a library into /tmp at each start, and leave it there.
+        var builder = TerminalBuilder.builder().system(true).dumb(true).jni(false).jna(false).jansi(false);
+        try (var terminal = builder.build();
                 var session = new Session(new TerminalScreen(terminal, plain), line.atPrompt(), place)) {
             terminal.handle(Terminal.Signal.INT, _ -> interruption.happen());
             if (terminal.getWidth() <= 0) {

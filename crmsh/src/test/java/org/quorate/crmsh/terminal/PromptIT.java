@@ -51,7 +51,7 @@ class PromptIT {
         Assumptions.assumeTrue(Files.isExecutable(SCRIPT), "no script(1) here (Debian: bsdutils)");
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var builder = new ProcessBuilder(SCRIPT.toString(), "-qec",
-                "stty cols 100 rows 40; exec env --default-signal=INT " + java
+                "stty cols 100 rows 40; exec env --default-signal=INT " + java + " -Djava.io.tmpdir=" + home
                         + " -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '"
                         + System.getProperty("java.class.path") + "' " + Crm.class.getName(),
                 "/dev/null")
@@ -208,6 +208,7 @@ class PromptIT {
 
                 assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
                 assertThat(process.exitValue()).isZero();
+                assertThat(home).isDirectoryNotContaining("glob:**/jline*");
             } finally {
                 process.destroyForcibly();
             }
