@@ -5,22 +5,22 @@ resource mysql {
     meta-disk internal;
 
     net {
-        protocol C;      # a commit is on both disks before the client hears of it
-        ping-int 2;      # a peer that lost its power is missed after 4 s, before the cluster promotes this one,
-        ping-timeout 20; # and one that is busy for 2 s is not
+        protocol C;      # a commit is on both disks before it is acknowledged
+        ping-int 2;      # a dead peer is detected after 4 s, before the cluster promotes this node
+        ping-timeout 20; # a peer may take 2 s to answer
         connect-int 3;
     }
     disk {
-        # While the peer is away writes wait until the cluster has forbidden its promotion.
+        # When the peer is lost, writes wait until the cluster has banned the peer's promotion.
         fencing resource-and-stonith;
-        # A machine that returns is alike soon. By default rows that are written meanwhile make it wait for minutes.
+        # Resynchronize a returning machine quickly. With the defaults, concurrent writes delay that for minutes.
         c-plan-ahead 0;
         resync-rate 100M;
         c-min-rate 50M;
     }
     handlers {
-        # They ask the cluster with the commands in lib/helpers of its distribution. These are for DRBD 8.4; for
-        # DRBD 9 take crm-fence-peer.9.sh, and as unfence-peer crm-unfence-peer.9.sh.
+        # The handlers call the commands in the distribution's lib/helpers. These are for DRBD 8.4; for
+        # DRBD 9 use crm-fence-peer.9.sh, and set unfence-peer to crm-unfence-peer.9.sh.
         fence-peer "PATH=/opt/quorate/lib/helpers:$PATH /usr/lib/drbd/crm-fence-peer.sh";
         after-resync-target "PATH=/opt/quorate/lib/helpers:$PATH /usr/lib/drbd/crm-unfence-peer.sh";
     }

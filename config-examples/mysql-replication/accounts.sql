@@ -1,7 +1,7 @@
--- The account by which servers replicate, and by which the agent tells its own server what to do.
+-- The account for replication. The agent also uses it to control its local server.
 set sql_log_bin = 0;
 create user replica@'%' identified by 'change-me', replica@localhost identified by 'change-me';
 grant replication slave on *.* to replica@'%';
 grant all on *.* to replica@localhost;
--- The agent elects nobody until every server has a position.
+-- The agent elects no primary until every server has a position.
 set global gtid_slave_pos = '0-1-1';
