@@ -8,12 +8,12 @@ import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.model.AgentName;
 
 /**
- * Lets this machine's agents advise operations and timeouts for a file. It lists no agents, as a file may
- * name agents that only other machines have.
+ * Supplies advised operations and timeouts from this machine's agents when the shell works on a file. It
+ * lists no agents, because a file may name agents that only other machines have.
  */
 record AdvisingAgents(Session session) implements AgentKnowledge {
 
-    /** The daemon's agents where there is a daemon. */
+    /** Returns the daemon's agents, or the local ones when the shell works on a file without a daemon. */
     static AgentKnowledge of(Session session) {
         return session.isOnFile() && session.agents().agents().isEmpty()
                 ? new AdvisingAgents(session)

@@ -21,7 +21,7 @@ final class Aftermath {
         this.session = session;
     }
 
-    /** Remembers which failures there were; none where no daemon answers. */
+    /** Records the failures that exist before the command runs; none if the daemon does not answer. */
     static Aftermath beginning(Session session) {
         var aftermath = new Aftermath(session);
         if (session.tryGet("/v1/status", LIMIT) instanceof Reply.Done(var status)) {

@@ -9,9 +9,7 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 
-/**
- * Whether primitives fit their agents as installed on this node: the agent is there and knows the parameters.
- */
+/** Checks that each primitive's agent is installed on this node and accepts the primitive's parameters. */
 final class AgentChecks {
 
     private final AgentKnowledge agents;

@@ -22,7 +22,7 @@ import org.quorate.model.Suggestion;
 final class AgentLevel implements Level {
 
     private static final String SERVICE = "service";
-    /** Class service runs an init script, or else a unit. */
+    /** The class {@code service} runs an init script if there is one, otherwise a systemd unit. */
     private static final List<String> SERVICES = List.of("lsb", "systemd");
 
     private final Session session;
@@ -55,7 +55,7 @@ final class AgentLevel implements Level {
         return commands;
     }
 
-    /** The types of each class, and each provider. */
+    /** The installed agent types, by class and provider. */
     private SortedMap<String, SortedMap<String, List<String>>> installed() {
         var all = new TreeMap<String, SortedMap<String, List<String>>>();
         for (var agent : agents.get().agents()) {
@@ -141,7 +141,7 @@ final class AgentLevel implements Level {
         }
     }
 
-    /** Also in crmsh's older order: type, class, provider. */
+    /** Also accepts crmsh's older argument order: type, class, provider. */
     private void info(Arguments arguments) {
         var words = arguments.texts();
         var name = words.size() == 1

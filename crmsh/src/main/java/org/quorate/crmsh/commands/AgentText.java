@@ -50,7 +50,7 @@ final class AgentText {
         return lines;
     }
 
-    /** As it was written, but for blanks around it and at the beginning of its lines. */
+    /** Trims the text and re-indents each line. Line breaks are kept. */
     private static List<String> block(String indent, String text) {
         return text.strip().lines().map(line -> line.isBlank() ? "" : indent + line.strip()).toList();
     }

@@ -23,7 +23,7 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 
-/** Runs an agent that a person names, with the parameters given, and tells what is wrong with either. */
+/** Runs an agent with the given parameters, and reports problems in the agent or the parameters. */
 final class AgentTrials {
 
     private static final ResourceId TRIAL = new ResourceId("trial");
@@ -71,7 +71,7 @@ final class AgentTrials {
         run(candidate);
     }
 
-    /** An init script, by its name in /etc/init.d. */
+    /** Tests an init script, given its name in /etc/init.d. */
     void checkScript(Arguments arguments) {
         var name = arguments.text(0);
         run(new ConfiguredAgent(metadata.apply(name.startsWith("lsb:") ? name : "lsb:" + name),
@@ -91,7 +91,7 @@ final class AgentTrials {
         }
     }
 
-    /** The user defined no primitive, so none is named. */
+    /** Names the agent in each problem, instead of the temporary primitive that the user never defined. */
     private static List<Problem> named(AgentMetadata agent, List<Problem> problems) {
         return problems.stream().map(problem -> new Problem(
                 problem.path().replace("primitive " + TRIAL, agent.name().toString()), problem.message()))
@@ -134,7 +134,7 @@ final class AgentTrials {
         }
     }
 
-    /** {@code AGENT [params] NAME=VALUE ... [meta NAME=VALUE ...]}, as a primitive is configured. */
+    /** Parses {@code AGENT [params] NAME=VALUE ... [meta NAME=VALUE ...]}, the syntax of a primitive. */
     private ConfiguredAgent candidate(Arguments arguments) {
         var parameters = new TreeMap<String, String>();
         var meta = new TreeMap<String, String>();

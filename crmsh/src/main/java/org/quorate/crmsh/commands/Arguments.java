@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.quorate.crmsh.language.Token;
 import org.quorate.model.Suggestion;
 
-/** The words after a command, and the command's own word. */
+/** A command as typed, and the words that follow it. */
 public record Arguments(Token command, List<Token> words, boolean wantsJson) {
 
     public Arguments {
@@ -36,7 +36,7 @@ public record Arguments(Token command, List<Token> words, boolean wantsJson) {
         return words.stream().map(Token::text).toList();
     }
 
-    /** The same arguments without a keyword, wherever it stands. */
+    /** Returns the arguments with every occurrence of a keyword removed. */
     Arguments without(String word) {
         return new Arguments(command, words.stream().filter(token -> !token.text().equals(word)).toList(),
                 wantsJson);
@@ -54,7 +54,7 @@ public record Arguments(Token command, List<Token> words, boolean wantsJson) {
         return word;
     }
 
-    /** All words, the command's first. */
+    /** The command followed by its arguments. */
     public List<Token> line() {
         return java.util.stream.Stream.concat(java.util.stream.Stream.of(command), words.stream()).toList();
     }

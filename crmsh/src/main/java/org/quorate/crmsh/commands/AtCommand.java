@@ -7,7 +7,7 @@ import java.util.Map;
 import org.quorate.crmsh.history.PastApi;
 import org.quorate.crmsh.history.TimeWords;
 
-/** {@code crm at TIME COMMAND}: runs a command that only reads against the state of an earlier time. */
+/** {@code crm at TIME COMMAND}: runs a read-only command against the state at an earlier time. */
 record AtCommand(Session session) {
 
     private static final String USAGE = "<time> status|configure show|resource why [<argument> ...]";
@@ -40,7 +40,7 @@ record AtCommand(Session session) {
         PastQueries.runThrough(session, cluster -> new PastApi(cluster, "at=" + at), words);
     }
 
-    /** Replaces an abbreviation by its name. */
+    /** Expands an abbreviation to the full name. */
     private static String complete(List<String> words, int index, Collection<String> names) {
         var found = names.stream().filter(name -> index < words.size() && name.startsWith(words.get(index)))
                 .toList();

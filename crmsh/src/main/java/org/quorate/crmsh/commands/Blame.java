@@ -20,7 +20,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
 /**
- * Finds the commit that wrote each line of an object, of its members, and of what refers to them.
+ * Finds the commit that wrote each line of an object, its members and the objects that refer to them.
  *
  * @param versions newest first
  */
@@ -52,7 +52,7 @@ record Blame(Printer printer, List<ConfigurationVersion> versions, LongFunction<
         return shown;
     }
 
-    /** Goes back until each line is missing from the version before, or until that has no content. */
+    /** Searches backwards for the version that added each line. Stops at a version without stored content. */
     private Map<Line, ConfigurationVersion> authors(List<Line> lines, Set<String> objects) {
         var authors = new HashMap<Line, ConfigurationVersion>();
         var kept = versions.stream().filter(ConfigurationVersion::hasContent)

@@ -48,7 +48,7 @@ final class ChangesLevel implements Level {
         return PastQueries.number(word, "a version; see: crm changes list");
     }
 
-    /** The commit that the first argument names; without one, the newest. */
+    /** The commit that the first argument names; by default the newest. */
     private ConfigurationVersion named(Arguments arguments) {
         var wanted = arguments.maybe(0).map(ChangesLevel::number);
         var all = versions();

@@ -9,10 +9,10 @@ import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Printer.Arrangement;
 import org.quorate.model.Configuration;
 
-/** What show, save, edit and filter work on: all objects or a {@link Selection}, as text or as XML. */
+/** The objects that show, save, edit and filter work on: all or a {@link Selection}, as text or XML. */
 record ChosenObjects(Configuration base, Configuration configuration, List<String> terms, boolean isXml) {
 
-    /** Reads the words of a command: {@code xml} if that is wanted, then the terms. */
+    /** Parses a command's arguments: an optional {@code xml}, then the selection terms. */
     static ChosenObjects of(Workspace workspace, List<String> words) {
         boolean isXml = !words.isEmpty() && words.getFirst().equals("xml");
         return new ChosenObjects(workspace.base(), workspace.now(),

@@ -15,7 +15,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Difference;
 import org.quorate.model.Suggestion;
 
-/** {@code crm cib}: shadow CIBs, copies of the configuration that are worked on apart from the cluster. */
+/** {@code crm cib}: shadow CIBs, copies of the configuration that do not affect the cluster. */
 final class CibLevel implements Level {
 
     private static final String LIVE = "live";
@@ -26,7 +26,7 @@ final class CibLevel implements Level {
     private final Staging staging;
     private final SimulatedStatus status;
     private final List<Command> commands;
-    /** The name of a shadow CIB for which the operator gave none. Its commit deletes it. */
+    /** The name used for an unnamed shadow CIB. Committing that shadow CIB deletes it. */
     private final String temporary = "tmp-" + ProcessHandle.current().pid();
 
     CibLevel(Session session, ConfigureLevel configure) {
@@ -107,7 +107,7 @@ final class CibLevel implements Level {
         }
     }
 
-    /** They were made for the CIB in use, and must not end up in another. */
+    /** Staged changes belong to the current CIB and must not end up in another. */
     private void refuseStaged() {
         if (staging.isChanged()) {
             throw Refusal.because("configure has staged changes; 'commit' them, or drop them with 'refresh'");
@@ -127,7 +127,7 @@ final class CibLevel implements Level {
         switchTo(name);
     }
 
-    /** With the version attributes that Pacemaker's tools require. */
+    /** Adds the version attributes that Pacemaker's tools require. */
     static Element versioned(Element cib) {
         var complete = cib;
         for (var name : List.of("epoch", "num_updates", "admin_epoch")) {

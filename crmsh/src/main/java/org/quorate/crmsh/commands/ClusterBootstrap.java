@@ -92,7 +92,7 @@ final class ClusterBootstrap {
                             voter.text("kind")) + places)
                     .orRefuse();
         } catch (Refusal refusal) {
-            // An awaited voter would block every later change of voters.
+            // Remove the new voter again: while it is awaited, it blocks all other voter changes.
             hosts.run(seed, hosts.crm("cluster", "remove", here.name())).orRefuse();
             throw refusal;
         }
@@ -100,7 +100,7 @@ final class ClusterBootstrap {
         start(List.of(here));
     }
 
-    /** Refuses all that has no place here before anything is changed. */
+    /** Parses the options, and refuses unsupported ones before anything is changed. */
     private CommandOptions options(Arguments arguments, String... own) {
         var options = new CommandOptions(arguments,
                 Stream.concat(COMMON.stream(), Stream.of(own)).toArray(String[]::new));

@@ -6,7 +6,7 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 
-/** {@code cluster health}: what is broken now, and what would keep the cluster from surviving a failure. */
+/** {@code cluster health}: reports current problems, and risks to surviving the next failure. */
 final class ClusterHealth {
 
     private final Session session;
@@ -51,7 +51,7 @@ final class ClusterHealth {
         }
     }
 
-    /** How many voters are members that this node hears. */
+    /** Counts the voters that are members and that this node can hear. */
     static long votes(JsonAt status) {
         return status.list("nodes", node -> node).stream().filter(ClusterHealth::isUp).count();
     }
@@ -60,7 +60,7 @@ final class ClusterHealth {
         return StatusView.isMember(node) && !node.flag("silent", false);
     }
 
-    /** What is broken now. */
+    /** Lists the cluster's current problems. */
     static List<String> troubles(JsonAt status) {
         var found = new ArrayList<String>();
         if (!status.field("quorum").flag("quorate", false)) {

@@ -17,7 +17,7 @@ import org.quorate.model.Durations;
 /** {@code crm cluster}: starts and stops daemons, and lists the level's other commands. */
 final class ClusterLevel implements Level {
 
-    /** How long leaving may take: everything that runs here is moved or stopped first. */
+    /** The timeout for leaving the cluster, which includes moving or stopping all local resources. */
     private static final Duration STOP_LIMIT = Duration.ofMinutes(5);
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
     private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -117,7 +117,7 @@ final class ClusterLevel implements Level {
         return options.value(SETTINGS).map(Path::of);
     }
 
-    /** With the daemon of the settings that were named, else with this session's. */
+    /** Runs the work against the daemon that {@code --settings} selects; by default the session's daemon. */
     private void at(CommandOptions options, Consumer<Session> work) {
         var settings = settings(options);
         if (settings.isEmpty()) {
@@ -138,7 +138,7 @@ final class ClusterLevel implements Level {
                     : "not yet left after " + Durations.text(limit) + ", it goes on: ")
                     + String.join("; ", said.list("says", JsonAt::text)));
         }
-        // The connection may end together with the daemon, before its answer.
+        // The daemon may exit and close the connection before it replies.
         if (!(reply instanceof Reply.Broken)) {
             session.accept(reply);
         }
@@ -175,7 +175,7 @@ final class ClusterLevel implements Level {
         session.say("log: " + status.text("logFile", session.place().log().toString()));
     }
 
-    /** When a voter was last heard, and whom it hears. */
+    /** Shows when a voter was last heard, and which nodes it hears. */
     static String voterLine(JsonAt voter) {
         var heard = voter.maybe("heardAgo").map(ago -> "heard " + ago.text() + " ago").orElse("never heard");
         var hears = voter.list("hears", JsonAt::text);

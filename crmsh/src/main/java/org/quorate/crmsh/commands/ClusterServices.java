@@ -13,7 +13,7 @@ import org.quorate.model.Durations;
 /** {@code cluster start}, {@code stop} and {@code restart} for named nodes or {@code --all}. */
 final class ClusterServices {
 
-    /** What ssh and the start of a daemon may add to the limit of a remote command. */
+    /** Added to a remote command's timeout, to allow for ssh and daemon startup. */
     private static final Duration MARGIN = Duration.ofSeconds(90);
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
 
@@ -47,7 +47,7 @@ final class ClusterServices {
         hosts.report(results);
     }
 
-    /** One node at a time, so that the cluster keeps its quorum. The first failure ends it. */
+    /** Restarts one node at a time, so that the cluster keeps its quorum. Stops at the first failure. */
     void restart(List<String> named) {
         var time = Durations.text(limit);
         for (var node : selfLast(named)) {

@@ -7,8 +7,8 @@ import org.quorate.crmsh.language.Token;
 /**
  * A command of a level.
  *
- * @param usage its arguments, as in {@code <rsc> [<node>]}
- * @param action does it, or ends with a {@link Refusal}
+ * @param usage the argument syntax, such as {@code <rsc> [<node>]}
+ * @param action runs the command; throws {@link Refusal} on failure
  */
 public record Command(String name, List<String> aliases, String usage, Arity arity, Action action) {
 
@@ -19,7 +19,7 @@ public record Command(String name, List<String> aliases, String usage, Arity ari
         aliases = List.copyOf(aliases);
     }
 
-    /** How many words may follow. */
+    /** The allowed number of arguments. */
     public record Arity(int least, int most) {
 
         static final Arity NONE = new Arity(0, 0);
@@ -38,14 +38,14 @@ public record Command(String name, List<String> aliases, String usage, Arity ari
         }
     }
 
-    /** What a command does. */
+    /** The implementation of a command. */
     @FunctionalInterface
     public interface Action {
 
         void run(Arguments arguments);
     }
 
-    /** The action of a crmsh command that has no place in Quorate. */
+    /** The action of a crmsh command that Quorate does not support. */
     private record Advice(String text) implements Action {
 
         @Override
@@ -54,7 +54,7 @@ public record Command(String name, List<String> aliases, String usage, Arity ari
         }
     }
 
-    /** A crmsh command that has no place in Quorate. It fails and says what does its job instead. */
+    /** A crmsh command that Quorate does not support. It fails and names its replacement. */
     static Command replaced(String name, String advice) {
         return of(name, "", Arity.ANY, new Advice(name + ": " + advice));
     }
@@ -63,7 +63,7 @@ public record Command(String name, List<String> aliases, String usage, Arity ari
         return new Command(name, List.of(), usage, arity, action);
     }
 
-    /** What to use instead; empty unless the command is {@link #replaced}. */
+    /** The message that names the replacement; empty unless the command is {@link #replaced}. */
     Optional<String> advice() {
         return action instanceof Advice(var text) ? Optional.of(text) : Optional.empty();
     }

@@ -15,7 +15,7 @@ import org.quorate.model.Problem;
 /** The commands of {@code configure} that end a change: verify, commit and refresh. */
 final class CommitCommands {
 
-    /** How often a question is asked when the answer is not understood. */
+    /** The maximum number of times a question is asked if the answers are not understood. */
     private static final int QUESTIONS = 3;
 
     private final Session session;
@@ -34,7 +34,7 @@ final class CommitCommands {
 
     void verify() {
         var asked = session.tryAsk("/v1/verify", changes().put("everywhere", true));
-        // A daemon of the first release does not know that field.
+        // A first-release daemon rejects the field "everywhere", so retry without it.
         var reply = asked instanceof Reply.Refused
                 ? session.ask("/v1/verify", changes())
                 : session.accept(asked);
@@ -116,7 +116,7 @@ final class CommitCommands {
         }
     }
 
-    /** False if the operator wants to stay. */
+    /** Asks whether to commit the staged changes. Returns false if the user wants to stay in the level. */
     boolean askBeforeLeaving() {
         new ShowCommands(session, staging).diff();
         staging.announce();

@@ -10,12 +10,15 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** Says before a commit what it does to the resources that run, and what a deletion takes with it. */
+/** Prints how a commit will affect running resources, and which dependent objects it will delete. */
 final class CommitPlan {
 
     private CommitPlan() {}
 
-    /** Whether a client would notice. A file, and a daemon of the first release, have no plan. */
+    /**
+     * Prints the plan, and returns whether clients of a service would notice the change. CIB files and
+     * first-release daemons provide no plan.
+     */
     static boolean tell(Session session, Workspace workspace) {
         tellDeleted(session, workspace);
         if (!(session.tryAsk("/v1/plan", Json.object().put("edits",

@@ -78,7 +78,7 @@ final class ConfigurationFiles {
         staging.expectToRun();
     }
 
-    /** Reads a CIB, or its configuration alone. */
+    /** Reads a whole CIB or just a {@code <configuration>} element. */
     static Parsed xml(String file, SavedFile saved) {
         return Parsed.of(ConfigurationReader.configuration(configurationElement(file, saved.bytes())));
     }
@@ -96,7 +96,7 @@ final class ConfigurationFiles {
         }
     }
 
-    /** Leaves out the problems that only follow from a statement with a syntax error. */
+    /** Omits problems that are only a consequence of a syntax error in another statement. */
     private List<Problem> semanticProblems(Places places, Parsed parsed, List<ConfigurationEdit> edits) {
         var problems = new ArrayList<>(staging.agentProblems(parsed.edits()));
         if (ConfigurationEdits.apply(staging.now(), edits) instanceof EditResult.Edited(var result)) {

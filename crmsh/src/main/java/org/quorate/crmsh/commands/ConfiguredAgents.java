@@ -17,7 +17,7 @@ import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
 
-/** The commands of {@code configure} that ask the agent of a configured primitive. */
+/** The commands of {@code configure} that call the agent of a configured primitive. */
 final class ConfiguredAgents {
 
     private static final Set<String> ADVISED = Set.of("start", "stop", "promote", "demote");

@@ -13,7 +13,7 @@ import org.quorate.crmsh.client.Reply;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.model.AgentName;
 
-/** The agents of the daemon's node, asked for once; without a daemon nothing is known of them. */
+/** The agents on the daemon's node. The list is fetched once, and is empty without a daemon. */
 final class DaemonAgents implements AgentKnowledge {
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);

@@ -12,7 +12,7 @@ import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.Reply;
 
-/** Starts the daemon of this node, through systemd where it is in charge, else in a session of its own. */
+/** Starts the local daemon: through systemd if systemd manages it, otherwise in a new process session. */
 final class DaemonStarter {
 
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
@@ -104,7 +104,7 @@ final class DaemonStarter {
                         + said(output, before));
     }
 
-    /** The launcher beside ours. */
+    /** The {@code quorated} launcher of the same installation as {@code crm}. */
     private static Path program() {
         var beside = Hosts.home().resolve("bin/quorated");
         if (!Files.isExecutable(beside)) {
@@ -114,7 +114,7 @@ final class DaemonStarter {
         return beside;
     }
 
-    /** Beside its log, or where temporary files go when that cannot be made. */
+    /** The file for the daemon's output: in the log folder, or a temporary file if that cannot be created. */
     private static Path output(DaemonPlace place) throws IOException {
         var folder = place.log().toAbsolutePath().getParent();
         try {

@@ -11,7 +11,7 @@ final class DataLossConsent {
 
     private DataLossConsent() {}
 
-    /** Nothing happens where none of the clone's promotions waits; a script agrees by --force alone. */
+    /** Does nothing unless a promotion of the clone is waiting. A script can consent only with --force. */
     static void ask(Session session, Configuration configuration, ResourceId clone) {
         var asking = configuration.primitivesOf(clone).stream()
                 .filter(id -> MetaAttributes.unconditional(configuration, id, "data-loss").isPresent())

@@ -55,7 +55,7 @@ final class DefinitionCommands {
 
     private void define(String statement, Arguments arguments) {
         var edits = parse(statement, arguments);
-        // Edits after the first only keep the ids that the new object refers to.
+        // Only the first edit defines an object. The others preserve ids that it refers to.
         var defining = statement.equals("xml") ? edits : edits.stream().limit(1).toList();
         if (!statement.equals("monitor")) {
             refuseExisting(staging.now(), defining);

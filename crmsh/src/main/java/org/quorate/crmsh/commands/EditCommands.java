@@ -44,7 +44,7 @@ final class EditCommands {
                 .collect(Collectors.joining());
     }
 
-    /** Each further round needs a yes from the keyboard. */
+    /** Reopens the editor after an error only if the user confirms. */
     private void edit(Arguments arguments) {
         var editor = new Editor(session);
         var chosen = ChosenObjects.of(staging.workspace(), arguments.texts());
@@ -103,7 +103,7 @@ final class EditCommands {
                 ConfigurationReader.configuration(new XmlParts(chosen).replaced(whole, edited)));
     }
 
-    /** Compares two parsed texts, so that an untouched object keeps the ids that its print hides. */
+    /** Compares two parsed texts, so that an untouched object keeps the ids that are not printed. */
     private List<ConfigurationEdit> textEdits(Set<Printer.Entry> chosen, String text) {
         var others = new StringBuilder();
         var original = new StringBuilder();

@@ -16,7 +16,7 @@ final class Editor {
         this.session = session;
     }
 
-    /** The text as the editor left it. Waits as long as the operator edits. */
+    /** Returns the edited text. Waits for the editor without a timeout. */
     String edit(String text, String suffix) {
         var environment = session.environment();
         var named = Stream
@@ -39,7 +39,7 @@ final class Editor {
         });
     }
 
-    /** What a shell command prints when it reads the text. */
+    /** Pipes the text through a shell command and returns the output. */
     String filter(String program, String text) {
         return withFile(text, ".in", input -> withFile("", ".out", output -> {
             runUnattended("the filter", new ProcessBuilder("/bin/sh", "-c", program).inheritIO()

@@ -4,7 +4,7 @@ package org.quorate.crmsh.commands;
 public enum ExitStatus {
 
     DONE(0), REFUSED(1), USAGE(2),
-    /** What was asked is shown, and this node has no quorum. */
+    /** The output was printed, but this node has no quorum. */
     NO_QUORUM(3);
 
     private final int code;

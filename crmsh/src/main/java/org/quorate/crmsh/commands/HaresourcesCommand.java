@@ -4,7 +4,9 @@ import java.util.List;
 import org.quorate.crmsh.heartbeat.Haresources;
 import org.quorate.crmsh.imported.SavedText;
 
-/** {@code crm import haresources}: prints the configuration, and warns of what has no equivalent. */
+/**
+ * {@code crm import haresources}: prints the configuration, and warns about settings that have no equivalent.
+ */
 final class HaresourcesCommand {
 
     static final String USAGE = "<haresources> [<ha.cf>] [--load]";

@@ -19,7 +19,7 @@ final class Highlight {
 
     private Highlight() {}
 
-    /** The same text in colours; its own control characters are made harmless. */
+    /** Colours the text, and neutralises any control characters in it. */
     static String of(String configuration) {
         var text = Printable.text(configuration);
         if (text.startsWith("<")) {
@@ -36,7 +36,7 @@ final class Highlight {
         return painted.append(text, end, text.length()).toString();
     }
 
-    /** @param column how many words of its object stand before it */
+    /** @param column the index of the word within its object */
     private static String word(String word, int column) {
         int equals = word.indexOf('=');
         if (column == 0) {

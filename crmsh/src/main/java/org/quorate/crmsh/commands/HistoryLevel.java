@@ -18,7 +18,7 @@ import org.quorate.history.HistoryEvent;
 import org.quorate.model.Problem;
 import org.quorate.model.Suggestion;
 
-/** {@code crm history}: what the cluster decided and what came of it. */
+/** {@code crm history}: the cluster's past decisions and their results. */
 final class HistoryLevel implements Level {
 
     private static final List<String> OPTIONS = List.of("--since", "--until", "--resource", "--node",
@@ -106,7 +106,7 @@ final class HistoryLevel implements Level {
                 .map(resource -> resource.id().value()).toList();
     }
 
-    /** The present and deleted resources that these names or patterns with {@code *} mean. */
+    /** The current and deleted resources that match these names or {@code *} patterns. */
     private List<String> matching(List<String> names) {
         var known = new TreeSet<>(resources());
         scope.get("changes").list("changes", HistoryJson::version)

@@ -19,7 +19,7 @@ import org.quorate.crmsh.history.TimeWords;
 import org.quorate.history.HistoryEvent;
 import org.quorate.model.Suggestion;
 
-/** What {@code crm history} examines: the source, the time frame, the nodes and the detail. */
+/** The scope of {@code crm history}: the source, the time frame, the nodes and the level of detail. */
 final class HistoryScope {
 
     static final String LIVE = "live";
@@ -88,7 +88,7 @@ final class HistoryScope {
         }
     }
 
-    /** Refuses a name that is no node of the cluster. */
+    /** Refuses unknown node names. */
     List<String> known(List<String> names) {
         var all = allNodes();
         for (var name : names) {
@@ -114,7 +114,7 @@ final class HistoryScope {
                 .orElseGet(() -> session.get("/v1/" + call));
     }
 
-    /** The events that a query chooses, at the level of detail that is set. */
+    /** The events that match a query, at the current level of detail. */
     List<HistoryEvent> events(String query) {
         var reply = get("events?detail=" + detail + query);
         if (reply.whole("omitted") > 0) {
@@ -124,7 +124,7 @@ final class HistoryScope {
         return reply.list("events", HistoryJson::event);
     }
 
-    /** The time frame as a part of a query. */
+    /** The time frame as URL query parameters. */
     String frame() {
         return "&since=" + from + "&until=" + until;
     }
@@ -157,7 +157,7 @@ final class HistoryScope {
         return until;
     }
 
-    /** Those of {@code setnodes}, else all. */
+    /** The nodes selected with {@code setnodes}; by default all nodes. */
     List<String> nodes() {
         return nodes.isEmpty() ? allNodes() : nodes;
     }

@@ -16,7 +16,7 @@ import org.quorate.model.Problem;
 /** Runs shell commands on nodes: directly on this one, through ssh on the others. */
 final class Hosts {
 
-    /** Stands for this machine, also before it has a node name. */
+    /** The host name for this machine. It works even before the machine has a node name. */
     static final String HERE = "localhost";
 
     private static final Pattern HOST = Pattern.compile("(\\w[\\w.-]*@)?[\\w:][\\w.:-]*");
@@ -29,7 +29,7 @@ final class Hosts {
     private final String self;
     private final List<String> nodes;
 
-    /** How a command ended on one host. */
+    /** The result of a command on one host. */
     static final class Finished {
 
         private final String host;
@@ -111,7 +111,7 @@ final class Hosts {
         return Path.of(home.isEmpty() ? "/usr/lib/quorate" : home);
     }
 
-    /** A command line in which each word stays one word. */
+    /** Joins words into a shell command line, quoting them as needed. */
     static String line(String... words) {
         return Arrays.stream(words).map(
                 word -> PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'")
@@ -133,7 +133,7 @@ final class Hosts {
         return self;
     }
 
-    /** The named nodes, or all if none is named. Without a daemon the settings say which there are. */
+    /** The named nodes, or all if none is named. Without a daemon, the node list comes from the settings. */
     List<String> nodes(List<String> named) {
         if (nodes.isEmpty()) {
             throw Refusal.because("no nodes are known: quorated does not answer, and "

@@ -10,7 +10,7 @@ import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Printer.Arrangement;
 import org.quorate.crmsh.lint.Lint;
 
-/** {@code crm import}: files of other cluster managers, as a configuration that does the same here. */
+/** {@code crm import}: converts files of other cluster managers into an equivalent configuration. */
 final class ImportLevel implements Level {
 
     private final List<Command> commands;
@@ -22,13 +22,13 @@ final class ImportLevel implements Level {
                         new KeepalivedCommand(session)::run));
     }
 
-    /** The last word of an import whose configuration is committed instead of printed. */
+    /** As the last argument, this option commits the imported configuration instead of printing it. */
     static final String LOAD = "--load";
 
     /**
-     * Prints the configuration, or commits it where that was asked for.
+     * Prints the configuration, or commits it with {@code --load}.
      *
-     * @param files what it was made of
+     * @param files the source files of the import
      */
     static void give(Imported imported, Collection<SavedText> files, Arguments arguments, Session session) {
         var text = text(imported, files, session);

@@ -16,12 +16,14 @@ import org.quorate.crmsh.keepalived.RouterIds;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 
-/** {@code crm import keepalived}: prints the configuration, and warns of what has no equivalent. */
+/**
+ * {@code crm import keepalived}: prints the configuration, and warns about settings that have no equivalent.
+ */
 final class KeepalivedCommand {
 
     static final String USAGE = "<node>=<keepalived.conf> ... [--load]";
 
-    /** Folders below the one where a pattern begins. */
+    /** The maximum folder depth that is searched for an include pattern. */
     private static final int DEEPEST = 8;
     private static final String WILD = "*?[{";
 
@@ -38,7 +40,7 @@ final class KeepalivedCommand {
         ImportLevel.give(Keepalived.read(read), confs.values(), arguments, session);
     }
 
-    /** In the order given; all that is wrong with the arguments and files is told at once. */
+    /** Reads each node's file, in argument order. Reports all errors in arguments and files together. */
     private SequencedMap<NodeName, SavedText> confs(Arguments arguments) {
         var confs = new LinkedHashMap<NodeName, SavedText>();
         var problems = new ArrayList<Problem>();
@@ -69,7 +71,7 @@ final class KeepalivedCommand {
         return confs;
     }
 
-    /** The files that one includes, in the order of their names. */
+    /** The files that match an include pattern, sorted by name. */
     static List<SavedText> matching(String from, String pattern) {
         var folder = Path.of(from).toAbsolutePath().getParent();
         var whole = folder == null ? Path.of(pattern) : folder.resolve(pattern).normalize();

@@ -9,12 +9,12 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
-/** Looks up what a command names. Refuses an unknown name and suggests the nearest one. */
+/** Looks up the objects that a command names. Refuses an unknown name and suggests the nearest one. */
 final class Known {
 
     private Known() {}
 
-    /** @param kind what it would be, such as a node */
+    /** @param kind the kind of object for the error message, such as "node" */
     static void check(String kind, String name, Collection<String> known) {
         if (!known.contains(name)) {
             throw Refusal.because("there is no " + kind + " '" + name + "'" + Suggestion.hint(name, known));

@@ -5,20 +5,18 @@ import java.util.List;
 /** A level of the shell, such as {@code resource}: a group of commands. */
 public interface Level {
 
-    /** The word that enters it; empty for the root. */
+    /** The name that enters this level; empty for the root. */
     String name();
 
     List<Command> commands();
 
-    /**
-     * Called when the shell goes elsewhere or ends; false when the person at the keyboard wants to stay.
-     */
+    /** Called when the shell leaves this level or exits. Returns false if the user wants to stay. */
     default boolean leave() {
         return true;
     }
 
-    /** Called after a single command that was given elsewhere; what it changed takes effect at once. */
+    /** Applies pending changes after a single command that was run from outside this level. */
     default void finish() {
-        // Most commands take effect by themselves.
+        // Most levels have no pending changes.
     }
 }

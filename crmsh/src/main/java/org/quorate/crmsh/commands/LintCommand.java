@@ -25,7 +25,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 import org.quorate.model.Validation;
 
-/** {@code crm lint}: mistakes in the configuration in force, or in that of a file. */
+/** {@code crm lint}: finds mistakes in the current configuration or in a file. */
 final class LintCommand {
 
     static final Machine MACHINE = new ThisMachine();
@@ -40,7 +40,7 @@ final class LintCommand {
         this.session = session;
     }
 
-    /** Each finding is a line on standard output; one or more make exit code 1. */
+    /** Prints one line per finding on standard output. The exit code is 1 if there are any. */
     void run(Arguments arguments) {
         var findings = arguments.size() == 0
                 ? Lint.findings(Workspace.read(session).configuration(), MACHINE)
@@ -94,7 +94,7 @@ final class LintCommand {
         return findings;
     }
 
-    /** As the API gives it, or its configuration alone. */
+    /** Reads a JSON file: either a reply of {@code /v1/cib} or just its configuration object. */
     private static Configuration json(String file, SavedFile saved) {
         try {
             var root = JsonAt.root(Json.read(saved.bytes()));

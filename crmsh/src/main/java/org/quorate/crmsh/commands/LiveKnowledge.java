@@ -27,9 +27,7 @@ import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
 import org.quorate.model.Printable;
 
-/**
- * What completion asks, answered by the daemon; a daemon that does not answer at once has nothing to offer.
- */
+/** Supplies completion data from the daemon. The data is empty if the daemon does not reply quickly. */
 public final class LiveKnowledge implements Knowledge {
 
     private static final Duration LIMIT = Duration.ofSeconds(2);
@@ -114,7 +112,7 @@ public final class LiveKnowledge implements Knowledge {
                 : Optional.empty();
     }
 
-    /** What is not as expected counts as not known. */
+    /** Returns the fallback if a reply is malformed or a refusal. */
     private static <T> T orElse(T otherwise, Supplier<T> read) {
         try {
             return read.get();
@@ -168,7 +166,7 @@ public final class LiveKnowledge implements Knowledge {
         return List.copyOf(known().agents());
     }
 
-    /** The daemon's, and without a daemon those that the machine has. */
+    /** The daemon's agents, or the locally installed ones if there is no daemon. */
     private AgentKnowledge known() {
         return session.agents().agents().isEmpty()
                 ? orElse(AgentKnowledge.NONE, session::localAgents)

@@ -33,7 +33,7 @@ final class Manual {
             return plain(end < 0 ? text : text.substring(0, end + 1));
         }
 
-        /** Code lines and blank lines as they are; the other lines joined to paragraphs. */
+        /** Joins text lines into paragraphs. Code lines and blank lines stay unchanged. */
         List<String> paragraphs() {
             var paragraphs = new ArrayList<String>();
             boolean isOpen = false;
@@ -58,7 +58,7 @@ final class Manual {
         return level.isEmpty() ? "crm" : "crm-" + level;
     }
 
-    /** How a command is typed, without its level; empty where no page describes it. */
+    /** A command's usage line, without its level; empty if no page describes the command. */
     Optional<String> usage(String level, String name) {
         return find(level, name).map(Section::usage);
     }
@@ -107,7 +107,7 @@ final class Manual {
         }
     }
 
-    /** Without the marks of Markdown. */
+    /** Removes Markdown markup. */
     private static String plain(String line) {
         return line.startsWith(VERBATIM)
                 ? line

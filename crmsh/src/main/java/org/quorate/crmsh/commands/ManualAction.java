@@ -19,7 +19,7 @@ import org.quorate.rules.NodeFacts;
 /** {@code maintenance action}: runs one action of a resource's OCF agent behind the cluster's back. */
 final class ManualAction {
 
-    /** These would make an owner that the cluster does not know of and cannot isolate. */
+    /** These actions would create an owner that the cluster does not know about and cannot isolate. */
     private static final Set<String> CLAIMS = Set.of("start", "restart", "promote", "migrate_to",
             "migrate_from");
 

@@ -36,7 +36,7 @@ final class MoveTimes {
         return parts.length == 1 ? day : day.plus(Duration.parse("PT" + parts[1]));
     }
 
-    /** A time in the future. Without an offset it is in the zone of {@code now}. */
+    /** Parses a future time. A time without an offset is in the zone of {@code now}. */
     static ZonedDateTime start(ZonedDateTime now, String word) {
         var time = parse(now, word).filter(each -> each.getYear() < LAST_YEAR)
                 .orElseThrow(() -> Refusal.usage("--at: '" + word
@@ -65,7 +65,7 @@ final class MoveTimes {
         }
     }
 
-    /** In UTC, to the second. */
+    /** Formats a time in UTC, to the second. */
     static String text(ZonedDateTime time) {
         return time.toInstant().truncatedTo(ChronoUnit.SECONDS).toString();
     }

@@ -15,7 +15,7 @@ final class NamedFiles {
         return readFile(file).text();
     }
 
-    /** Like {@link #read}, with the kind of file. */
+    /** Like {@link #read}, but also returns the file's format. */
     static SavedFile readFile(String file) {
         try {
             var saved = SavedFile.of(file.equals("-")

@@ -47,7 +47,7 @@ final class Names {
         return found > 0 && found == word.length() && name.charAt(0) == word.charAt(0);
     }
 
-    /** The same name, else the names that begin with the word. */
+    /** Matches the exact name if there is one, otherwise the names that begin with the word. */
     static Match match(String word, Collection<String> names) {
         var sorted = new TreeSet<>(names);
         if (sorted.contains(word)) {

@@ -9,9 +9,9 @@ import org.quorate.membership.NodeName;
 /**
  * A machine that is about to become a node.
  *
- * @param host how ssh reaches it
+ * @param host the ssh destination
  * @param interfaces one for each heartbeat link
- * @param addresses the address on each of them; IPv6 in brackets
+ * @param addresses the address on each interface; IPv6 in brackets
  */
 record NewNode(String host, String name, List<String> interfaces, List<String> addresses) {
 
@@ -49,7 +49,7 @@ record NewNode(String host, String name, List<String> interfaces, List<String> a
                         .toList());
     }
 
-    /** As {@code quorated setup} takes it. */
+    /** The node as an argument of {@code quorated setup}. */
     String setupWord() {
         return name + "=" + String.join(",", addresses);
     }

@@ -4,9 +4,9 @@ package org.quorate.crmsh.commands;
 record NewValue(String name, String value) {
 
     /**
-     * The last words of a command.
+     * Parses the last arguments of a command.
      *
-     * @param index of the name
+     * @param index the position of the name
      */
     static NewValue of(Arguments arguments, int index) {
         var first = arguments.maybe(index)

@@ -92,7 +92,10 @@ final class NodeAttributes {
                 read.version());
     }
 
-    /** The set under its id in the file, from which a new pair gets its id. A new set has crm_attribute's. */
+    /**
+     * The node's attribute set with its id from the file, because the ids of new pairs derive from that id. A
+     * new set gets the id that crm_attribute would choose.
+     */
     private static NvSet attributeSet(NodeEntry node) {
         var written = ConfigurationCib.element(node);
         var id = written.child("instance_attributes").map(Element::id).orElse("nodes-" + written.id());

@@ -16,8 +16,8 @@ import org.quorate.crmsh.client.Reply;
 import org.quorate.crmsh.history.LogExcerpt;
 
 /**
- * Collects what only one node has: its log, its settings and its own view. The result is an object with
- * {@code files} by name, and {@code missing}: why others are not there.
+ * Collects one node's own files for a report: its log, its settings and its view of the cluster. The result
+ * is a JSON object: {@code files} holds them by name, and {@code missing} explains any absent ones.
  */
 record NodeFiles(Session session, ReportOptions options) {
 
@@ -53,7 +53,7 @@ record NodeFiles(Session session, ReportOptions options) {
                 Json.object().put("files", Json.texts(files)).put("missing", Json.texts(missing)).done());
     }
 
-    /** The same from another node, through ssh. */
+    /** Collects the files of another node through ssh. */
     JsonAt of(String node) throws IOException {
         var words = new ArrayList<>(List.of("report", ReportOptions.NODE_FILES, "-f",
                 options.from().toString(), "-t", options.until().toString()));
@@ -63,7 +63,7 @@ record NodeFiles(Session session, ReportOptions options) {
         var ssh = new ArrayList<String>();
 
         for (var word : options.words("-X")) {
-            // crmsh takes Name=value, and older versions take the options of ssh as they are.
+            // crmsh accepts Name=value; its older versions accept raw ssh options.
             boolean isBare = word.matches("\\w+=.*") && (ssh.isEmpty() || !ssh.getLast().equals("-o"));
             ssh.add(isBare ? "-o" + word : word);
         }

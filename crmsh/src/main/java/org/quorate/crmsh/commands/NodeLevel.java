@@ -65,7 +65,7 @@ final class NodeLevel implements Level {
         }
     }
 
-    /** In crmsh's form: {@code n1(1): member(offline)}. */
+    /** Prints nodes in crmsh's format: {@code n1(1): member(offline)}. */
     private void printFromFile(List<String> names) {
         var online = new PacemakerTools(session).nodeStates().stream()
                 .filter(state -> !Set.of("offline", "0").contains(state.attribute("crmd", "0")))

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.crmsh.client.DaemonPlace;
 
-/** What the shell needs of quorated.conf. Reporting a missing or wrong file is left to the daemon. */
+/**
+ * The settings that the shell reads from quorated.conf. A missing or invalid file is left for the daemon to
+ * report.
+ */
 record NodeSettings(Map<String, String> values) {
 
     private static final String PEER = "peer.";

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.model.Secrets;
 
-/** The words {@code obscure:GLOB} of {@code show}: they hide the values whose names match. */
+/** The {@code obscure:GLOB} arguments of {@code show}, which hide the values whose names match. */
 record ObscuredValues(List<String> words) {
 
     private static final String PREFIX = "obscure:";

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The command-line options before the first command.
  *
  * @param limit the timeout of commands that wait
- * @param message why something is changed, kept with the change; empty: the command itself
+ * @param message the commit message; if empty, the command line is used
  */
 public record Options(Set<Flag> flags, Duration limit, String message, @Nullable Path settings,
         @Nullable Path socket, UserPreferences preferences) {
@@ -21,9 +21,9 @@ public record Options(Set<Flag> flags, Duration limit, String message, @Nullable
 
     /** The flags. */
     public enum Flag {
-        /** Do it in spite of warnings, and without asking. */
+        /** Proceed despite warnings, and without asking. */
         FORCE,
-        /** Wait until the cluster has done what the command leads to. */
+        /** Wait until the cluster has finished the actions that the command causes. */
         WAIT,
         /** Answer no to every question. */
         NO,

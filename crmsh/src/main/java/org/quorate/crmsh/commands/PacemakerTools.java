@@ -17,7 +17,7 @@ import org.quorate.pacemaker.Step;
 import org.quorate.pacemaker.Tools;
 import org.quorate.state.ClusterState;
 
-/** Runs Quorate's versions of Pacemaker's reading tools: in the daemon, or in this process on a CIB file. */
+/** Runs Quorate's versions of Pacemaker's query tools: in the daemon, or in this process on a CIB file. */
 final class PacemakerTools {
 
     private final Session session;
@@ -26,7 +26,7 @@ final class PacemakerTools {
         this.session = session;
     }
 
-    /** What the tool prints. Refuses with its message if it fails. */
+    /** Returns the tool's output. Refuses with the tool's message if it fails. */
     String output(String tool, String... arguments) {
         var file = session.cibFile();
         if (file.isPresent()) {

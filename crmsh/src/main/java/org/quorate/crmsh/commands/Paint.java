@@ -2,10 +2,10 @@ package org.quorate.crmsh.commands;
 
 import org.quorate.model.Printable;
 
-/** Colours by meaning, where the screen has them. */
+/** Colours text by meaning, if the screen supports colours. */
 record Paint(boolean isOn) {
 
-    /** What a colour says. */
+    /** The meaning of a colour. */
     enum Tone {
 
         GOOD("32"), BAD("31;1"), WARNING("33"), QUIET("2"), STRONG("1"), KEYWORD("33"), NAME("36"), SCORE(
@@ -22,7 +22,7 @@ record Paint(boolean isOn) {
         }
     }
 
-    /** How wide a text is without its colours. */
+    /** The width of a text, not counting colour codes. */
     static int columns(String painted) {
         int columns = 0;
         boolean isCode = false;

@@ -19,7 +19,7 @@ import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Token;
 import org.quorate.model.Configuration;
 
-/** What the commands about the past share: calls to the daemon, and the reading of times and numbers. */
+/** Shared code of the history commands: calls to the daemon, and parsing of times and numbers. */
 final class PastQueries {
 
     static final Duration LIMIT = Duration.ofSeconds(60);

@@ -39,7 +39,7 @@ record PastTransitions(Session session, HistoryScope scope) {
                 .filter(event -> event.kind() == Kind.TRANSITION).toList();
     }
 
-    /** The event of its adoption. As in crmsh, 0 is the last transition and -1 the one before it. */
+    /** Finds a transition's adoption event. As in crmsh, 0 is the last transition and -1 the one before. */
     HistoryEvent named(String word) {
         var name = NAME.matcher(word);
         if (!name.matches()) {
@@ -65,7 +65,7 @@ record PastTransitions(Session session, HistoryScope scope) {
                                 .strip()));
     }
 
-    /** The resources that it acts on, and {@code error} if an action failed. */
+    /** The resources that a transition acts on, and {@code error} if an action failed. */
     private static String tags(List<HistoryEvent> events) {
         return events.stream().map(event -> event.kind() == Kind.FAILURE ? "error" : event.resource())
                 .filter(tag -> !tag.isEmpty()).distinct().collect(Collectors.joining(" "));

@@ -9,9 +9,9 @@ import org.quorate.model.Suggestion;
 /** One setting of {@code crm options}, under crmsh's name. */
 public enum Preference {
 
-    /** Empty: VISUAL or EDITOR of the environment. */
+    /** If empty, the environment variable VISUAL or EDITOR applies. */
     EDITOR(""),
-    /** Empty: PAGER of the environment. */
+    /** If empty, the environment variable PAGER applies. */
     PAGER(""),
     /** Whether output has colours, and whether keywords are in upper case. */
     OUTPUT("color|plain|color-always|uppercase"),
@@ -55,7 +55,7 @@ public enum Preference {
         return choices.isEmpty() ? "" : choices.substring(0, choices.indexOf('|'));
     }
 
-    /** The value as it is stored. Refuses one that is not allowed. */
+    /** Returns the value in its stored form. Refuses an invalid value. */
     String checked(String value) {
         if (choices.isEmpty()) {
             if (!Printable.line(value).equals(value)) {

@@ -22,13 +22,13 @@ final class QuorumForecast {
         isPresent = members.contains(node);
     }
 
-    /** Before the daemon of a voter stops. */
+    /** The warning to show before a voter's daemon stops, if any. */
     static Optional<String> afterStopOf(String node, JsonAt status) {
         var now = new QuorumForecast(status, node);
         return now.forecast(now.voters, left -> "of " + now.voters + " voters " + left + " will be left");
     }
 
-    /** Before a voter is removed. */
+    /** The warning to show before a voter is removed, if any. */
     static Optional<String> afterRemovalOf(String node, JsonAt status) {
         var now = new QuorumForecast(status, node);
         int later = now.voters - 1;

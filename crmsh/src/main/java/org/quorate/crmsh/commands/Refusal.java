@@ -25,12 +25,12 @@ public final class Refusal extends RuntimeException {
         return new Refusal(ExitStatus.REFUSED, problems.stream().map(Problem::toString).toList());
     }
 
-    /** The command was typed wrong. */
+    /** A refusal for incorrect usage. */
     public static Refusal usage(String line) {
         return new Refusal(ExitStatus.USAGE, List.of(line));
     }
 
-    /** What went wrong has been shown. */
+    /** A refusal without a message, for an error that has already been printed. */
     static Refusal alreadySaid(ExitStatus status) {
         return new Refusal(status, List.of());
     }

@@ -36,7 +36,7 @@ record Relocation(String node, String from, String until) {
                 end.map(MoveTimes::text).orElse(""));
     }
 
-    /** A bare number in the place of the node is more likely a wrong node than seconds. */
+    /** A bare number in the node's position is more likely a mistyped node than a lifetime in seconds. */
     private static boolean isLifetime(String word, ZonedDateTime now) {
         return !word.matches("\\d+") && MoveTimes.after(now, word).isPresent();
     }

@@ -15,7 +15,7 @@ record Replies(DaemonPlace place) {
     private static final int NOBODY_KNOWS = 504;
 
     JsonAt body(Reply reply) {
-        // Not in the switch: the first switch over patterns takes longer than all else of a short command.
+        // Handled before the switch: the JVM's first pattern switch takes longer than a short command.
         if (reply instanceof Reply.Done(var body)) {
             return body;
         }

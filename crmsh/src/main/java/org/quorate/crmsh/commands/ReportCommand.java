@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.quorate.crmsh.history.ReportArchive;
 import org.quorate.crmsh.history.SavedReport;
 
-/** {@code crm report}: saves what somebody else needs to understand a problem. */
+/** {@code crm report}: collects diagnostic data for someone else to analyse. */
 record ReportCommand(Session session) {
 
     private static final String SUFFIX = ".tar.gz";

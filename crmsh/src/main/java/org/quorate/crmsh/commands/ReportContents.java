@@ -29,10 +29,10 @@ import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
 import org.quorate.model.Suggestion;
 
-/** Collects the files of a report. What cannot be had is a warning, and is listed in the description. */
+/** Collects the files of a report. Unavailable data causes a warning and is listed in the description. */
 final class ReportContents {
 
-    /** The newest so many transitions, commits and incidents are included in full. */
+    /** The number of most recent transitions, commits and incidents that are included in full. */
     private static final int MOST_IN_FULL = 20;
     private static final String STATUS = "/v1/status";
     private static final String CIB = "/v1/cib";
@@ -145,7 +145,7 @@ final class ReportContents {
                 .map(AgentMetadata.Parameter::name).collect(Collectors.toSet());
     }
 
-    /** The files for people are made from the replies after their secrets are hidden. */
+    /** Renders the human-readable files from the replies, after their secrets have been masked. */
     private void render() {
         reply(STATUS).ifPresent(status -> put("status.txt", PastQueries.status(status).lines()));
         reply(CIB).map(PastQueries::configuration).ifPresent(configuration -> {

@@ -59,7 +59,7 @@ record ReportOptions(Instant from, Instant until, Map<String, List<String>> give
         return given.getOrDefault(option, List.of());
     }
 
-    /** The values of an option that may also be given as one list with blanks. */
+    /** The values of an option that also accepts a space-separated list. */
     List<String> words(String option) {
         return all(option).stream().flatMap(value -> Stream.of(value.split("\\s+", -1)))
                 .filter(word -> !word.isEmpty()).toList();

@@ -31,7 +31,7 @@ final class ResourceConstraints {
     /** The outermost resource: a group or clone moves as a whole. */
     private final Resource top;
 
-    /** For one command. */
+    /** An instance serves a single command. */
     ResourceConstraints(Session session, Arguments arguments) {
         this.session = session;
         this.requests = new ResourceRequests(session);

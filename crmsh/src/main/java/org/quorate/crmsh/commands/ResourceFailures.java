@@ -53,7 +53,7 @@ final class ResourceFailures {
         return Math.min(Long.parseLong(text), INFINITY);
     }
 
-    /** The name or key that {@code [OPERATION [INTERVAL]]} gives; empty for all operations. */
+    /** Parses {@code [OPERATION [INTERVAL]]} into an operation name or key; empty for all operations. */
     private static String operation(List<String> words) {
         return words.size() < 2
                 ? String.join("", words)

@@ -168,7 +168,7 @@ final class ResourceQueries {
         }
     }
 
-    /** Ids and node names need no escaping in a query. Any other word names nothing. */
+    /** Refuses a word that is not a valid id or node name. Valid ones need no escaping in a query. */
     private static String id(String word) {
         if (!ResourceId.isKnown(word) && !NodeName.isValid(word)) {
             throw Refusal.because("'" + word + "' is not the name of a resource or node");

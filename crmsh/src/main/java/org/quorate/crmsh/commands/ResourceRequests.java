@@ -6,7 +6,7 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Durations;
 
-/** One-off requests to the running cluster: move, restart, cleanup and refresh. Each waits for its end. */
+/** One-off requests to the running cluster: move, restart, cleanup and refresh. Each waits for its result. */
 final class ResourceRequests {
 
     private final Session session;
@@ -32,14 +32,14 @@ final class ResourceRequests {
         return reply;
     }
 
-    /** Ends the requests for a resource, also the one that keeps it where it was moved. */
+    /** Cancels a resource's requests, including the one that keeps it in place after a move. */
     void clear(String resource) {
         if (!session.isOnFile()) {
             session.post("/v1/resource/clear", Json.object().put("resource", resource));
         }
     }
 
-    /** Says how it ended; refuses where it did not end well, or not in time. */
+    /** Prints the outcome of a request. Refuses if the request failed or timed out. */
     private void ended(JsonAt reply, String well) {
         var ended = reply.text("ended");
         var says = reply.list("says", JsonAt::text);

@@ -37,7 +37,7 @@ final class ResourceSecrets {
             case "show" -> shown(name, reply);
             case "unstash" -> session.say(name + " stands in the configuration for all to read");
             case "delete" -> {
-                // Nobody is to have it any more.
+                // A deletion prints nothing.
             }
             default -> kept(name, reply);
         }

@@ -23,7 +23,7 @@ final class ResourceStates {
         return resource.text("primitive", resource.text("group", resource.text("clone", "")));
     }
 
-    /** The named resources with all that they contain; all resources if none is named. */
+    /** The named resources and their descendants; all resources if none is named. */
     List<JsonAt> within(List<String> ids) {
         var known = new TreeSet<String>();
         byId.keySet().forEach(id -> known.addAll(withContainers(id)));

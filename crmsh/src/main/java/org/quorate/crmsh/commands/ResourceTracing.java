@@ -13,15 +13,15 @@ import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 
 /**
- * {@code resource trace} and {@code untrace}: agents built on ocf-shellfuncs write down what they do where an
- * operation has {@code trace_ra=1}. As a parameter of operations it restarts no service.
+ * {@code resource trace} and {@code untrace}. Agents built on ocf-shellfuncs write a trace for each operation
+ * that has {@code trace_ra=1}. Because that is an operation parameter, setting it restarts no resource.
  */
 final class ResourceTracing {
 
     private static final String TRACE = "trace_ra";
     private static final String FOLDER = "trace_dir";
     private static final String USUAL_FOLDER = "/var/lib/heartbeat/trace_ra";
-    /** What agents are asked for, whether it is configured or not. */
+    /** The operations that run even if they are not configured. */
     private static final List<String> ALWAYS = List.of("start", "stop");
 
     private final Session session;
@@ -85,7 +85,7 @@ final class ResourceTracing {
         return Known.primitive(Workspace.read(session).configuration(), id);
     }
 
-    /** All that its agent is asked for, one operation, or that of one interval. */
+    /** The keys of the operations that the arguments select: all, by name, or by name and interval. */
     private static Set<String> wanted(Resource.Primitive primitive, List<String> words) {
         var wanted = new LinkedHashSet<String>();
         if (words.isEmpty()) {

@@ -81,7 +81,7 @@ final class ResourceValues {
         return sets.stream().map(set -> set.without(name)).toList();
     }
 
-    /** On a file, confirms a change in the words of crm_resource. */
+    /** On a file, prints the same confirmation as crm_resource. */
     private void report(ValueCommand command, List<NvSet> before, String kind) {
         if (!session.isOnFile() || command.verb().equals("show")) {
             return;

@@ -5,10 +5,10 @@ import java.util.Optional;
 /** A command's output, and its way to ask the user. */
 public interface Screen {
 
-    /** One line of the answer (standard output); may hold newlines. */
+    /** Prints a line on standard output. The text may contain newlines. */
     void line(String text);
 
-    /** One line of what went wrong (standard error); may hold newlines. */
+    /** Prints a line on standard error. The text may contain newlines. */
     void errorLine(String text);
 
     /**
@@ -21,15 +21,13 @@ public interface Screen {
         command.run();
     }
 
-    /** Empties the screen; where it is no terminal, an empty line. */
+    /** Clears the terminal. Prints an empty line if the output is not a terminal. */
     void clear();
 
-    /** What it is capable of. */
+    /** The capabilities of this screen. */
     Traits traits();
 
-    /**
-     * Asks the person at the keyboard and returns the answer; empty when nobody is there, or at end of input.
-     */
+    /** Asks the user and returns the answer; empty without a keyboard or at end of input. */
     Optional<String> ask(String question);
 
     /**
@@ -39,12 +37,12 @@ public interface Screen {
     Optional<String> askSecret(String question);
 
     /**
-     * What a screen is capable of.
+     * The capabilities of a screen.
      *
-     * @param width columns of a line, at least 20
-     * @param isTerminal whether a person looks at it
-     * @param hasKeyboard whether that person can answer
-     * @param isUnicode whether it shows more than ASCII
+     * @param width the number of columns, at least 20
+     * @param isTerminal whether the output goes to a terminal
+     * @param hasKeyboard whether the user can answer questions
+     * @param isUnicode whether non-ASCII characters can be shown
      */
     record Traits(int width, boolean isTerminal, boolean hasKeyboard, boolean hasColours,
             boolean isUnicode) {}

@@ -95,7 +95,7 @@ final class Selection {
                         .flatMap(one -> one.resources().stream()).anyMatch(one -> one.value().equals(what));
     }
 
-    /** Knows {@code *}, {@code ?}, {@code [a-c]} and {@code [!a-c]}. */
+    /** Supports {@code *}, {@code ?}, {@code [a-c]} and {@code [!a-c]}. */
     static boolean matchesGlob(String glob, String text) {
         // Whether the glob so far matches the first i characters.
         var reached = new boolean[text.length() + 1];

@@ -22,12 +22,12 @@ import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
 
-/** What all commands share: the screen, the options and the daemon. One thread. */
+/** The context that all commands share: the screen, the options and the daemon. Not thread-safe. */
 public final class Session implements AutoCloseable {
 
-    /** For calls that do not wait for the cluster to do anything. */
+    /** The timeout of calls that do not wait for the cluster to act. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
-    /** What the network and the daemon may add to the limit of a call that waits. */
+    /** Added to the timeout of a waiting call, to allow for delays in the network and the daemon. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     private final Screen screen;
@@ -72,14 +72,14 @@ public final class Session implements AutoCloseable {
         this.hasColours = screen.traits().hasColours();
     }
 
-    /** From now on commands are for a shadow CIB. */
+    /** Directs all further commands to a shadow CIB. */
     void workOn(String name, Path file) {
         client = Api.onFile(file);
         shadow = Optional.of(name);
         cibFile = Optional.of(file);
     }
 
-    /** From now on commands are for the cluster. */
+    /** Directs all further commands to the cluster. */
     void workOnCluster() {
         cibFile = place.cib();
         client = cluster;
@@ -91,7 +91,7 @@ public final class Session implements AutoCloseable {
         return shadow;
     }
 
-    /** Asks the cluster, whatever is in use. */
+    /** Runs a query against the cluster, even while a shadow CIB is in use. */
     <T> T onCluster(Supplier<T> question) {
         var before = client;
         client = cluster;
@@ -204,7 +204,10 @@ public final class Session implements AutoCloseable {
         warnings.forEach(warning -> screen.errorLine("warning: " + warning));
     }
 
-    /** The command that is being run, as typed; kept with the changes it makes. */
+    /**
+     * Records the command line as the default commit message. With {@code -w}, also records the failures that
+     * already exist.
+     */
     void startLine(String typed) {
         line = typed;
         if (options.has(Options.Flag.WAIT) && aftermath.isEmpty()) {
@@ -233,7 +236,7 @@ public final class Session implements AutoCloseable {
         return options.has(Options.Flag.PROMPT) && !options.has(Options.Flag.FORCE);
     }
 
-    /** The status, for a command that makes no sense on a CIB file. */
+    /** Returns the status of the running cluster. Refuses if the shell works on a CIB file. */
     JsonAt clusterStatus() {
         if (cibFile.isPresent()) {
             throw Refusal.because("this needs a running cluster, and the shell works on " + cibFile.get());
@@ -255,7 +258,7 @@ public final class Session implements AutoCloseable {
         return client.get(pathAndQuery, limit);
     }
 
-    /** The answer, as it is, of a call that waits. */
+    /** Like {@link #getWithin}, but returns the raw reply. */
     Reply tryGetWithin(String pathAndQuery, Duration limit) {
         return client.get(pathAndQuery, limit.plus(MARGIN));
     }
@@ -264,12 +267,12 @@ public final class Session implements AutoCloseable {
         return client.post(path, keyed(fields), limit.plus(MARGIN));
     }
 
-    /** A call that changes nothing. */
+    /** Sends a POST request that changes nothing. */
     JsonAt ask(String path, Json.Fields fields) {
         return accept(tryAsk(path, fields));
     }
 
-    /** The same, but returns any reply. Interrupting the wait aborts the command. */
+    /** Like {@link #ask}, but returns the raw reply. Interrupting the wait aborts the command. */
     Reply tryAsk(String path, Json.Fields fields) {
         var reply = client.post(path, fields.done(), ANSWER_LIMIT);
         if (reply instanceof Reply.Interrupted) {
@@ -287,7 +290,7 @@ public final class Session implements AutoCloseable {
                 client.post(path, keyed(fields.put("wait", Durations.text(limit))), limit.plus(MARGIN)));
     }
 
-    /** With a key of its own, so that sending it twice changes nothing the second time. */
+    /** Adds a unique idempotency key, so that a repeated request takes effect only once. */
     private Json keyed(Json.Fields fields) {
         calls++;
         return fields.put("key", "crm-" + ProcessHandle.current().pid() + "-"
@@ -295,7 +298,7 @@ public final class Session implements AutoCloseable {
                 + "-" + calls).put("client", "crm").done();
     }
 
-    /** Commits edits at once, whatever the version; says what the cluster warns of. */
+    /** Commits edits immediately, without a version check, and prints the cluster's warnings. */
     void edit(List<ConfigurationEdit> edits) {
         edit(edits, Json.object());
     }
@@ -317,7 +320,7 @@ public final class Session implements AutoCloseable {
         return options.message().isEmpty() ? line : options.message();
     }
 
-    /** With {@code -w}: until nothing is left to do. Refuses where something has failed for good. */
+    /** With {@code -w}, waits until the cluster has settled. Refuses if a new failure was not recovered. */
     void waitIfAsked() {
         var failed = waitAndSee();
         if (!failed.isEmpty()) {
@@ -325,7 +328,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** The same, but returns the lasting failures for the caller to judge. */
+    /** Like {@link #waitIfAsked}, but returns the unrecovered failures instead of refusing. */
     List<Problem> waitAndSee() {
         if (options.has(Options.Flag.WAIT)) {
             waitUntil("settled", options.limit());
@@ -336,7 +339,7 @@ public final class Session implements AutoCloseable {
         return List.of();
     }
 
-    /** Refuses when the limit is over first. */
+    /** Waits until a condition holds. Refuses on timeout. */
     void waitUntil(String what, Duration limit) {
         var reply = getWithin("/v1/wait?until=" + what + "&limit=" + Durations.text(limit), limit);
         if (!reply.text("ended").equals("holds")) {

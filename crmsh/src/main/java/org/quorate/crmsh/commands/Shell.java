@@ -14,12 +14,12 @@ import org.quorate.crmsh.language.Token;
 import org.quorate.model.Suggestion;
 
 /**
- * Runs lines of words: finds the level and the command that they mean, runs it, and shows what went wrong.
- * A level's name alone goes there; followed by more words it runs one command of that level and comes back.
+ * Interprets command lines: resolves the level and the command, runs the command and prints any error. A
+ * level's name alone enters that level. Followed by a command, it runs the command there and returns.
  */
 public final class Shell {
 
-    /** The switch for crmsh's own regression tests. Scripts may hold it; it changes nothing here. */
+    /** The switch for crmsh's own regression tests. Scripts may contain it; it is ignored. */
     private static final String REGRESSION_MODE = "_regtest";
 
     private final Session session;
@@ -82,7 +82,7 @@ public final class Shell {
         return root;
     }
 
-    /** Whether a line has taken the shell to a level and left it there. */
+    /** Whether the shell is in a level other than the root. */
     public boolean isBelowRoot() {
         return path.size() > 1;
     }
@@ -101,7 +101,7 @@ public final class Shell {
         }
     }
 
-    /** Runs every line of a text, also after one has failed. */
+    /** Runs every line of a text, continuing after errors. */
     public ExitStatus runAll(String text) {
         return runEach(text, this::run);
     }
@@ -142,12 +142,12 @@ public final class Shell {
         return isBelowRoot() ? level().name() + " " : "";
     }
 
-    /** Leaves every level; what is not committed is committed, or asked about. */
+    /** Leaves every level. Staged changes are committed; at the prompt the user is asked first. */
     public ExitStatus leave() {
         return guarded(this::quit);
     }
 
-    /** Ends at once; what is not committed is lost. */
+    /** Ends the shell immediately and discards staged changes. */
     public void abandon() {
         hasEnded = true;
     }
@@ -188,7 +188,7 @@ public final class Shell {
         if (word.text().equals(REGRESSION_MODE)) {
             return;
         }
-        // Not a switch: the first switch over patterns takes longer than the rest of a short command.
+        // Not a switch: the JVM's first pattern switch takes longer than a short command.
         var meaning = new Vocabulary(level, root).meaning(word.text());
         if (meaning instanceof Meaning.Run(var owner, var command)) {
             execute(owner, command, command.arguments(word, rest));
@@ -284,7 +284,7 @@ public final class Shell {
         }
     }
 
-    /** False if a level asked to stay. */
+    /** Leaves all levels. Returns false if the user chose to stay in one. */
     private boolean upToRoot() {
         while (up()) {
             // One level at a time.
@@ -292,7 +292,7 @@ public final class Shell {
         return !isBelowRoot();
     }
 
-    /** False at the root, and if the level asked to stay. */
+    /** Leaves the current level. Returns false at the root, or if the user chose to stay. */
     private boolean up() {
         if (!isBelowRoot() || !level().leave()) {
             return false;
@@ -301,7 +301,7 @@ public final class Shell {
         return true;
     }
 
-    /** {@code crm(live/n1)configure# }. */
+    /** The prompt text, such as {@code crm(live/n1)configure# }. */
     public String prompt(Optional<String> node) {
         return "crm(" + session.shadow().orElse("live") + node.map(name -> "/" + name).orElse("") + ")"
                 + level().name() + "# ";

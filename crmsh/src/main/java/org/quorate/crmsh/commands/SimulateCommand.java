@@ -33,7 +33,7 @@ import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.Unchanged;
 import org.quorate.policy.play.WhatIf;
 
-/** {@code crm simulate}: what a cluster would do, and what would come of it. */
+/** {@code crm simulate}: shows the actions that a cluster would take, and the resulting state. */
 final class SimulateCommand {
 
     static final String USAGE = "--input <file>|--live|--inputs <dir> --out <dir> [<option> ...]";
@@ -60,7 +60,7 @@ final class SimulateCommand {
         }
     }
 
-    /** The cluster with its status, or the {@code CIB_file} in its place; never a shadow CIB. */
+    /** Reads the live CIB with its status, or {@code CIB_file} if that is set; never a shadow CIB. */
     static Cib live(Session session, Instant now) {
         return session.place().cib().map(SimulateCommand::read).orElseGet(() -> session.onCluster(
                 () -> Unchanged.assume(
@@ -118,7 +118,7 @@ final class SimulateCommand {
         return simulation;
     }
 
-    /** Prints each warning once, with its place where that is known. */
+    /** Prints each warning once, with its location if known. */
     private void warn(Cib cib, Simulation simulation) {
         var said = new TreeSet<String>();
         for (var warning : InputFile.warnings(cib)) {

@@ -30,7 +30,7 @@ final class SimulatedStatus {
     private final Staging staging;
     private final ShadowCibs shadows;
     private final List<String> changes = new ArrayList<>();
-    /** Empty until a status is loaded or edited; then it no longer follows the cluster. */
+    /** The loaded or edited status, which no longer follows the cluster; empty until there is one. */
     private Optional<Sourced> held = Optional.empty();
 
     private record Sourced(String origin, Cib cib) {}

@@ -13,14 +13,14 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Problem;
 import org.quorate.model.Validation;
 
-/** Holds the one {@link Workspace} of a shell, checks what goes into it, and commits it. */
+/** Holds the shell's {@link Workspace}, checks edits before staging them, and commits them. */
 final class Staging {
 
     private final Session session;
     private Optional<Workspace> workspace = Optional.empty();
     /** With {@code -w}, a resource that fails to start is an error after {@code load}, else a warning. */
     private boolean mustRun;
-    /** What was written in an editor, which the operator cannot simply type again. */
+    /** The text from the editor. It is saved if the commit fails, so that the user need not retype it. */
     private String editedText = "";
 
     Staging(Session session) {
@@ -98,7 +98,7 @@ final class Staging {
         workspace().stage(edits);
     }
 
-    /** Stages edits that bring no new problem of any kind. */
+    /** Stages edits only if they add no agent or validation problem, unless forced. */
     void stageValid(List<ConfigurationEdit> edits, UnaryOperator<Problem> located) {
         var problems = new ArrayList<>(agentProblems(edits));
         if (!isForced()) {
@@ -111,7 +111,7 @@ final class Staging {
         workspace().stage(edits);
     }
 
-    /** What forbids the primitives among the edits, as far as the operator wants them checked. */
+    /** Checks the edited primitives against their agents, as check-frequency and check-mode specify. */
     List<Problem> agentProblems(List<ConfigurationEdit> edits) {
         if (isForced() || !session.preferences().get(Preference.CHECK_FREQUENCY).equals("always")) {
             return List.of();
@@ -124,7 +124,7 @@ final class Staging {
         return problems;
     }
 
-    /** Prints what lint finds in the changes, and the plan. True if either deserves a question. */
+    /** Prints new lint findings and the plan. Returns true if either calls for confirmation. */
     boolean announce() {
         var mistakes = Lint.added(workspace().base(), now(), LintCommand.MACHINE);
         session.warn(mistakes);

@@ -9,7 +9,7 @@ import org.quorate.crmsh.client.Reply;
 import org.quorate.model.Durations;
 import org.quorate.model.Suggestion;
 
-/** {@code crm status}: now, or whenever something changes. */
+/** {@code crm status}: prints the status once, or after every change with {@code --watch}. */
 final class StatusCommand {
 
     /** How long one call of {@code --watch} waits for a change before it asks again. */
@@ -47,7 +47,7 @@ final class StatusCommand {
                     "/v1/status?since=" + revision + "&limit=" + Durations.text(WATCH),
                     WATCH);
             if (reply instanceof Reply.Interrupted) {
-                session.say(""); // the terminal has shown ^C
+                session.say(""); // The terminal has already echoed ^C.
                 return;
             }
             status = session.accept(reply);

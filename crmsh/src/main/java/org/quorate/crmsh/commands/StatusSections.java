@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Printable;
 
-/** The parts of the status page that crmsh's forms ask for. Each begins with an empty line and a title. */
+/** The optional sections of the status page, as in crmsh. Each begins with an empty line and a title. */
 record StatusSections(JsonAt status, Paint paint) {
 
     List<String> section(String title, List<String> items) {

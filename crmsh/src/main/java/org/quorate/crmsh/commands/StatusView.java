@@ -16,9 +16,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.Paint.Tone;
 
-/**
- * The state of the cluster on a page of at most 80 columns. What is wrong stands out, what is well is short.
- */
+/** Renders the cluster status in at most 80 columns. Problems are highlighted; healthy parts are brief. */
 final class StatusView {
 
     private static final int WIDEST = 80;
@@ -79,7 +77,7 @@ final class StatusView {
         headline(head, status);
     }
 
-    /** Without quorum nothing is known of the others but what was agreed last. */
+    /** Without quorum, only the last agreed state of the other nodes is known. */
     private void alone(JsonAt status) {
         var nodes = status.list("nodes", node -> node);
         var silent = nodes.stream().filter(node -> node.flag("silent", false)).count();
@@ -189,7 +187,7 @@ final class StatusView {
         }
     }
 
-    /** The members of a group stand together, as they start, where the first of them is defined. */
+    /** Lists the members of a group together, in start order, at the position of the first one defined. */
     private static List<JsonAt> inOrder(List<JsonAt> primitives, Map<String, JsonAt> containers) {
         var byName = new LinkedHashMap<String, JsonAt>();
         primitives.forEach(primitive -> byName.put(primitive.text("primitive"), primitive));
@@ -255,7 +253,7 @@ final class StatusView {
                 .forEach(why -> wrapped(" ".repeat(indent + 2) + mark('!') + " ", why, Tone.BAD));
     }
 
-    /** {@code Promoted on n1; Unpromoted on n2, n3}. */
+    /** Formats where a resource runs, such as {@code Promoted on n1; Unpromoted on n2, n3}. */
     private static String places(List<JsonAt> running) {
         var byRole = new TreeMap<String, List<String>>();
         running.forEach(place -> byRole.computeIfAbsent(place.text("role", "Started"), _ -> new ArrayList<>())
@@ -270,7 +268,7 @@ final class StatusView {
         return place.text("node") + remarks(place);
     }
 
-    /** What is wrong or uncertain about one running instance. */
+    /** The suffix that marks an instance as failed or only last known; empty otherwise. */
     static String remarks(JsonAt place) {
         return (place.flag("stopFailed", false)
                 ? " (stop FAILED)"
@@ -313,7 +311,7 @@ final class StatusView {
         }
     }
 
-    /** {@code start on n1: exit 1, no such file}. */
+    /** Formats a failure, such as {@code start on n1: exit 1, no such file}. */
     static String failed(JsonAt failure) {
         var text = new StringBuilder(operation(failure.text("operation", ""))).append(" on ")
                 .append(failure.text("node"));
@@ -334,7 +332,7 @@ final class StatusView {
         wrapped("  " + mark('x') + " " + resource + ": ", text.toString(), Tone.BAD);
     }
 
-    /** {@code monitor_10000} as {@code monitor every 10s}. */
+    /** Formats an operation key: {@code monitor_10000} becomes {@code monitor every 10s}. */
     static String operation(String key) {
         int underscore = key.lastIndexOf('_');
         if (underscore < 0 || key.endsWith("_0")) {
@@ -412,8 +410,8 @@ final class StatusView {
     }
 
     /**
-     * How long ago, in the largest unit: it needs no time zone, whose rules take longer to load than all
-     * else.
+     * Formats an age in its largest unit. A clock time would need time zone rules, which take longer to load
+     * than the rest of the command.
      */
     private String ago(Instant at) {
         long seconds = Math.max(0, now.getEpochSecond() - at.getEpochSecond());

@@ -2,7 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.util.List;
 
-/** {@code crm template}: crmsh's older wizards. Each command names the one that does its job. */
+/** {@code crm template}: crmsh's older wizards. Each command only names its replacement. */
 final class TemplateLevel implements Level {
 
     @Override

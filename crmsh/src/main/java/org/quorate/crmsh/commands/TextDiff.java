@@ -8,12 +8,14 @@ import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Printer.Arrangement;
 import org.quorate.model.Configuration;
 
-/** The lines in which two texts differ: {@code -} gone, {@code +} new, by a longest common subsequence. */
+/** A line diff by longest common subsequence: {@code -} marks removed lines and {@code +} added ones. */
 final class TextDiff {
 
     private TextDiff() {}
 
-    /** Compares object by object. The unchanged first line of a changed object is shown after a blank. */
+    /**
+     * Compares object by object. A changed object's unchanged first line is shown as context, after a space.
+     */
     static List<String> objects(Printer printer, Configuration before, Configuration after) {
         var old = texts(printer, before);
         var fresh = texts(printer, after);

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values of {@code crm options}.
  *
- * @param values those that were set; the others have their defaults
- * @param file where they are saved, as lines {@code name = value}; null: nowhere
+ * @param values the preferences that were set; the others have their defaults
+ * @param file the file that stores them as {@code name = value} lines; null if they are not saved
  */
 public record UserPreferences(Map<Preference, String> values, @Nullable Path file) {
 
@@ -65,7 +65,7 @@ public record UserPreferences(Map<Preference, String> values, @Nullable Path fil
         return List.of(get(Preference.OUTPUT).split(",", -1)).contains(style);
     }
 
-    /** With one more {@code name=value}. */
+    /** Returns a copy with a {@code name=value} assignment applied. */
     public UserPreferences with(String assignment) {
         var parts = assignment.split("=", 2);
         if (parts.length < 2) {
@@ -84,7 +84,7 @@ public record UserPreferences(Map<Preference, String> values, @Nullable Path fil
         return new UserPreferences(Map.of(), file);
     }
 
-    /** What the file holds now, without the changes of this run. */
+    /** The preferences in the file, without this session's unsaved changes. */
     UserPreferences saved() {
         return file == null ? DEFAULTS : in(file);
     }

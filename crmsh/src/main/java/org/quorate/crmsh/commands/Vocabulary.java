@@ -17,7 +17,7 @@ final class Vocabulary {
     private static final Map<String, String> BUILT_IN = Map.of("up", "up", "end", "up", "back", "up", "quit",
             "quit", "bye", "quit", "exit", "quit", "help", "help", "?", "help", "cd", "cd", "ls", "ls");
 
-    /** What a word can mean. */
+    /** The command, level or built-in command that a word resolves to. */
     sealed interface Meaning {
 
         String name();

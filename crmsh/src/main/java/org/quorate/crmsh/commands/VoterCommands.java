@@ -11,7 +11,7 @@ import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Suggestion;
 
-/** The commands of {@code crm cluster} about who votes. */
+/** The commands of {@code crm cluster} that add, remove and replace voters. */
 final class VoterCommands {
 
     private static final String PATH = "/v1/cluster/voters";
@@ -98,7 +98,10 @@ final class VoterCommands {
         }
     }
 
-    /** Voters change one at a time. After the limit the daemon refuses the next change and says why. */
+    /**
+     * Waits until the previous voter change has settled, because voters change one at a time. After a timeout
+     * the daemon refuses the next change and gives the reason.
+     */
     private void awaitSettledVoters() {
         long deadline = System.nanoTime() + session.options().limit().toNanos();
         var status = session.clusterStatus();
@@ -151,7 +154,7 @@ final class VoterCommands {
                 in.list("heartbeats", JsonAt::text));
     }
 
-    /** What the status says of a change of voters that is under way; nothing when none is. */
+    /** Describes the voter change in progress; empty if there is none. */
     static List<String> underWay(JsonAt quorum) {
         var lines = new ArrayList<String>();
         if (quorum.flag("settling", false)) {
@@ -180,7 +183,7 @@ final class VoterCommands {
         }
     }
 
-    /** The log's address and at least one for heartbeats. */
+    /** Parses the log address and at least one heartbeat address. */
     private static List<String> places(Arguments arguments, int from) {
         var places = arguments.from(from);
         if (places.size() < 2) {

@@ -84,7 +84,7 @@ final class Workspace {
         return edited(ConfigurationEdits.apply(now, more));
     }
 
-    /** Like {@link Difference}, but in a {@code CIB_file} nodes come and go too. */
+    /** Like {@link Difference}, but also covers added and removed nodes in a {@code CIB_file}. */
     List<ConfigurationEdit> difference(Configuration from, Configuration to) {
         return session.place().cib().isPresent() && !nodeNames(from).equals(nodeNames(to))
                 ? List.of(new ConfigurationEdit.Replace(to))
@@ -102,7 +102,7 @@ final class Workspace {
         typed.add(session.message());
     }
 
-    /** The message of a commit for which the operator gave none. */
+    /** The default commit message. */
     String message() {
         var all = String.join("; ", typed);
         if (typed.size() == 1 || all.length() <= MESSAGE_CHARACTERS) {
@@ -135,7 +135,7 @@ final class Workspace {
                 + " tries");
     }
 
-    /** Takes in what others have committed; false if there is nothing. Refuses a conflict. */
+    /** Merges other users' commits; returns false if there are none. Refuses on a conflict. */
     boolean mergeLatest() {
         var latest = read(session);
         if (latest.version() == base.version()) {
@@ -152,7 +152,9 @@ final class Workspace {
         return true;
     }
 
-    /** Takes in what others have committed. Our version wins each conflict; returns their names. */
+    /**
+     * Merges other users' commits, letting the staged version win. Returns the conflicting objects' names.
+     */
     List<String> overrideLatest() {
         var latest = read(session);
         var merged = Merge.of(base(), now, latest.configuration());
@@ -163,7 +165,7 @@ final class Workspace {
     private void rebase(Versioned latest, Configuration merged) {
         base = latest;
         now = merged;
-        // The edits stay as typed where they can: the plan tells a named deletion from one that follows.
+        // Keep the edits as typed if possible: the plan distinguishes explicit from cascading deletions.
         if (!ConfigurationEdits.apply(base(), edits).equals(new EditResult.Edited(merged))) {
             edits.clear();
             edits.addAll(difference(base(), merged));

@@ -8,19 +8,19 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Text in lines that fit the screen. */
+/** Wraps text to the width of the screen. */
 final class Wrapping {
 
     private static final int NARROWEST = 20;
 
     private Wrapping() {}
 
-    /** A command in quotes, to be typed as it stands, or a word. */
+    /** Matches a single word, or a quoted command that the user may want to copy. */
     private static final Pattern PIECE = Pattern.compile("(?<!\\S)'[^']+'\\S*|\\S+");
 
     /**
-     * Breaks at blanks, but not inside of a command in quotes that fits on a line; what follows the first
-     * line is indented as far as the prefix is long.
+     * Breaks lines at spaces, but not inside a quoted command that fits on one line. Continuation lines are
+     * indented by the length of the prefix.
      */
     static List<String> wrap(String prefix, String text, int width) {
         int room = Math.max(NARROWEST, width - prefix.length());
@@ -37,7 +37,7 @@ final class Wrapping {
         return lines;
     }
 
-    /** Words in as many columns as fit, read downwards. */
+    /** Lays out words in as many columns as fit, top to bottom. */
     static List<String> columns(Collection<String> words, int width) {
         var all = List.copyOf(words);
         int widest = all.stream().mapToInt(String::length).max().orElse(0) + 2;

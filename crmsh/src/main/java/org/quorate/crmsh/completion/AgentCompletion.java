@@ -3,7 +3,7 @@ package org.quorate.crmsh.completion;
 import java.util.List;
 import org.quorate.model.AgentName;
 
-/** After {@code ra}: classes, providers, agents and their parameters. */
+/** Completes the arguments of {@code ra}: classes, providers, agents and their parameters. */
 final class AgentCompletion {
 
     private final Knowledge knowledge;

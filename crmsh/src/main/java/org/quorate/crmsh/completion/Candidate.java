@@ -1,9 +1,9 @@
 package org.quorate.crmsh.completion;
 
 /**
- * A word that could stand at the cursor.
+ * A possible completion at the cursor.
  *
- * @param help one line on what it means; may be empty
+ * @param help a one-line description; may be empty
  */
 public record Candidate(String text, String help) {
 
@@ -11,7 +11,7 @@ public record Candidate(String text, String help) {
         return new Candidate(text, "");
     }
 
-    /** Whether a blank follows it; after {@code name=} and {@code ocf:quorate:} the word goes on. */
+    /** Whether a space should follow. Prefixes such as {@code name=} and {@code ocf:quorate:} get none. */
     public boolean isWhole() {
         return !text.endsWith("=") && !text.endsWith("/") && !(text.endsWith(":") && isAgentPart());
     }

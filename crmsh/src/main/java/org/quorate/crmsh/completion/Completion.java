@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.Resource;
 
-/** What TAB offers at a place of a line. */
+/** Computes the TAB completions for a position in a command line. */
 public final class Completion {
 
     private static final List<String> SHOW_SET_DELETE = List.of("show", "set", "delete");
@@ -19,17 +19,14 @@ public final class Completion {
         this.knowledge = knowledge;
     }
 
-    /** The words that begin with what is typed, in the order in which they should be shown. */
+    /** The candidates that begin with the typed text, in display order. */
     public List<Candidate> complete(Position position) {
         return at(resolved(position)).stream()
                 .filter(candidate -> candidate.text().startsWith(position.word()))
                 .filter(candidate -> !candidate.text().startsWith("_")).distinct().toList();
     }
 
-    /**
-     * What is worth reading where there is nothing to complete: the help of the parameter before an {@code
-     * =}.
-     */
+    /** The hint to show when there is nothing to complete: the help of the parameter before an {@code =}. */
     public String note(Position position) {
         var named = resolved(position);
         return named.before().contains("primitive") && named.word().endsWith("=")
@@ -37,7 +34,7 @@ public final class Completion {
                 : "";
     }
 
-    /** In the level that the line names, and with the command's full name. */
+    /** Moves the position into the level that the line names, and expands the command to its full name. */
     private Position resolved(Position position) {
         if (position.before().isEmpty()) {
             return position;
@@ -75,7 +72,7 @@ public final class Completion {
         return new UsageCompletion(knowledge).complete(position);
     }
 
-    /** Gives resources and nodes a line of help: where a resource runs, and how much a node runs. */
+    /** Adds a line of help to resources and nodes: where a resource runs, or a node's resource count. */
     private List<Candidate> described(List<Candidate> candidates) {
         var resources = knowledge.resources();
         var help = new HashMap<String, String>();
@@ -106,7 +103,7 @@ public final class Completion {
         return words.stream().map(Candidate::of).toList();
     }
 
-    /** Without what is on the line already. */
+    /** Omits the words that are already on the line. */
     static List<Candidate> unused(Collection<String> words, Position position) {
         return words.stream().filter(word -> !position.before().contains(word)).map(Candidate::of).toList();
     }
@@ -209,7 +206,7 @@ public final class Completion {
                 .map(parameter -> new Candidate(parameter.name(), parameter.shortText())).toList();
     }
 
-    /** {@code name=}, or where that is typed, {@code name=value} for each value it may have. */
+    /** Offers {@code name=}; once that is typed, offers {@code name=value} for each allowed value. */
     static List<Candidate> assignments(List<Knowledge.Option> options, Position position) {
         var words = new ArrayList<Candidate>();
         for (var option : options) {

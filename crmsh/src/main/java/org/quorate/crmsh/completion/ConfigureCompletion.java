@@ -14,7 +14,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** TAB in {@code configure}. */
+/** Completes the commands of {@code configure}. */
 final class ConfigureCompletion {
 
     private static final List<String> SECTIONS = List.of("property", "rsc_defaults", "op_defaults");
@@ -89,7 +89,7 @@ final class ConfigureCompletion {
                 .toList();
     }
 
-    /** Primitives that are in no group yet; after {@code meta} its attributes. */
+    /** Offers the primitives that are not yet in a group, or meta attributes after {@code meta}. */
     private List<Candidate> group(Position position) {
         if (position.before().contains("meta")) {
             return Completion.assignments(knowledge.metaAttributes(), position);

@@ -8,10 +8,10 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit.Section;
 
-/** What completion may ask; whatever cannot be known (no daemon, say) is empty. */
+/** The data that completion needs. Unavailable data is empty, for example without a daemon. */
 public interface Knowledge {
 
-    /** The commands and sublevels of a level, aliases not among them, each with one line of help. */
+    /** The commands and sublevels of a level, without aliases, each with one line of help. */
     SortedMap<String, String> commands(String level);
 
     List<String> levels();
@@ -24,7 +24,7 @@ public interface Knowledge {
 
     List<String> shadows();
 
-    /** The paths that begin so; a directory ends with a slash. */
+    /** The paths with the given prefix. A directory ends with a slash. */
     List<String> files(String beginning);
 
     List<String> nodes();
@@ -32,7 +32,7 @@ public interface Knowledge {
     /** Resources, and where each runs. */
     SortedMap<String, List<String>> resources();
 
-    /** With what is not committed yet. */
+    /** The configuration, including staged changes. */
     Configuration configuration();
 
     List<AgentName> agents();
@@ -45,9 +45,9 @@ public interface Knowledge {
     List<Option> metaAttributes();
 
     /**
-     * An option of the cluster, or a meta attribute.
+     * A cluster option or a meta attribute.
      *
-     * @param values what it may be, where that is a list
+     * @param values the allowed values, if they form a fixed list
      */
     record Option(String name, String meaning, List<String> values) {
 

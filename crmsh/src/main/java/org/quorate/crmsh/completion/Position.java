@@ -19,12 +19,12 @@ public record Position(String level, List<String> before, String word) {
         return new Position(before.getFirst(), before.subList(1, before.size()), word);
     }
 
-    /** The command's word; only where there is one. */
+    /** The command as typed. Requires at least one complete word before the cursor. */
     String command() {
         return before.getFirst();
     }
 
-    /** Whole words after the command's. */
+    /** The complete words after the command. */
     List<String> arguments() {
         return before.subList(1, before.size());
     }

@@ -10,7 +10,7 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.model.AgentName;
 import org.quorate.model.Durations;
 
-/** TAB in {@code configure primitive}. */
+/** Completes {@code configure primitive}. */
 final class PrimitiveCompletion {
 
     private static final List<String> KEYWORDS = List.of("params", "meta", "op");
@@ -41,7 +41,7 @@ final class PrimitiveCompletion {
             case "meta" -> words.addAll(Completion.assignments(knowledge.metaAttributes(), position));
             case "op" -> words.addAll(operation(metadata, arguments, position));
             default -> {
-                // Right after the agent: the keywords alone.
+                // Only keywords can directly follow the agent.
             }
         }
         boolean isFirstOfKeyword = arguments.getLast().equals("op");
@@ -78,7 +78,7 @@ final class PrimitiveCompletion {
         return agent.standard().equals("ocf") || agent.type().startsWith("fence_");
     }
 
-    /** Required ones first. */
+    /** The agent's parameters, required ones first. */
     static List<Knowledge.Option> parameters(AgentMetadata metadata) {
         return metadata.parameters().stream()
                 .sorted(Comparator

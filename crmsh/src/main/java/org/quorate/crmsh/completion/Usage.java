@@ -11,8 +11,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Reads a usage line of the manual, such as {@code ban <rsc> [<node>] [force]}, to tell what may come next.
- * Brackets are optional and dots repeat. A bar separates words, or with blanks around it whole forms.
+ * Parses a usage line of the manual, such as {@code ban <rsc> [<node>] [force]}, to find the possible next
+ * arguments. Brackets mark optional parts and dots mark repetition. A bar separates alternative words; with
+ * spaces around it, it separates whole forms.
  */
 final class Usage {
 
@@ -68,7 +69,7 @@ final class Usage {
         return new Choice(sequences);
     }
 
-    /** The indices of typed words at which a form can end, if it begins at one of those given. */
+    /** Matches a form against the typed words from each start index, and returns the possible end indices. */
     private Set<Integer> ends(Form form, Set<Integer> starts) {
         var ends = new HashSet<Integer>();
         switch (form) {

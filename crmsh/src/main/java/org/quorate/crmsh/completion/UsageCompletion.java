@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import org.quorate.model.AgentName;
 
-/** TAB for every command without rules of its own: it follows the command's usage line in the manual. */
+/** Completes a command that has no rules of its own, using its usage line in the manual. */
 final class UsageCompletion {
 
     private final Knowledge knowledge;

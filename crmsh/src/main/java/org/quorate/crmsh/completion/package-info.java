@@ -1,5 +1,5 @@
 /**
- * What TAB offers, from the CIB and agent metadata.
+ * TAB completion, based on the CIB and agent metadata.
  *
  * <p>Kind: pure.
  */

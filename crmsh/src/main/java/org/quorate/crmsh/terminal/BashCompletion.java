@@ -9,7 +9,7 @@ import org.quorate.crmsh.commands.Shell;
 import org.quorate.crmsh.completion.Completion;
 import org.quorate.crmsh.completion.Position;
 
-/** {@code crm --compgen LINE}: prints what TAB offers at the end of a bash command line, one word a line. */
+/** {@code crm --compgen LINE}: prints the completions for the end of a bash command line, one per line. */
 final class BashCompletion {
 
     private BashCompletion() {}

@@ -33,7 +33,7 @@ public final class Crm {
                 status = ExitStatus.REFUSED;
             }
             screen.flush();
-            // No waiting for threads that a library may have left.
+            // Do not wait for threads that a library may have left running.
             Runtime.getRuntime().halt(status.code());
         }
     }
@@ -50,7 +50,7 @@ public final class Crm {
             return BashCompletion.run(arguments.getLast(), screen);
         }
         var parsed = CommandLine.parse(arguments);
-        // Not in the switch: the first switch over patterns takes longer than all else of a short command.
+        // Handled before the switch: the JVM's first pattern switch takes longer than a short command.
         if (parsed instanceof CommandLine.Result.Run(var line)) {
             return run(line, screen);
         }
@@ -103,7 +103,7 @@ public final class Crm {
                 : status.and(shell.run(Lexer.words(List.of("history", "source", line.history()))));
     }
 
-    /** A level alone, as in {@code crm configure}, asks for a prompt there. */
+    /** A level name alone, as in {@code crm configure}, opens the prompt in that level. */
     private static boolean isLevel(List<String> words) {
         return words.size() == 1 && RootLevel.isLevel(words.getFirst());
     }

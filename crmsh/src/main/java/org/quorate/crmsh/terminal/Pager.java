@@ -15,7 +15,7 @@ import org.quorate.crmsh.commands.Screen;
 final class Pager {
 
     private static final int USUAL_ROWS = 24;
-    /** Shorter output is printed without asking the terminal for its size, which takes a process. */
+    /** Shorter output is printed without querying the terminal size, which requires a subprocess. */
     private static final int ALWAYS_FITTING_ROWS = 10;
     private static final int STTY_SECONDS = 2;
     private static final int NOT_EXECUTABLE = 126;
@@ -80,7 +80,7 @@ final class Pager {
         }
     }
 
-    /** Waits until the reader leaves the pager, which handles Ctrl-C itself. False if it cannot be run. */
+    /** Waits until the user quits the pager, which handles Ctrl-C itself. Returns false if it cannot run. */
     private boolean show(String program, String text) {
         var builder = new ProcessBuilder("/bin/sh", "-c", program).inheritIO().redirectInput(Redirect.PIPE);
         // Show colours, leave the text on the screen, and quit at Ctrl-C.
@@ -99,7 +99,7 @@ final class Pager {
         try (var in = process.getOutputStream()) {
             in.write(text.getBytes(charset));
         } catch (IOException e) {
-            // The reader left before the end.
+            // The user quit the pager before the end of the text.
         }
     }
 }

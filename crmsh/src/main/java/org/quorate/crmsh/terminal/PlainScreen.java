@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.quorate.crmsh.commands.Screen;
 import org.quorate.model.Printable;
 
-/** Standard output and error as they are, without a terminal library. */
+/** A screen on plain standard output and error, without a terminal library. */
 final class PlainScreen implements Screen, AutoCloseable {
 
     private static final int WIDTH = 80;
@@ -61,7 +61,7 @@ final class PlainScreen implements Screen, AutoCloseable {
         print(err, Printable.text(text));
     }
 
-    /** In one write, so that lines of several processes do not mix. */
+    /** Uses a single write, so that lines of several processes do not interleave. */
     private static void print(PrintStream stream, String text) {
         stream.print(text + "\n");
         stream.flush();
@@ -97,7 +97,7 @@ final class PlainScreen implements Screen, AutoCloseable {
         return isTerminal(0) && isTerminal(1);
     }
 
-    /** Asks Linux rather than the console of the Java library, which takes a tenth of a second to load. */
+    /** Reads /proc instead of using Java's console, which takes a tenth of a second to load. */
     private static boolean isTerminal(int descriptor) {
         try {
             var target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();

@@ -23,11 +23,11 @@ import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.Shell;
 import org.quorate.crmsh.language.Lexer;
 
-/** The prompt: reads lines from a keyboard until the person leaves. */
+/** The interactive prompt: reads and runs lines until the user quits. */
 final class Prompt {
 
     private static final int HISTORY_LINES = 2000;
-    /** For a terminal that does not know its own. */
+    /** The fallback for a terminal that reports no size. */
     private static final Size USUAL_SIZE = new Size(80, 24);
 
     private final CommandLine line;
@@ -73,7 +73,7 @@ final class Prompt {
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .option(LineReader.Option.HISTORY_IGNORE_DUPS, true)
                 .option(LineReader.Option.AUTO_FRESH_LINE, true)
-                // A second TAB shows the choice again instead of typing the first of it.
+                // A second TAB lists the candidates again instead of inserting the first one.
                 .option(LineReader.Option.AUTO_MENU, false)
                 .variable(LineReader.HISTORY_IGNORE, "*secret * set *")
                 .variable(LineReader.HISTORY_SIZE, HISTORY_LINES)
@@ -86,12 +86,12 @@ final class Prompt {
             History history = reader.getHistory();
             history.attach(reader);
         } catch (IOException e) {
-            // Without a place to keep it, the history lasts as long as the shell.
+            // Without a history file, the history is kept in memory only.
         }
         return reader;
     }
 
-    /** What was typed may hold passwords. */
+    /** Restricts the history file to its owner, because commands may contain passwords. */
     private static void keepPrivate(Path file) throws IOException {
         var owner = PosixFilePermissions.fromString("rw-------");
         if (Files.exists(file)) {
@@ -137,9 +137,9 @@ final class Prompt {
             }
             interruption.during(() -> shell.runAll(text.toString()));
         } catch (UserInterruptException e) {
-            // Ctrl-C gives up the line, and nothing else.
+            // Ctrl-C only discards the current line.
         } catch (EndOfFileException e) {
-            // Twice in a row means that the user is gone and cannot be asked about the changes.
+            // A second end of input in a row means that the user is gone and cannot be asked to commit.
             if (wasAtEnd) {
                 shell.abandon();
             } else {

@@ -11,10 +11,10 @@ import org.quorate.crmsh.completion.Completion;
 import org.quorate.crmsh.completion.Position;
 import org.quorate.model.Printable;
 
-/** Hands TAB to {@link Completion}. */
+/** Connects jline's TAB key to {@link Completion}. */
 final class TabCompleter implements Completer {
 
-    /** A parameter's help is shown again after this long at the earliest. */
+    /** The minimum time before the same parameter help is shown again. */
     private static final long HELP_NANOS = 60_000_000_000L;
 
     private final Shell shell;

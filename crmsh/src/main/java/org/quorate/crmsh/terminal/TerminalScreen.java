@@ -9,11 +9,11 @@ import org.jline.utils.InfoCmp;
 import org.jspecify.annotations.Nullable;
 import org.quorate.crmsh.commands.Screen;
 
-/** The screen behind the prompt. */
+/** The screen of the interactive prompt. */
 final class TerminalScreen implements Screen {
 
     private static final int WIDTH = 80;
-    /** Echoed for each character of hidden input. */
+    /** The mask character that makes jline echo nothing for hidden input. */
     private static final char NOTHING = '\0';
 
     private final Terminal terminal;

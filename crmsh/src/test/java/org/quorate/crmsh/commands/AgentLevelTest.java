@@ -18,12 +18,10 @@ import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.language.Lexer;
 import org.quorate.executor.ExecutorSettings.Folders;
 
-/** The agents of a machine where no daemon runs. */
+/** Tests {@code crm ra} on a machine without a daemon. */
 class AgentLevelTest {
 
-    /**
-     * Keeps its state in a file; its process is a sleep. A process that nobody has collected yet is dead too.
-     */
+    /** A service that runs sleep and keeps its state in a file. A zombie process counts as dead. */
     private static final String SERVICE = """
             alive() { grep -sq '^State:[^Z]*$' "/proc/$(cat "$pid" 2>/dev/null || echo none)/status"; }
             begin() { alive || { sleep 1000 >/dev/null 2>&1 & echo $! >"$pid"; }; }

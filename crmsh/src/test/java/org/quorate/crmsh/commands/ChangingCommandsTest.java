@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the resource, node and maintenance commands change, in a cluster and in a CIB file. */
+/** Tests the changes that resource, node and maintenance commands make in a cluster and in a CIB file. */
 class ChangingCommandsTest {
 
     private ShellFixture crm;

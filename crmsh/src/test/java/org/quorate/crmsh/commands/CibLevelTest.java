@@ -16,7 +16,7 @@ import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
 import org.quorate.crmsh.language.Lexer;
 
-/** A file stands for the cluster. */
+/** Tests shadow CIBs, with a CIB file in place of the cluster. */
 class CibLevelTest {
 
     private final Transcript screen = new Transcript();

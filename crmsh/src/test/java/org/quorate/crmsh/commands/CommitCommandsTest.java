@@ -16,7 +16,7 @@ import org.quorate.crmsh.client.FakeDaemon;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.language.CrmLanguage;
 
-/** What a commit prints, asks and sends to a daemon. */
+/** Tests a commit's output, its questions and its requests to the daemon. */
 class CommitCommandsTest {
 
     private static final String PLAN = """

@@ -103,7 +103,7 @@ class CrmshCommandsTest {
         });
 
         assertThat(status).as("%s: %s", lines, crm.screen.err).isEqualTo(ExitStatus.DONE);
-        // A commit's message repeats the command, which proves nothing.
+        // Ignore the commit message: it repeats the command, so a match there proves nothing.
         var requests = crm.daemon.requests().toString().replaceAll("\"message\":\"[^\"]*\"", "");
         var seen = (crm.screen.out.toString() + requests + crm.calls() + crm.shown())
                 .replace(crm.folder.toString(), "DIR");

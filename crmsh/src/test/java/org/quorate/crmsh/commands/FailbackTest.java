@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.language.Lexer;
 
-/** When a resource goes back to the node it prefers, as docs/checks.md says it. */
+/** Tests when a resource fails back to its preferred node, as described in docs/checks.md. */
 class FailbackTest {
 
     private static final String CONFIGURATION = """

@@ -21,12 +21,12 @@ import org.quorate.crmsh.client.FakeDaemon;
 import org.quorate.crmsh.language.Lexer;
 import org.quorate.executor.ExecutorSettings.Folders;
 
-/** What is printed is what the cluster then does: each test plays it. */
+/** Tests the import by simulating the configuration that it prints. */
 class HaresourcesCommandTest {
 
     private static final String WEB = "VM1 127.0.0.9/8/lo httpd\n";
 
-    /** The agent gives both copies the same score while they are alike. */
+    /** The DRBD agent gives both replicas the same promotion score while they are in sync. */
     private static final String AS_DRBD_SAYS = """
             location copy-1 drbd-r0-clone role=Promoted 10000: VM1
             location copy-2 drbd-r0-clone role=Promoted 10000: VM2
@@ -69,9 +69,9 @@ class HaresourcesCommandTest {
     }
 
     /**
-     * Takes over, starts everything with both nodes, and tells the file with the state after it.
+     * Imports the files and simulates a start with both nodes. Returns the path of the resulting CIB.
      *
-     * @param more statements beside what was taken over
+     * @param more statements to add to the imported configuration
      */
     private String taken(String haresources, String haCf, String more) throws IOException {
         assertThat(crm(Options.NONE, "import", "haresources", file("haresources", haresources),

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.language.Lexer;
 
-/** What is printed is what the cluster then does: each test plays it. */
+/** Tests the import by simulating the configuration that it prints. */
 class KeepalivedCommandTest {
 
     private static final String CHECK = """
@@ -67,7 +67,7 @@ class KeepalivedCommandTest {
                 .as("%s", screen.err).isEqualTo(ExitStatus.DONE);
     }
 
-    /** What was taken over, in a cluster that has probed, and whose checks say so. */
+    /** Simulates the imported configuration, with the given node attributes as the results of its checks. */
     private String played(String... attributes) throws IOException {
         var configuration = String.join("\n", screen.out) + "\nproperty fencing-enabled=false\n";
         for (var node : List.of("n1", "n2")) {
@@ -111,7 +111,7 @@ class KeepalivedCommandTest {
         assertThat(isAt("VI_1", expected)).as("%s", screen.out).isTrue();
     }
 
-    /** Weights move it only when they outweigh the difference of the priorities. */
+    /** Weights move the address only when they outweigh the difference in priority. */
     @ParameterizedTest
     @CsvSource({"'', 0, n2", "weight -60, 0, n2", "weight -40, 0, n1", "weight 60, 0, n2", "weight 40, 0, n1",
             "weight 60, 1, n1", "'', 1, n1"})
@@ -125,7 +125,7 @@ class KeepalivedCommandTest {
         assertThat(isAt("VI_1", expected)).as("%s", screen.out).isTrue();
     }
 
-    /** A node that has just come back waits; nobody waits when all nodes begin at once. */
+    /** A node that has just returned waits. No node waits when all start at the same time. */
     @ParameterizedTest
     @CsvSource({"0, 1, n2", "1, 1, n1", "0, 0, n1"})
     void aBetterNodeWaitsAsLongAsPreemptDelaySays(String onN1, String onN2, String expected)
@@ -213,7 +213,7 @@ class KeepalivedCommandTest {
                 .anyMatch(line -> line.contains("/no/such: cannot be read"));
     }
 
-    /** One file for all nodes, with parts for each, parameters, and other files. */
+    /** All nodes share one file, which has per-node sections, parameters and includes. */
     @Test
     void aFileIsReadAsKeepalivedReadsItOnThatNode() throws IOException {
         Files.createDirectory(folder.resolve("conf.d"));

@@ -51,7 +51,7 @@ class LintCommandTest {
         assertThat(screen.err).singleElement().asString().contains("web.crm: configuration");
     }
 
-    /** The mistakes of two articles, in one file. */
+    /** The file combines the mistakes found in two articles. */
     @Test
     void readsFilesOfKeepalived() throws IOException {
         Files.writeString(folder.resolve("check_ht.sh"), "");

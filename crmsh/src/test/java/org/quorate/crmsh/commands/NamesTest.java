@@ -34,7 +34,7 @@ class NamesTest {
         return words;
     }
 
-    /** Whatever commands have come since. */
+    /** Commands added since the release must not change the meaning of an abbreviation. */
     @Test
     void abbreviationsOfTheReleasedVersionMeanWhatTheyMeant() {
         var shell = new Shell(new Session(new Transcript(), Options.NONE,

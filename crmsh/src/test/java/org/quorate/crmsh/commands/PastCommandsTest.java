@@ -26,7 +26,7 @@ import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.state.ConfigurationChange;
 
-/** The commands about the past, against a daemon that has versions 2 to 4 and one failure. */
+/** Tests the history commands against a daemon that has versions 2 to 4 and one failure. */
 class PastCommandsTest {
 
     private static final String DB = "primitive db ocf:x:y params password=hunter22 pin=90817 port=";
@@ -93,7 +93,7 @@ class PastCommandsTest {
                 .put("configuration", ConfigurationJson.json(configuration)).done().line());
     }
 
-    /** The exit code, then all that was printed. A semicolon ends a line, and ~ is the test's folder. */
+    /** Returns the exit code followed by all output. A semicolon ends a line, and ~ is the test's folder. */
     private String crm(String lines) {
         screen.out.clear();
         screen.err.clear();

@@ -12,7 +12,7 @@ import org.quorate.codec.JsonAt;
 
 class QuorumForecastTest {
 
-    /** Voters as {@code n1 n2 -n3}: a minus for one that is not there. */
+    /** Builds a status from voters such as {@code n1 n2 -n3}. A minus marks an absent voter. */
     private static JsonAt status(String voters) {
         var names = Arrays.asList(voters.split(" "));
         var text = "{\"quorum\":{\"quorate\":true,\"voters\":["

@@ -25,7 +25,7 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.EditResult;
 
-/** A web server in a group, and a promotable database; the failures of one are counted. */
+/** Uses a web server in a group and a promotable database. One resource has a failcount. */
 class ResourceConstraintsTest {
 
     private static final String CONFIGURATION = """
@@ -80,7 +80,7 @@ class ResourceConstraintsTest {
         return JsonAt.root(Json.read(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The constraints and roles there are once what was asked for is committed. */
+    /** The constraints and roles that result from applying the posted edits. */
     private List<String> after() {
         var edits = daemon.posted("/v1/edit").stream()
                 .flatMap(text -> ConfigurationJson.edits(body(text).field("edits")).stream())

@@ -65,7 +65,7 @@ final class ShellFixture implements AutoCloseable {
     final Path settings;
     final Map<String, String> environment = new HashMap<>();
     final Set<Options.Flag> flags = EnumSet.noneOf(Options.Flag.class);
-    /** Bodies by path, in place of the usual answers. */
+    /** Reply bodies by path, which override the default replies. */
     final Map<String, String> answers = new HashMap<>();
     volatile String status = """
             {"v":1,"revision":1,"at":"2026-01-01T00:10:00Z","cluster":"demo","node":"n1","dc":"n1",
@@ -187,7 +187,7 @@ final class ShellFixture implements AutoCloseable {
         return ok("configure show").replaceAll(" \\\\\n\\s*", " ");
     }
 
-    /** What the fake programs logged, without the settings option. */
+    /** The calls that the fake programs logged, without the settings option. */
     List<String> calls() throws IOException {
         return Files.readString(folder.resolve("calls")).replace(" --settings " + settings, "")
                 .replace(folder.toString(), "").lines().toList();

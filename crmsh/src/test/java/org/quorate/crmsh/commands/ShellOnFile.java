@@ -86,7 +86,7 @@ final class ShellOnFile implements AutoCloseable {
         return shell.runAll(script).and(shell.leave());
     }
 
-    /** What a script that must succeed prints, with each object on one line. */
+    /** Runs a script that must succeed, and returns its output with each object on one line. */
     String output(String script) {
         assertThat(run(script)).as("%s", screen.err).isEqualTo(ExitStatus.DONE);
         return String.join("\n", screen.out).replace(" \\\n\t", " ");

@@ -85,7 +85,7 @@ class ShellTest {
         return new String(ConfigurationJson.json(parsed).bytes(), java.nio.charset.StandardCharsets.UTF_8);
     }
 
-    /** Once something was committed. */
+    /** The status that the daemon reports after the first commit. */
     private String statusAfterEdit = STATUS;
 
     @BeforeEach
@@ -105,7 +105,7 @@ class ShellTest {
                 new DaemonPlace(Path.of("/none"), daemon.socket(), Path.of("/var/log/q.log"))));
     }
 
-    /** As a single command on the command line. */
+    /** Runs a line as a one-shot command. */
     private ExitStatus oneShot(String line, Options.Flag... flags) {
         var shell = shell(flags);
         var status = shell.run(Lexer.lex(line).lines().getFirst());
@@ -324,7 +324,7 @@ class ShellTest {
         editAnswer = new FakeDaemon.Answer(409,
                 "{\"v\":1,\"problems\":[{\"path\":\"\",\"message\":\"moved on\"}]}");
 
-        // The second try carries the new version; here it is refused as well, at that version.
+        // The retry carries the new version. The fake daemon refuses that too.
         assertThat(shell.leave()).isEqualTo(ExitStatus.REFUSED);
 
         assertThat(daemon.posted("/v1/edit")).hasSize(2);

@@ -20,7 +20,7 @@ import org.quorate.crmsh.client.FakeDaemon;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.language.CrmLanguage;
 
-/** A person sees no secrets on a terminal; what is saved or piped has them, for it is to be restored. */
+/** A terminal hides secrets. Saved or piped output includes them, because it may serve as a backup. */
 class ShownSecretsTest {
 
     private static final String CONFIGURATION = "primitive db ocf:quorate:Dummy params passwd=geheim "

@@ -13,7 +13,7 @@ import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
 import org.quorate.model.Printable;
 
-/** What agents and other nodes said may steer no terminal, and reaches programs as it was said. */
+/** Text from agents and other nodes must not control the terminal, and must reach programs unchanged. */
 class ShownTextTest {
 
     private static final String SAID = "a\\u001b[2Jb\\u009bc\\nd";
@@ -58,7 +58,7 @@ class ShownTextTest {
         assertThat(shown("node status-attr n1 show x")).isEqualTo("a\u001b[2Jb\u009bc\nd");
     }
 
-    /** Whatever its reader is, this page is for people. */
+    /** These pages are meant for people, so control codes are neutralised even in a pipe. */
     @ParameterizedTest
     @ValueSource(strings = {"status", "node show"})
     void aPageForPeopleIsHarmlessInAPipeToo(String line) {

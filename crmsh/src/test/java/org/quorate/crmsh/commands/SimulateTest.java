@@ -58,7 +58,7 @@ class SimulateTest {
         return shell.run(Lexer.words(line));
     }
 
-    /** The CIB in which the configuration runs. */
+    /** Simulates starting the configuration, and returns the path of the resulting CIB. */
     private String started() {
         simulate("--input", file("cluster.crm").toString(), "--save", file("started.xml").toString());
         return file("started.xml").toString();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 
-/** Golden pages. */
+/** Compares rendered status pages with their expected text. */
 class StatusViewTest {
 
     private static final String STATUS = """

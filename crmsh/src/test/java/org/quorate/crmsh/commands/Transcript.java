@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A screen that remembers, and a person who answers what was prepared. */
+/** A screen that records all output and gives prepared answers to questions. */
 final class Transcript implements Screen {
 
     final List<String> out = new ArrayList<>();

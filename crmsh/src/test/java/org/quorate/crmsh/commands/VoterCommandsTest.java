@@ -14,7 +14,10 @@ import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
 import org.quorate.crmsh.language.Lexer;
 
-/** What {@code crm cluster add}, {@code remove} and {@code replace} ask for, and what they say comes next. */
+/**
+ * Tests the requests of {@code crm cluster add}, {@code remove} and {@code replace}, and the next steps that
+ * they print.
+ */
 class VoterCommandsTest {
 
     private static final String PATH = "/v1/cluster/voters";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.language.Lexer;
 
-/** {@code CIB_file=FILE crm ...}: no daemon is asked. */
+/** Tests {@code CIB_file=FILE crm ...}, which needs no daemon. */
 class WorkOnAFileTest {
 
     private static final String CIB = """

@@ -207,7 +207,7 @@ class WrittenFormTest {
         expectAccepted(shell.file);
     }
 
-    /** The tools work on the file alone. ./verify installs them. */
+    /** Pacemaker's tools need only the file. ./verify installs them. */
     private void expectAccepted(Path cib) throws IOException, InterruptedException {
         var target = Files.writeString(folder.resolve("target.xml"),
                 tool(cib, "/usr/sbin/cibadmin", "--empty"));

@@ -32,9 +32,9 @@ class PromptIT {
 
     @TempDir
     private Path home;
-    /** Everything that came from the terminal; guarded by itself. */
+    /** All terminal output so far. Synchronize on this object to access it. */
     private final StringBuilder shown = new StringBuilder();
-    /** Up to where the test has looked at it. */
+    /** The offset in {@link #shown} up to which the test has consumed the output. */
     private int seen;
 
     private static FakeDaemon.Answer answer(FakeDaemon.Request request) {
@@ -46,7 +46,7 @@ class PromptIT {
                 : "{\"v\":1,\"agents\":[],\"version\":2}");
     }
 
-    /** What was started in the background, as this may be, inherits that Ctrl-C is ignored. */
+    /** A background process inherits an ignored Ctrl-C (SIGINT), and this test may run in the background. */
     private Process start(FakeDaemon daemon) throws IOException {
         Assumptions.assumeTrue(Files.isExecutable(SCRIPT), "no script(1) here (Debian: bsdutils)");
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
@@ -79,14 +79,14 @@ class PromptIT {
         }
     }
 
-    /** Waits until a text stands behind all that was waited for so far. */
+    /** Waits until the text appears after the previous match. */
     private void waitFor(String text) {
         await().alias(text).atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20))
                 .until(this::unseen, screen -> screen.contains(text));
         seen += unseen().indexOf(text) + text.length();
     }
 
-    /** Types it again where nothing came of it: with Ctrl-C a terminal forgets what was typed before. */
+    /** Retypes the keys until the answer appears, because Ctrl-C makes a terminal discard pending input. */
     private void typeUntil(OutputStream keyboard, String keys, String answer) {
         var last = new AtomicReference<>(Instant.EPOCH);
         await().atMost(Duration.ofSeconds(60)).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2))
@@ -110,7 +110,10 @@ class PromptIT {
         }
     }
 
-    /** A prompt is drawn again with every key; a line begins once, with the mark of jline for pasting. */
+    /**
+     * Waits for a new prompt. jline redraws the prompt on every key, but sends its bracketed-paste code only
+     * once per line.
+     */
     private void waitForPrompt(String prompt) {
         waitFor(LINE_BEGINS);
         waitFor(prompt);
@@ -236,7 +239,7 @@ class PromptIT {
         }
     }
 
-    /** A person who wants to stop something cannot aim at the moment when a command has just ended. */
+    /** Ctrl-C may arrive just after a command has ended, and must not end the shell then either. */
     @Test
     void outlivesCtrlCAtAnyMoment() throws Exception {
         try (var daemon = FakeDaemon.start(PromptIT::answer)) {
@@ -247,8 +250,8 @@ class PromptIT {
                     typeUntil(keyboard, "status\r", "settled");
                     pause(Duration.ofMillis(i % 10));
                     type(keyboard, "\u0003");
-                    // Whether there is a prompt to wait for depends on the moment; the terminal drops what
-                    // is typed.
+                    // Depending on timing there may be no new prompt to wait for, and the terminal discards
+                    // pending input.
                     pause(Duration.ofMillis(100));
                 }
 
