@@ -70,10 +70,10 @@ final class AgentLevel implements Level {
     private static void add(SortedMap<String, SortedMap<String, List<String>>> all, String standard,
             AgentName agent) {
         all.computeIfAbsent(standard, _ -> new TreeMap<>())
-                .merge(agent.provider(), List.of(agent.type()), AgentLevel::both);
+                .merge(agent.provider(), List.of(agent.type()), AgentLevel::union);
     }
 
-    private static List<String> both(List<String> some, List<String> more) {
+    private static List<String> union(List<String> some, List<String> more) {
         var types = new TreeSet<>(some);
         types.addAll(more);
         return List.copyOf(types);

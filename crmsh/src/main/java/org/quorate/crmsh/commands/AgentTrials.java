@@ -41,7 +41,7 @@ final class AgentTrials {
     void validate(Arguments arguments) {
         var candidate = candidate(arguments);
         var name = candidate.metadata().name();
-        judge(candidate);
+        checkParameters(candidate);
         if (!name.isOcf()) {
             session.say(name + ": agents of class " + name.standard()
                     + " do not validate parameters; only their names and types were checked");
@@ -67,7 +67,7 @@ final class AgentTrials {
             throw Refusal.because("a test would switch nodes off; ask the device instead: "
                     + candidate.metadata().name().type() + " --action status ...");
         }
-        judge(candidate);
+        checkParameters(candidate);
         run(candidate);
     }
 
@@ -80,19 +80,19 @@ final class AgentTrials {
     }
 
     /** Refuses unknown and missing parameters, reporting all at once. */
-    private void judge(ConfiguredAgent candidate) {
+    private void checkParameters(ConfiguredAgent candidate) {
         var agent = candidate.metadata();
         var params = new NvSet("", Score.ZERO, List.of(), candidate.parameters());
         var findings = PrimitiveCheck.check(
                 new Primitive(TRIAL, agent.name(), List.of(params), List.of(), List.of()), agent);
-        session.warn(named(agent, findings.warnings()));
+        session.warn(withAgentName(agent, findings.warnings()));
         if (!findings.problems().isEmpty()) {
-            throw Refusal.of(named(agent, findings.problems()));
+            throw Refusal.of(withAgentName(agent, findings.problems()));
         }
     }
 
     /** Names the agent in each problem, instead of the temporary primitive that the user never defined. */
-    private static List<Problem> named(AgentMetadata agent, List<Problem> problems) {
+    private static List<Problem> withAgentName(AgentMetadata agent, List<Problem> problems) {
         return problems.stream().map(problem -> new Problem(
                 problem.path().replace("primitive " + TRIAL, agent.name().toString()), problem.message()))
                 .toList();

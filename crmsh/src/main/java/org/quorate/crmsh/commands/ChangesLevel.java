@@ -78,14 +78,14 @@ final class ChangesLevel implements Level {
         }
         all.stream()
                 .filter(each -> arguments.size() == 0 || each.objects().stream().anyMatch(arguments::has))
-                .map(new HistoryText(TimeWords.local())::line).forEach(session::sayOf);
+                .map(new HistoryText(TimeWords.local())::line).forEach(session::sayConfiguration);
     }
 
     private void show(Arguments arguments) {
         boolean isFull = endsWith(arguments, "full");
         var version = named(arguments);
         if (isFull) {
-            PastQueries.print(session, content(version.version())).lines().forEach(session::sayOf);
+            PastQueries.print(session, content(version.version())).lines().forEach(session::sayConfiguration);
             return;
         }
         session.say("Version: " + version.version());
@@ -93,19 +93,19 @@ final class ChangesLevel implements Level {
         session.say("Time:    " + TimeWords.local().text(version.at()));
         session.say("Message: " + version.message() + "\n");
         var after = content(version.version());
-        PastQueries.diff(session, content(version.version() - 1), after).forEach(session::sayOf);
+        PastQueries.diff(session, content(version.version() - 1), after).forEach(session::sayConfiguration);
     }
 
     private void diff(Arguments arguments) {
         long from = number(arguments.text(0));
         var to = arguments.maybe(1).map(ChangesLevel::number).map(this::content)
                 .orElseGet(() -> Workspace.read(session).configuration());
-        PastQueries.diff(session, content(from), to).forEach(session::sayOf);
+        PastQueries.diff(session, content(from), to).forEach(session::sayConfiguration);
     }
 
     private void blame(Arguments arguments) {
         var blame = new Blame(new Printer(session.agents()), versions(), this::content);
-        blame.lines(arguments.text(0)).forEach(session::sayOf);
+        blame.lines(arguments.text(0)).forEach(session::sayConfiguration);
     }
 
     private void undo(Arguments arguments) {
@@ -123,7 +123,7 @@ final class ChangesLevel implements Level {
                         + String.join(", ", reversed.conflicts()) + "\n  see them:       crm changes diff "
                         + number + "\n  overwrite them: crm changes undo " + number + " force");
             }
-            PastQueries.diff(session, now, reversed.configuration()).forEach(session::sayOf);
+            PastQueries.diff(session, now, reversed.configuration()).forEach(session::sayConfiguration);
             return Difference.between(now, reversed.configuration());
         }, message);
         session.say(isCommitted

@@ -177,7 +177,7 @@ final class CibLevel implements Level {
 
     private void diff() {
         var wanted = shadow(inUse());
-        TextDiff.objects(new Printer(session.agents()), live(), wanted).forEach(session::sayOf);
+        TextDiff.objects(new Printer(session.agents()), live(), wanted).forEach(session::sayConfiguration);
     }
 
     private void commit(Arguments arguments) {

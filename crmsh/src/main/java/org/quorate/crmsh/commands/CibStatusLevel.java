@@ -79,7 +79,7 @@ final class CibStatusLevel implements Level {
         if (arguments.has("changed")) {
             status.changes().forEach(session::say);
         } else {
-            session.sayOf(CibXml.write(status.cib().status()).stripTrailing());
+            session.sayConfiguration(CibXml.write(status.cib().status()).stripTrailing());
         }
     }
 

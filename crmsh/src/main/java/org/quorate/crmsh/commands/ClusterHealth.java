@@ -71,7 +71,7 @@ final class ClusterHealth {
                 .filter(node -> !isUp(node) && voters.contains(node.text("node")))
                 .forEach(node -> found.add("node " + node.text("node") + " is offline"));
         for (var resource : new ResourceStates(status).primitives(List.of())) {
-            if (!Aftermath.isSound(resource)) {
+            if (!NewFailures.isSound(resource)) {
                 var id = resource.text("primitive");
                 found.add(id + " is failed or stopped (see: crm resource why " + id + ")");
             }

@@ -101,7 +101,7 @@ final class DaemonStarter {
         }
         throw Refusal
                 .because("quorated ended at once (exit " + process.exitValue() + "); its log: " + place.log()
-                        + said(output, before));
+                        + outputSince(output, before));
     }
 
     /** The {@code quorated} launcher of the same installation as {@code crm}. */
@@ -128,7 +128,7 @@ final class DaemonStarter {
         return Files.createTempFile("quorated-", ".out");
     }
 
-    private static String said(Path output, long before) throws IOException {
+    private static String outputSince(Path output, long before) throws IOException {
         var bytes = Files.readAllBytes(output);
         int from = (int) Math.min(before, bytes.length);
         var lines = new String(bytes, from, bytes.length - from, java.nio.charset.StandardCharsets.UTF_8)

@@ -25,7 +25,7 @@ final class HaresourcesCommand {
         var haresources = read(files.getFirst());
         var haCf = files.size() == 2 ? read(files.getLast()) : new SavedText("ha.cf", "");
         var imported = Haresources.read(haresources, haCf, session.localAgents());
-        ImportLevel.give(imported, List.of(haresources, haCf), arguments, session);
+        ImportLevel.printOrLoad(imported, List.of(haresources, haCf), arguments, session);
     }
 
     private SavedText read(String file) {

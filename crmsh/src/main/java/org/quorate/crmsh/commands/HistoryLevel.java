@@ -140,7 +140,7 @@ final class HistoryLevel implements Level {
         if (found.isEmpty() || number.get() == 0) {
             throw Refusal.because("there is no incident " + number.get() + "; see: crm history incidents");
         }
-        new HistoryText(TimeWords.local()).page(found.getFirst()).forEach(session::sayOf);
+        new HistoryText(TimeWords.local()).page(found.getFirst()).forEach(session::sayConfiguration);
     }
 
     private record LogLine(Instant at, String text) {}

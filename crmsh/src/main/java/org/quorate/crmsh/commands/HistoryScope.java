@@ -132,7 +132,7 @@ final class HistoryScope {
     /** Prints the lines that are not excluded. */
     void print(Stream<String> lines) {
         lines.filter(line -> excluded.stream().noneMatch(each -> each.matcher(line).find()))
-                .forEach(session::sayOf);
+                .forEach(session::sayConfiguration);
     }
 
     void print(List<HistoryEvent> events) {

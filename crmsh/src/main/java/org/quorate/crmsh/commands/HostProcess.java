@@ -19,7 +19,7 @@ final class HostProcess implements AutoCloseable {
     /** The exit code of timeout(1). */
     private static final int TIMED_OUT = 124;
     private static final long MOST_BYTES = 64L << 20;
-    private static final long LOOK_EVERY_MS = 100;
+    private static final long POLL_MS = 100;
 
     private final String host;
     private final Path folder;
@@ -50,7 +50,7 @@ final class HostProcess implements AutoCloseable {
         var err = folder.resolve("err");
         boolean hasEnded;
         do {
-            hasEnded = process.waitFor(LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+            hasEnded = process.waitFor(POLL_MS, TimeUnit.MILLISECONDS);
             if (Files.size(out) + Files.size(err) > MOST_BYTES) {
                 kill();
                 return new Hosts.Finished(host, 1, new byte[0], "more than 64 MiB of output");

@@ -24,8 +24,8 @@ final class KeepalivedCommand {
     static final String USAGE = "<node>=<keepalived.conf> ... [--load]";
 
     /** The maximum folder depth that is searched for an include pattern. */
-    private static final int DEEPEST = 8;
-    private static final String WILD = "*?[{";
+    private static final int MAX_DEPTH = 8;
+    private static final String WILDCARDS = "*?[{";
 
     private final Session session;
 
@@ -37,7 +37,7 @@ final class KeepalivedCommand {
         var confs = confs(arguments);
         var read = Confs.read(confs, KeepalivedCommand::matching);
         session.warn(RouterIds.findings(read));
-        ImportLevel.give(Keepalived.read(read), confs.values(), arguments, session);
+        ImportLevel.printOrLoad(Keepalived.read(read), confs.values(), arguments, session);
     }
 
     /** Reads each node's file, in argument order. Reports all errors in arguments and files together. */
@@ -76,12 +76,12 @@ final class KeepalivedCommand {
         var folder = Path.of(from).toAbsolutePath().getParent();
         var whole = folder == null ? Path.of(pattern) : folder.resolve(pattern).normalize();
         var begin = whole;
-        while (begin.toString().chars().anyMatch(each -> WILD.indexOf(each) >= 0)
+        while (begin.toString().chars().anyMatch(each -> WILDCARDS.indexOf(each) >= 0)
                 && begin.getParent() != null) {
             begin = begin.getParent();
         }
         var matcher = FileSystems.getDefault().getPathMatcher("glob:" + whole);
-        try (var files = Files.find(begin, DEEPEST,
+        try (var files = Files.find(begin, MAX_DEPTH,
                 (file, attributes) -> attributes.isRegularFile()
                         && (matcher.matches(file) || file.equals(whole)))) {
             return files.sorted().map(KeepalivedCommand::read).toList();

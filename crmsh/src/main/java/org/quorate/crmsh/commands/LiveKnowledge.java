@@ -143,14 +143,14 @@ public final class LiveKnowledge implements Knowledge {
                 }
                 var group = resource.text("in", resource.text("group", ""));
                 if (!group.isEmpty()) {
-                    all.merge(group, nodes, LiveKnowledge::both);
+                    all.merge(group, nodes, LiveKnowledge::union);
                 }
             }
             return all;
         });
     }
 
-    private static List<String> both(List<String> one, List<String> other) {
+    private static List<String> union(List<String> one, List<String> other) {
         var all = new ArrayList<>(one);
         other.stream().filter(node -> !one.contains(node)).forEach(all::add);
         return all;

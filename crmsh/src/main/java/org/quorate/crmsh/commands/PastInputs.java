@@ -49,7 +49,7 @@ record PastInputs(Session session, HistoryScope scope) {
         allow(words.from(1), "status");
         var name = words.text(0);
         var text = words.has("status") ? status(name) : PastQueries.print(session, configuration(name));
-        text.lines().forEach(session::sayOf);
+        text.lines().forEach(session::sayConfiguration);
     }
 
     /** Secrets are masked here, because markup would hide their names from the mask. */
@@ -64,7 +64,7 @@ record PastInputs(Session session, HistoryScope scope) {
         allow(words.from(2), "status", "html");
         var lines = difference(words);
         if (!words.has("html")) {
-            lines.forEach(session::sayOf);
+            lines.forEach(session::sayConfiguration);
             return;
         }
         session.say("<!DOCTYPE html><meta charset=\"utf-8\"><title>crm history diff</title><pre>");

@@ -12,7 +12,7 @@ record Replies(DaemonPlace place) {
     static final String NOT_RUNNING = "quorated is not running";
 
     private static final int NOT_AGREED = 503;
-    private static final int NOBODY_KNOWS = 504;
+    private static final int OUTCOME_UNKNOWN = 504;
 
     JsonAt body(Reply reply) {
         // Handled before the switch: the JVM's first pattern switch takes longer than a short command.
@@ -35,7 +35,7 @@ record Replies(DaemonPlace place) {
         }
         return Refusal.because(switch (status) {
             case NOT_AGREED -> "the cluster did not agree: it has no quorum, or no DC; nothing changed";
-            case NOBODY_KNOWS -> "it is unknown whether it was done; check, and try again";
+            case OUTCOME_UNKNOWN -> "it is unknown whether it was done; check, and try again";
             default -> "the daemon refused (HTTP " + status + ")";
         });
     }

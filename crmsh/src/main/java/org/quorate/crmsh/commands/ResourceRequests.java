@@ -18,7 +18,7 @@ final class ResourceRequests {
     void restart(Arguments arguments) {
         var configuration = Workspace.read(session).configuration();
         for (var resource : Known.resources(configuration, arguments.texts())) {
-            ended(session.postWithin("/v1/resource/restart", Json.object().put("resource", resource.value()),
+            report(session.postWithin("/v1/resource/restart", Json.object().put("resource", resource.value()),
                     session.options().limit()), "restarted");
         }
     }
@@ -28,7 +28,7 @@ final class ResourceRequests {
         var reply = session.postWithin("/v1/resource/move",
                 Json.object().put("resource", resource).putUnlessEmpty("to", node),
                 session.options().limit());
-        ended(reply, "moved");
+        report(reply, "moved");
         return reply;
     }
 
@@ -40,11 +40,11 @@ final class ResourceRequests {
     }
 
     /** Prints the outcome of a request. Refuses if the request failed or timed out. */
-    private void ended(JsonAt reply, String well) {
+    private void report(JsonAt reply, String success) {
         var ended = reply.text("ended");
         var says = reply.list("says", JsonAt::text);
         var what = says.isEmpty() ? reply.text("resource", "") + ": " + ended : String.join("; ", says);
-        if (ended.equals(well) || ended.equals("unnecessary")) {
+        if (ended.equals(success) || ended.equals("unnecessary")) {
             var times = new ArrayList<String>();
             reply.maybe("interruption").map(JsonAt::text)
                     .ifPresent(time -> times.add("interrupted for " + time));

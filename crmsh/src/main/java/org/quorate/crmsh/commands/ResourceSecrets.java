@@ -8,7 +8,7 @@ import org.quorate.model.Suggestion;
 /** {@code resource secret}: parameters whose values only the nodes of the cluster can read. */
 final class ResourceSecrets {
 
-    private static final List<String> DOINGS = List.of("set", "stash", "unstash", "delete", "show", "check");
+    private static final List<String> VERBS = List.of("set", "stash", "unstash", "delete", "show", "check");
 
     private final Session session;
 
@@ -17,47 +17,47 @@ final class ResourceSecrets {
     }
 
     void secret(Arguments arguments) {
-        var doing = arguments.text(1);
-        if (!DOINGS.contains(doing)) {
-            throw Refusal.usage("secret: expected set, stash, unstash, delete, show or check, got '" + doing
-                    + "'" + Suggestion.hint(doing, DOINGS));
+        var verb = arguments.text(1);
+        if (!VERBS.contains(verb)) {
+            throw Refusal.usage("secret: expected set, stash, unstash, delete, show or check, got '" + verb
+                    + "'" + Suggestion.hint(verb, VERBS));
         }
-        boolean isSet = doing.equals("set");
+        boolean isSet = verb.equals("set");
         if (!isSet && arguments.size() > 3) {
-            throw Refusal.usage("secret: " + doing + " takes no value");
+            throw Refusal.usage("secret: " + verb + " takes no value");
         }
         var fields = Json.object().put("resource", arguments.text(0)).put("parameter", arguments.text(2))
-                .put("do", doing);
+                .put("do", verb);
         if (isSet) {
-            fields.put("value", arguments.maybe(3).orElseGet(() -> asked(arguments)));
+            fields.put("value", arguments.maybe(3).orElseGet(() -> askValue(arguments)));
         }
         var reply = session.post("/v1/resource/secret", fields);
         var name = arguments.text(2) + " of " + arguments.text(0);
-        switch (doing) {
-            case "show" -> shown(name, reply);
+        switch (verb) {
+            case "show" -> printValue(name, reply);
             case "unstash" -> session.say(name + " stands in the configuration for all to read");
             case "delete" -> {
                 // A deletion prints nothing.
             }
-            default -> kept(name, reply);
+            default -> printSealed(name, reply);
         }
         session.waitIfAsked();
     }
 
     /** A value typed here appears in neither the process list nor the history. */
-    private String asked(Arguments arguments) {
+    private String askValue(Arguments arguments) {
         return session.screen().askSecret("value of " + arguments.text(2) + ": ")
                 .orElseThrow(() -> Refusal.usage("secret: the value is missing"));
     }
 
-    private void shown(String name, JsonAt reply) {
+    private void printValue(String name, JsonAt reply) {
         session.say(reply.text("value"));
         if (reply.flag("clear", false)) {
             session.screen().errorLine("warning: " + name + " stands in the configuration for all to read");
         }
     }
 
-    private void kept(String name, JsonAt reply) {
+    private void printSealed(String name, JsonAt reply) {
         session.say(name + " is sealed; " + String.join(", ", reply.list("have", JsonAt::text))
                 + " can read it");
         reply.list("unsafe", JsonAt::text)

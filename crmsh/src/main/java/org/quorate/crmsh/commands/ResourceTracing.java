@@ -22,7 +22,7 @@ final class ResourceTracing {
     private static final String FOLDER = "trace_dir";
     private static final String USUAL_FOLDER = "/var/lib/heartbeat/trace_ra";
     /** The operations that run even if they are not configured. */
-    private static final List<String> ALWAYS = List.of("start", "stop");
+    private static final List<String> IMPLICIT = List.of("start", "stop");
 
     private final Session session;
 
@@ -89,7 +89,7 @@ final class ResourceTracing {
     private static Set<String> wanted(Resource.Primitive primitive, List<String> words) {
         var wanted = new LinkedHashSet<String>();
         if (words.isEmpty()) {
-            ALWAYS.forEach(name -> wanted.add(Operation.key(name, Duration.ZERO)));
+            IMPLICIT.forEach(name -> wanted.add(Operation.key(name, Duration.ZERO)));
             primitive.operations().forEach(operation -> wanted.add(operation.key()));
             return wanted;
         }

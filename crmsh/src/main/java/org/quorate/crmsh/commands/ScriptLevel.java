@@ -119,7 +119,7 @@ final class ScriptLevel implements Level {
     }
 
     private void print(Parsed parsed) {
-        session.sayOf(new Printer(AgentKnowledge.NONE).print(parsed.configuration(), Arrangement.AS_DEFINED)
+        session.sayConfiguration(new Printer(AgentKnowledge.NONE).print(parsed.configuration(), Arrangement.AS_DEFINED)
                 .stripTrailing());
     }
 }

@@ -40,11 +40,11 @@ public final class Session implements AutoCloseable {
     private Optional<Path> cibFile;
     private Optional<String> shadow = Optional.empty();
     /** Cached, because checking for each line takes longer than printing it. */
-    private final boolean isForPeople;
+    private final boolean isTerminal;
     private final boolean hasColours;
     private final AgentKnowledge agents;
     private String line = "";
-    private Optional<Aftermath> aftermath = Optional.empty();
+    private Optional<NewFailures> newFailures = Optional.empty();
     private int calls;
     private final Supplier<LocalAgents> machine;
     private @Nullable LocalAgents local;
@@ -68,7 +68,7 @@ public final class Session implements AutoCloseable {
         this.client = cluster;
         this.cibFile = place.cib();
         this.agents = new DaemonAgents(cluster);
-        this.isForPeople = screen.traits().isTerminal();
+        this.isTerminal = screen.traits().isTerminal();
         this.hasColours = screen.traits().hasColours();
     }
 
@@ -166,7 +166,7 @@ public final class Session implements AutoCloseable {
 
     /** Prints text: without control codes on a terminal, and unchanged to a pipe. */
     void say(String text) {
-        screen.line(isForPeople ? Printable.text(text) : text);
+        screen.line(isTerminal ? Printable.text(text) : text);
     }
 
     /** Prints coloured text ({@link Paint}) that has no other control codes. */
@@ -188,8 +188,8 @@ public final class Session implements AutoCloseable {
      * Prints part of the configuration. Secrets are hidden on a terminal; a pipe gets them, as it may be a
      * backup.
      */
-    void sayOf(String configuration) {
-        var text = isForPeople ? Secrets.inText(configuration) : configuration;
+    void sayConfiguration(String configuration) {
+        var text = isTerminal ? Secrets.inText(configuration) : configuration;
         if (preferences().hasOutput("uppercase")) {
             var painted = OutputStyle.withUpperCaseKeywords(Highlight.of(text));
             sayPainted(hasColours ? painted : OutputStyle.plain(painted));
@@ -210,8 +210,8 @@ public final class Session implements AutoCloseable {
      */
     void startLine(String typed) {
         line = typed;
-        if (options.has(Options.Flag.WAIT) && aftermath.isEmpty()) {
-            aftermath = Optional.of(Aftermath.beginning(this));
+        if (options.has(Options.Flag.WAIT) && newFailures.isEmpty()) {
+            newFailures = Optional.of(NewFailures.beginning(this));
         }
     }
 
@@ -322,19 +322,19 @@ public final class Session implements AutoCloseable {
 
     /** With {@code -w}, waits until the cluster has settled. Refuses if a new failure was not recovered. */
     void waitIfAsked() {
-        var failed = waitAndSee();
+        var failed = waitAndListFailures();
         if (!failed.isEmpty()) {
             throw Refusal.of(failed);
         }
     }
 
     /** Like {@link #waitIfAsked}, but returns the unrecovered failures instead of refusing. */
-    List<Problem> waitAndSee() {
+    List<Problem> waitAndListFailures() {
         if (options.has(Options.Flag.WAIT)) {
             waitUntil("settled", options.limit());
-            var done = aftermath;
-            aftermath = Optional.empty();
-            return done.map(Aftermath::problems).orElse(List.of());
+            var done = newFailures;
+            newFailures = Optional.empty();
+            return done.map(NewFailures::problems).orElse(List.of());
         }
         return List.of();
     }

@@ -45,13 +45,13 @@ final class ShowCommands {
         var arrangement = session.preferences().isOn(Preference.SORT_ELEMENTS)
                 ? Arrangement.SORTED
                 : Arrangement.AS_DEFINED;
-        chosen.parts(printer, arrangement).forEach(part -> session.sayOf(obscured.in(part.stripTrailing())));
+        chosen.parts(printer, arrangement).forEach(part -> session.sayConfiguration(obscured.in(part.stripTrailing())));
         chosen.refuseUnknown(printer);
     }
 
     void diff() {
         TextDiff.objects(new Printer(session.agents()), staging.workspace().base(), staging.now())
-                .forEach(session::sayOf);
+                .forEach(session::sayConfiguration);
     }
 
     private void property(Arguments arguments) {

@@ -139,7 +139,7 @@ final class Staging {
         if (failureIsError) {
             session.waitIfAsked();
         } else {
-            session.warn(session.waitAndSee());
+            session.warn(session.waitAndListFailures());
         }
     }
 

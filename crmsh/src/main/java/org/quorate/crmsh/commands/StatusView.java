@@ -63,7 +63,7 @@ final class StatusView {
     private void head(JsonAt status) {
         boolean isQuorate = status.field("quorum").flag("quorate", false);
         if (!isQuorate) {
-            alone(status);
+            headWithoutQuorum(status);
             return;
         }
         var dc = status.maybe("dc").map(JsonAt::text);
@@ -78,7 +78,7 @@ final class StatusView {
     }
 
     /** Without quorum, only the last agreed state of the other nodes is known. */
-    private void alone(JsonAt status) {
+    private void headWithoutQuorum(JsonAt status) {
         var nodes = status.list("nodes", node -> node);
         var silent = nodes.stream().filter(node -> node.flag("silent", false)).count();
         headline(paint.as(Tone.STRONG, status.text("cluster", "cluster")) + "  "

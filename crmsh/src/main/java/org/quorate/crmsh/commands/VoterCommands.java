@@ -39,7 +39,7 @@ final class VoterCommands {
             throw Refusal.usage("'" + arguments.text(1) + "' is neither 'arbiter' nor an address HOST:PORT"
                     + Suggestion.hint(arguments.text(1), List.of(ARBITER)));
         }
-        var places = places(arguments, isArbiter ? 2 : 1);
+        var places = addresses(arguments, isArbiter ? 2 : 1);
         var said = session.post(PATH, request("add", name).put("kind", isArbiter ? ARBITER : "node")
                 .put("log", places.getFirst())
                 .put("heartbeats", Json.texts(places.subList(1, places.size()))));
@@ -120,7 +120,7 @@ final class VoterCommands {
         var name = name(arguments);
         var request = request("replace", name);
         if (arguments.size() > 1) {
-            var places = places(arguments, 1);
+            var places = addresses(arguments, 1);
             request.put("log", places.getFirst())
                     .put("heartbeats", Json.texts(places.subList(1, places.size())));
         }
@@ -184,7 +184,7 @@ final class VoterCommands {
     }
 
     /** Parses the log address and at least one heartbeat address. */
-    private static List<String> places(Arguments arguments, int from) {
+    private static List<String> addresses(Arguments arguments, int from) {
         var places = arguments.from(from);
         if (places.size() < 2) {
             throw Refusal.usage(arguments.command() + ": expected the address of the log and at least one for"

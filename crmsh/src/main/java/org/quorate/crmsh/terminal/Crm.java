@@ -18,7 +18,7 @@ import org.quorate.crmsh.language.Lexer;
 public final class Crm {
 
     /** The replacement character for undecodable bytes. */
-    private static final char LOST = '\ufffd';
+    private static final char UNDECODABLE = '\ufffd';
 
     private Crm() {}
 
@@ -39,9 +39,9 @@ public final class Crm {
     }
 
     private static ExitStatus run(List<String> arguments, PlainScreen screen) throws IOException {
-        var lost = arguments.stream().filter(argument -> argument.indexOf(LOST) >= 0).findFirst();
+        var lost = arguments.stream().filter(argument -> argument.indexOf(UNDECODABLE) >= 0).findFirst();
         if (lost.isPresent()) {
-            screen.errorLine("error: '" + lost.get().replace(LOST, '?')
+            screen.errorLine("error: '" + lost.get().replace(UNDECODABLE, '?')
                     + "' holds characters that the locale lacks; set LC_ALL to an installed one that ends in "
                     + "UTF-8 (locale -a lists them)");
             return ExitStatus.USAGE;

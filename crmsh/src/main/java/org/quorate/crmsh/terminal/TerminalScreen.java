@@ -14,7 +14,7 @@ final class TerminalScreen implements Screen {
 
     private static final int WIDTH = 80;
     /** The mask character that makes jline echo nothing for hidden input. */
-    private static final char NOTHING = '\0';
+    private static final char NO_ECHO = '\0';
 
     private final Terminal terminal;
     private final PlainScreen plain;
@@ -65,7 +65,7 @@ final class TerminalScreen implements Screen {
 
     @Override
     public Optional<String> askSecret(String question) {
-        return read(question, NOTHING);
+        return read(question, NO_ECHO);
     }
 
     private Optional<String> read(String question, @Nullable Character mask) {

@@ -98,7 +98,7 @@ class AgentLevelTest {
     }
 
     @Test
-    void refusesWhatIsNotThereAndNamesTheNearest() {
+    void refusesUnknownNamesAndSuggestsTheNearest() {
         assertThat(run("ra list ocd")).isEqualTo(ExitStatus.REFUSED);
         run("ra list ocf hartbeat");
         run("ra providers Wep");
@@ -111,7 +111,7 @@ class AgentLevelTest {
     }
 
     @Test
-    void showsWhatAnAgentSaysOfItself() {
+    void showsAgentMetadata() {
         run("ra info Web");
         var text = String.join("\n", screen.out);
         screen.out.clear();
@@ -140,7 +140,7 @@ class AgentLevelTest {
     }
 
     @Test
-    void judgesParameters() {
+    void validatesParameters() {
         assertThat(run("ra validate Web port=80")).isEqualTo(ExitStatus.DONE);
         assertThat(run("ra validate Web port=0")).isEqualTo(ExitStatus.REFUSED);
         run("ra validate Web prt=80 uzer=x");
@@ -155,7 +155,7 @@ class AgentLevelTest {
     }
 
     @Test
-    void leadsAnAgentThroughItsLife() {
+    void testsTheLifecycleOfAnAgent() {
         assertThat(run("ra test Web port=80")).as("%s", screen.err).isEqualTo(ExitStatus.DONE);
 
         assertThat(screen.out).contains("  ok     meta-data", "  ok     validate-all", "  ok     start again",
@@ -165,7 +165,7 @@ class AgentLevelTest {
     }
 
     @Test
-    void tellsWhatAnAgentGetsWrong() throws IOException {
+    void reportsAgentDefects() throws IOException {
         file("ocf/resource.d/heartbeat/Web", "case $1 in " + METADATA
                 + "start) begin;; stop) alive || { echo 'not there' >&2; exit 1; }; end;;"
                 + " monitor) alive || exit 7;; esac");
@@ -203,7 +203,7 @@ class AgentLevelTest {
     }
 
     @Test
-    void killsWhatAStopLeaves() throws IOException {
+    void killsProcessesLeftAfterStop() throws IOException {
         file("etc/init.d/web", "case $1 in start) begin;; stop) cp \"$pid\" \"$pid.kept\" 2>/dev/null;"
                 + " rm -f \"$pid\";; status) alive || exit 3;; esac");
 

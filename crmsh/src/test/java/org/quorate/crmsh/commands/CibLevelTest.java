@@ -60,7 +60,7 @@ class CibLevelTest {
     }
 
     @Test
-    void whatIsDoneToAShadowComesToTheClusterWhenItIsCommitted() throws IOException {
+    void shadowChangesReachTheClusterOnCommit() throws IOException {
         var before = Files.readString(live);
         cib("new next");
         crm("resource stop web");
@@ -81,7 +81,7 @@ class CibLevelTest {
     }
 
     @Test
-    void theClusterKnowsTheAgentsOfAShadow() throws IOException {
+    void aShadowUsesTheClustersAgents() throws IOException {
         try (var daemon = FakeDaemon.start(request -> FakeDaemon.Answer.ok(request.line()
                 .equals("GET /v1/agents") ? "{\"v\":1,\"agents\":[\"ocf:quorate:Dummy\"]}" : "{\"v\":1}"))) {
             session = new Session(screen, Options.NONE,
@@ -98,7 +98,7 @@ class CibLevelTest {
     }
 
     @Test
-    void saysWhatIsNotThereOrInTheWay() {
+    void reportsMissingAndConflictingShadows() {
         cib("new next");
 
         assertThatThrownBy(() -> cib("use nxt")).hasMessageContaining("did you mean 'next'?");

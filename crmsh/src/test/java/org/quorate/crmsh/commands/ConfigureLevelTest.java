@@ -85,7 +85,7 @@ class ConfigureLevelTest {
             set b.fake 2; cib new s; cib use; show b       | fake=x                    | fake=2
             set b.fake 2; cib new; cib commit; show b      | fake=2                    | fake=x
             """)
-    void doesWhatIsTyped(String lines, String shown, String notShown) {
+    void eachCommandHasItsEffect(String lines, String shown, String notShown) {
         assertThat(crm.output("configure\n" + lines.replace("; ", "\n"))).contains(shown)
                 .doesNotContain(notShown);
     }

@@ -71,12 +71,12 @@ class CrmshCommandsTest {
     }
 
     @Test
-    void aCommandWithoutAPlaceFailsAndNamesItsReplacement() {
+    void anUnsupportedCommandFailsAndNamesItsReplacement() {
         assertThat(crm.refused("corosync set totem.token 5000")).contains("property failure-detection");
     }
 
     @Test
-    void theManualGivesTheNumberOfDailyCommandsThatDoTheSame() throws IOException {
+    void theManualCountsTheDailyCommandsThatMatchCrmsh() throws IOException {
         long same = daily().stream().filter(row -> row.size() == 3).count();
 
         assertThat(daily()).map(row -> row.getFirst() + "*")

@@ -27,7 +27,7 @@ class HaresourcesCommandTest {
     private static final String WEB = "VM1 127.0.0.9/8/lo httpd\n";
 
     /** The DRBD agent gives both replicas the same promotion score while they are in sync. */
-    private static final String AS_DRBD_SAYS = """
+    private static final String DRBD_SCORES = """
             location copy-1 drbd-r0-clone role=Promoted 10000: VM1
             location copy-2 drbd-r0-clone role=Promoted 10000: VM2
             """;
@@ -73,7 +73,7 @@ class HaresourcesCommandTest {
      *
      * @param more statements to add to the imported configuration
      */
-    private String taken(String haresources, String haCf, String more) throws IOException {
+    private String importAndStart(String haresources, String haCf, String more) throws IOException {
         assertThat(crm(Options.NONE, "import", "haresources", file("haresources", haresources),
                 file("ha.cf", haCf))).isEqualTo(ExitStatus.DONE);
         var configuration = String.join("\n", screen.out) + "\nproperty fencing-enabled=false\n"
@@ -86,8 +86,8 @@ class HaresourcesCommandTest {
 
     @ParameterizedTest
     @CsvSource({"on, VM1", "off, VM2", "legacy, VM1"})
-    void aGroupGoesBackAsHaCfSays(String failback, String expected) throws IOException {
-        var started = taken(WEB, "node VM1 VM2\nauto_failback " + failback + "\n", "");
+    void aGroupFailsBackAsSetInHaCf(String failback, String expected) throws IOException {
+        var started = importAndStart(WEB, "node VM1 VM2\nauto_failback " + failback + "\n", "");
         assertThat(screen.out).contains("  httpd                Started on VM1");
 
         var moved = folder.resolve("moved.xml").toString();
@@ -101,8 +101,8 @@ class HaresourcesCommandTest {
     @ParameterizedTest
     @CsvSource({"on, VM1", "off, VM2"})
     void aDatabaseRunsWhereItsDiskIsPromoted(String failback, String expected) throws IOException {
-        var started = taken("VM1 127.0.0.9 drbddisk::r0 Filesystem::/dev/drbd0::/drbd::ext4 mysqld\n",
-                "node VM1 VM2\nauto_failback " + failback + "\n", AS_DRBD_SAYS);
+        var started = importAndStart("VM1 127.0.0.9 drbddisk::r0 Filesystem::/dev/drbd0::/drbd::ext4 mysqld\n",
+                "node VM1 VM2\nauto_failback " + failback + "\n", DRBD_SCORES);
         assertThat(screen.out).contains("  mysqld               Started on VM1");
 
         var moved = folder.resolve("moved.xml").toString();
@@ -129,7 +129,7 @@ class HaresourcesCommandTest {
     }
 
     @Test
-    void aFileOfWindowsIsReadLikeOneOfLinux() throws IOException {
+    void readsWindowsTextFiles() throws IOException {
         crm(Options.NONE, "import", "haresources", file("haresources", WEB));
         var expected = List.copyOf(screen.out);
 
@@ -140,7 +140,7 @@ class HaresourcesCommandTest {
     }
 
     @Test
-    void commitsWhatItTookOver() throws IOException {
+    void commitsTheImportedConfiguration() throws IOException {
         try (var daemon = FakeDaemon.start(_ -> FakeDaemon.Answer.ok("{\"v\":1,\"agents\":[]}"))) {
             assertThat(crm(daemon.socket(), Options.NONE, "import", "haresources",
                     file("haresources", WEB), "--load")).isEqualTo(ExitStatus.DONE);

@@ -26,7 +26,7 @@ class HighlightTest {
     }
 
     @Test
-    void aValueCannotSteerTheTerminal() {
+    void aValueCannotControlTheTerminal() {
         assertThat(marked("property a=\u001b[2J")).doesNotContain("\u001b");
     }
 }

@@ -61,14 +61,14 @@ class KeepalivedCommandTest {
                 """.formatted(state, priority, more);
     }
 
-    private void take(String first, String second) throws IOException {
+    private void runImport(String first, String second) throws IOException {
         assertThat(
                 crm("import", "keepalived", "n1=" + file("n1.conf", first), "n2=" + file("n2.conf", second)))
                 .as("%s", screen.err).isEqualTo(ExitStatus.DONE);
     }
 
     /** Simulates the imported configuration, with the given node attributes as the results of its checks. */
-    private String played(String... attributes) throws IOException {
+    private String simulateWith(String... attributes) throws IOException {
         var configuration = String.join("\n", screen.out) + "\nproperty fencing-enabled=false\n";
         for (var node : List.of("n1", "n2")) {
             var said = Arrays.stream(attributes).filter(each -> each.startsWith(node + " "))
@@ -90,18 +90,18 @@ class KeepalivedCommandTest {
 
     @Test
     void theAddressIsWhereThePriorityIsHigher() throws IOException {
-        take(instance("MASTER", 100, ""), instance("BACKUP", 150, ""));
+        runImport(instance("MASTER", 100, ""), instance("BACKUP", 150, ""));
 
-        played();
+        simulateWith();
 
         assertThat(isAt("VI_1", "n2")).as("%s", screen.out).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"'', n1", "nopreempt, n2"})
-    void itGoesBackUnlessToldOtherwise(String nopreempt, String expected) throws IOException {
-        take(instance("BACKUP", 150, nopreempt), instance("BACKUP", 100, ""));
-        var started = played();
+    void theAddressFailsBackByDefault(String nopreempt, String expected) throws IOException {
+        runImport(instance("BACKUP", 150, nopreempt), instance("BACKUP", 100, ""));
+        var started = simulateWith();
         var moved = folder.resolve("moved.xml").toString();
         crm("simulate", "--input", started, "--node-standby", "n1", "--save", moved);
         assertThat(isAt("VI_1", "n2")).isTrue();
@@ -115,12 +115,12 @@ class KeepalivedCommandTest {
     @ParameterizedTest
     @CsvSource({"'', 0, n2", "weight -60, 0, n2", "weight -40, 0, n1", "weight 60, 0, n2", "weight 40, 0, n1",
             "weight 60, 1, n1", "'', 1, n1"})
-    void aFailedScriptCountsAsItDid(String weight, String onN1, String expected) throws IOException {
+    void aFailedScriptHasTheSameEffectAsInKeepalived(String weight, String onN1, String expected) throws IOException {
         var tracked = "track_script {\n chk_web\n }";
-        take(CHECK.formatted(weight) + instance("MASTER", 150, tracked),
+        runImport(CHECK.formatted(weight) + instance("MASTER", 150, tracked),
                 CHECK.formatted(weight) + instance("BACKUP", 100, tracked));
 
-        played("n1 chk_web=" + onN1, "n2 chk_web=1");
+        simulateWith("n1 chk_web=" + onN1, "n2 chk_web=1");
 
         assertThat(isAt("VI_1", expected)).as("%s", screen.out).isTrue();
     }
@@ -130,10 +130,10 @@ class KeepalivedCommandTest {
     @CsvSource({"0, 1, n2", "1, 1, n1", "0, 0, n1"})
     void aBetterNodeWaitsAsLongAsPreemptDelaySays(String onN1, String onN2, String expected)
             throws IOException {
-        take(instance("BACKUP", 150, "preempt_delay 30"), instance("BACKUP", 100, "preempt_delay 30"));
+        runImport(instance("BACKUP", 150, "preempt_delay 30"), instance("BACKUP", 100, "preempt_delay 30"));
         assertThat(String.join("\n", screen.out)).contains("init_fail=true", "rise=30");
 
-        played("n1 VI_1-steady=" + onN1, "n2 VI_1-steady=" + onN2);
+        simulateWith("n1 VI_1-steady=" + onN1, "n2 VI_1-steady=" + onN2);
 
         assertThat(isAt("VI_1", expected)).as("%s", screen.out).isTrue();
     }
@@ -149,7 +149,7 @@ class KeepalivedCommandTest {
                 notify "/etc/notify.sh any"
                 """;
         var mail = "global_defs {\n notification_email {\n root@example.org\n ops@example.org\n }\n}\n";
-        take(mail + instance("MASTER", 150, more), mail + instance("BACKUP", 100, more));
+        runImport(mail + instance("MASTER", 150, more), mail + instance("BACKUP", 100, more));
 
         var text = String.join("\n", screen.out);
         assertThat(screen.err).noneMatch(line -> line.contains("left out"));
@@ -165,17 +165,17 @@ class KeepalivedCommandTest {
         var two = instance("MASTER", 150, "") + instance("MASTER", 150, "").replace("VI_1", "VI_2")
                 .replace("51", "52").replace("10.0.0.9", "10.0.1.9").replace("eth0", "eth1")
                 + "vrrp_sync_group G1 {\n group {\n VI_1\n VI_2\n }\n}\n";
-        take(two, two.replace("150", "100"));
+        runImport(two, two.replace("150", "100"));
 
-        played("n1 link-eth1=0", "n2 link-eth1=1");
+        simulateWith("n1 link-eth1=0", "n2 link-eth1=1");
 
         assertThat(isAt("ip-10.0.0.9", "n2")).as("%s", screen.out).isTrue();
         assertThat(isAt("ip-10.0.1.9", "n2")).isTrue();
     }
 
     @Test
-    void whatIsLeftOutIsNamedWithItsLine() throws IOException {
-        take(instance("MASTER", 100, "advert_int 1\n    authentication {\n auth_type PASS\n }"),
+    void reportsOmittedSettingsWithTheirLines() throws IOException {
+        runImport(instance("MASTER", 100, "advert_int 1\n    authentication {\n auth_type PASS\n }"),
                 instance("MASTER", 100, "prioritee 7"));
 
         assertThat(screen.err)
@@ -188,7 +188,7 @@ class KeepalivedCommandTest {
     }
 
     @Test
-    void allThatIsWrongIsToldAtOnce() throws IOException {
+    void reportsAllErrorsTogether() throws IOException {
         var wrong = instance("MASTER", 300, "track_script {\n chk\n }").replace("10.0.0.9", "10.0.0.999");
 
         assertThat(crm("import", "keepalived", "n1=" + file("n1.conf", wrong),
@@ -243,7 +243,7 @@ class KeepalivedCommandTest {
             "\"</dev/tcp/127.0.0.1/80\" | kind=tcp target=\"127.0.0.1:80\"",
             "\"bash -c '</dev/tcp/127.0.0.1/80'\" | kind=tcp target=\"127.0.0.1:80\"",
             "/usr/local/bin/check.sh | kind=script target=\"/usr/local/bin/check.sh\""})
-    void whatOnlyAsksForAProcessOrAPortNeedsNoScript(String script, String expected) throws IOException {
+    void processAndPortChecksNeedNoScript(String script, String expected) throws IOException {
         var conf = "vrrp_script chk {\n script " + script + "\n}\n"
                 + instance("MASTER", 100, "track_script {\n chk\n }");
 
@@ -255,7 +255,7 @@ class KeepalivedCommandTest {
     }
 
     @Test
-    void rulesAnnouncementsFaultsAndNeighboursAreTakenOver() throws IOException {
+    void importsRulesAnnouncementsFaultsAndNeighbours() throws IOException {
         var common = """
                 global_defs {
                     notify_fifo /run/told
@@ -275,12 +275,12 @@ class KeepalivedCommandTest {
                     from 10.0.0.9 table 7
                 }""";
 
-        take(common + instance("MASTER", 150, more), common + instance("BACKUP", 100, more));
+        runImport(common + instance("MASTER", 150, more), common + instance("BACKUP", 100, more));
 
         assertThat(String.join("\n", screen.out)).contains("announce_delay=10", "announce_refresh=60",
                 "faults=\"link-eth0 uplink\"", "fifo=\"/run/told\"", "notify_fault=",
                 "from 10.0.0.9 table 7");
-        played("n1 uplink=0", "n2 uplink=1");
+        simulateWith("n1 uplink=0", "n2 uplink=1");
         assertThat(isAt("ip-10.0.0.9", "n2")).isTrue();
     }
 }

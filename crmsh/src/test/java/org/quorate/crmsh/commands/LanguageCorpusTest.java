@@ -53,7 +53,7 @@ class LanguageCorpusTest {
     }
 
     @Test
-    void textGivesTheXmlAndThePrintOfCrmsh() throws IOException {
+    void loadedTextGivesTheSameXmlAndTextAsCrmsh() throws IOException {
         var forced = new ArrayList<String>();
         for (var pair : cases("pairs")) {
             var id = pair.get("id").asString();
@@ -80,7 +80,7 @@ class LanguageCorpusTest {
     }
 
     @Test
-    void xmlGivesThePrintOfCrmsh() throws IOException {
+    void loadedXmlGivesTheSameTextAsCrmsh() throws IOException {
         for (var pair : cases("xml2cli")) {
             var xml = pair.get("xml").asString();
             var shell = new LoadedCib(folder, NODES);

@@ -33,7 +33,7 @@ class LintCommandTest {
     }
 
     @Test
-    void saysNothingOfWhatIsRight() throws IOException {
+    void printsNothingForACorrectConfiguration() throws IOException {
         assertThat(lint("primitive web ocf:quorate:Dummy op monitor interval=1s\n"))
                 .isEqualTo(ExitStatus.DONE);
 
@@ -103,7 +103,7 @@ class LintCommandTest {
     }
 
     @Test
-    void tellsEachMistakeWithItsPlaceInTheOrderOfTheFile() throws IOException {
+    void reportsEachMistakeWithItsLocationInFileOrder() throws IOException {
         Files.writeString(folder.resolve("check_ht.sh"), "");
 
         assertThat(lint("""

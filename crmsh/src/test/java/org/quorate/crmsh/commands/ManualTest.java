@@ -61,7 +61,7 @@ class ManualTest {
     }
 
     @Test
-    void saysOfEveryCommandWhatItsUsageSays() {
+    void agreesWithTheUsageOfEveryCommand() {
         for (var level : RootLevel.LEVELS.stream().filter(name -> !name.equals("configure")).toList()) {
             for (var command : described(level)) {
                 assertThat(new Manual().sections(level)).extracting(Manual.Section::usage)

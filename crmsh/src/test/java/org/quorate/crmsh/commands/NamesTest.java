@@ -16,7 +16,7 @@ class NamesTest {
     private static final List<String> NAMES = List.of("show", "save", "set", "refresh", "restart");
 
     @Test
-    void prefersTheSameThenTheOnlyBeginning() {
+    void prefersAnExactMatchThenAUniquePrefix() {
         assertThat(Names.match("set", NAMES)).isEqualTo(new Names.Match.One("set"));
         assertThat(Names.match("sh", NAMES)).isEqualTo(new Names.Match.One("show"));
         assertThat(Names.match("rfrsh", NAMES)).isEqualTo(new Names.Match.None("; did you mean 'refresh'?"));
@@ -36,7 +36,7 @@ class NamesTest {
 
     /** Commands added since the release must not change the meaning of an abbreviation. */
     @Test
-    void abbreviationsOfTheReleasedVersionMeanWhatTheyMeant() {
+    void releasedAbbreviationsKeepTheirMeaning() {
         var shell = new Shell(new Session(new Transcript(), Options.NONE,
                 new DaemonPlace(Path.of("/none"), Path.of("/none"), Path.of("/none"))));
         for (var level : ReleasedWords.levels()) {

@@ -143,7 +143,7 @@ class PastCommandsTest {
     }
 
     @Test
-    void blamesEachLineAndAdmitsWhatItCannotKnow() {
+    void blamesEachLineAndMarksUnknownOrigins() {
         assertThat(crm("changes blame db")).containsPattern("\\? +primitive db")
                 .containsPattern("3  user3@n1 +params").containsPattern("4  user4@n1 +meta");
     }

@@ -30,7 +30,7 @@ class QuorumForecastTest {
             "n1 n2 -n3 | of 3 voters 1 will be left, which is no quorum",
             "n1 n2 | of 2 voters 1 will be left, which is no quorum", "n1 | ''", "n1 n2 n3 n4 -n5 | ''",
             "n1 n2 n3 -n4 -n5 | of 5 voters 2 will be left"})
-    void aStopThatCostsTheQuorumIsTold(String voters, String warning) {
+    void warnsWhenAStopWouldLoseQuorum(String voters, String warning) {
         assertThat(QuorumForecast.afterStopOf("n1", status(voters)).orElse("")).startsWith(warning)
                 .matches(text -> text.isEmpty() == warning.isEmpty());
     }
@@ -39,7 +39,7 @@ class QuorumForecastTest {
     @CsvSource(delimiter = '|', value = {"n1 n2 -n3 | two voters are left", "n1 -n2 | one voter is left",
             "n1 n2 n3 -n4 | ''",
             "n1 -n2 -n3 | of the remaining 2 voters 1 will be online, which is no quorum"})
-    void whatTheNextListOfVotersMeansIsTold(String voters, String warning) {
+    void warnsAboutTheEffectOfRemovingAVoter(String voters, String warning) {
         var absent = voters.substring(voters.lastIndexOf('-') + 1);
 
         assertThat(QuorumForecast.afterRemovalOf(absent, status(voters)).orElse("")).startsWith(warning)

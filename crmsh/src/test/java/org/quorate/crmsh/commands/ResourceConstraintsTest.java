@@ -109,7 +109,7 @@ class ResourceConstraintsTest {
     }
 
     @Test
-    void aTraceIsAParameterOfOperationsAndGoesWithoutATrace() {
+    void traceSetsAnOperationParameterAndUntraceRemovesIt() {
         assertThat(crm("resource trace log")).as("%s", screen.err).isEqualTo(ExitStatus.DONE);
         assertThat(after())
                 .anyMatch(text -> text.matches("primitive log Dummy"
@@ -126,7 +126,7 @@ class ResourceConstraintsTest {
             "configure show related:Stateful|primitive db ocf:quorate:Stateful",
             "configure get_property no-quorum-policy|stop",
             "configure save site -|group site ip web", "status xml|<crm_mon/>"})
-    void showsWhatIsAskedFor(String line, String wanted) {
+    void showsTheSelectedObjects(String line, String wanted) {
         assertThat(crm(line)).as("%s", screen.err).isEqualTo(ExitStatus.DONE);
 
         assertThat(screen.out).containsExactlyInAnyOrder(wanted.split(";"));
@@ -141,7 +141,7 @@ class ResourceConstraintsTest {
     }
 
     @Test
-    void aBanMayEndByItself() {
+    void aBanCanExpire() {
         assertThat(crm("resource ban web PT1H")).isEqualTo(ExitStatus.DONE);
 
         assertThat(after()).anyMatch(text -> text.matches("location cli-ban-site-on-n1 site rule -inf:"
@@ -149,7 +149,7 @@ class ResourceConstraintsTest {
     }
 
     @Test
-    void clearDeletesTheBanOfWhatItIsPartOf() {
+    void clearDeletesTheBanOnTheContainer() {
         assertThat(crm("resource clear web")).isEqualTo(ExitStatus.DONE);
 
         assertThat(after()).noneMatch(text -> text.contains("cli-ban"));
@@ -173,7 +173,7 @@ class ResourceConstraintsTest {
             "resource ban web n1 soon|'soon' is no lifetime, such as PT5M, P1D or 5min",
             "resource promote web|web is no promotable clone, nor in one",
             "resource failcount ip set n1 -3|'-3' is no fail count"})
-    void saysWhatIsWrongAndChangesNothing(String line, String why) {
+    void reportsTheErrorAndChangesNothing(String line, String why) {
         assertThat(crm(line)).isNotEqualTo(ExitStatus.DONE);
 
         assertThat(screen.err).singleElement().asString().contains(why);

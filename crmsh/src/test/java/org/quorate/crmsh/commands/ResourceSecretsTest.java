@@ -45,7 +45,7 @@ class ResourceSecretsTest {
     }
 
     @Test
-    void saysWhoCanReadItAndWhoCannotYet() {
+    void listsTheNodesThatHaveAndLackTheSecret() {
         assertThat(crm("resource secret f1 set password geheim")).isEqualTo(ExitStatus.DONE);
 
         assertThat(asked().text("value")).isEqualTo("geheim");
@@ -54,7 +54,7 @@ class ResourceSecretsTest {
     }
 
     @Test
-    void saysWhenOthersCouldReadItToo() {
+    void warnsWhenOthersCouldReadTheSecret() {
         answer = "{\"v\":1,\"have\":[\"n1\"],\"unsafe\":[\"security=insecure: whoever\"]}";
 
         crm("resource secret f1 check password");
@@ -63,7 +63,7 @@ class ResourceSecretsTest {
     }
 
     @Test
-    void aValueThatIsNotTypedIsAskedFor() {
+    void promptsForAMissingValue() {
         screen.answering("ge heim");
 
         crm("resource secret f1 set password");
@@ -84,7 +84,7 @@ class ResourceSecretsTest {
     @ParameterizedTest
     @ValueSource(strings = {"resource secret f1 stash password x", "resource secret f1 shwo password",
             "resource secret f1 set password", "resource secret f1 stash"})
-    void whatCannotBeMeantIsNotSent(String line) {
+    void sendsNothingForInvalidArguments(String line) {
         assertThat(crm(line)).isEqualTo(ExitStatus.USAGE);
 
         assertThat(daemon.posted(PATH)).isEmpty();

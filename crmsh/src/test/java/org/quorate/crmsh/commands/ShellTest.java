@@ -158,7 +158,7 @@ class ShellTest {
                     + "'--timeot'; did you mean "
                     + "'--timeout'?",
             "cluster wait --timeout 5x|2|error: '5x' is not a time of at most 10min (60s, 2min, ...)"})
-    void namesWhatIsWrongAndTheNearestRightWord(String line, int code, String message) {
+    void reportsTheErrorAndSuggestsACorrection(String line, int code, String message) {
         assertThat(oneShot(line).code()).isEqualTo(code);
 
         assertThat(screen.err).containsExactly(message.startsWith("usage") ? "error: " + message : message);
@@ -175,7 +175,7 @@ class ShellTest {
     }
 
     @Test
-    void saysWhatIsNotRunningWhereItsLogIsAndHowToStartIt() throws IOException {
+    void reportsAStoppedDaemonWithItsLogAndStartCommand() throws IOException {
         daemon.close();
 
         assertThat(oneShot("status")).isEqualTo(ExitStatus.REFUSED);
@@ -187,7 +187,7 @@ class ShellTest {
     }
 
     @Test
-    void commitsASingleCommandAtOnceWithItsWordsAsTheReason() {
+    void commitsAOneShotCommandWithItsTextAsTheMessage() {
         assertThat(oneShot("configure primitive c ocf:quorate:Dummy op monitor interval=5"))
                 .isEqualTo(ExitStatus.DONE);
 
@@ -267,7 +267,7 @@ class ShellTest {
     }
 
     @Test
-    void tellsOfAMistypedAgentBesideAMistypedOperation() {
+    void reportsAMistypedAgentAndOperationTogether() {
         assertThat(oneShot("configure primitive c ocf:quorate:Dumy op monitr interval=5s"))
                 .isEqualTo(ExitStatus.REFUSED);
 
@@ -290,7 +290,7 @@ class ShellTest {
     }
 
     @Test
-    void failsWhereItWaitsAndWhatWasLoadedDoesNotRun(@TempDir Path folder) throws IOException {
+    void loadWithWaitFailsIfAResourceDoesNotStart(@TempDir Path folder) throws IOException {
         var failed = """
                 {"node":"n1","operation":"start_0","exit":1,"status":"done","why":"no disk",
                  "at":"2030-01-01T00:00:00Z"}""";
@@ -306,7 +306,7 @@ class ShellTest {
     }
 
     @Test
-    void savesWhatItCanLoadAgain(@TempDir Path folder) throws IOException {
+    void savesTheConfigurationInLoadableForm(@TempDir Path folder) throws IOException {
         var file = folder.resolve("x.crm");
 
         oneShot("configure save " + file);
@@ -316,7 +316,7 @@ class ShellTest {
     }
 
     @Test
-    void commitsBesideAnothersChangeOfAnotherObject() {
+    void retriesACommitAfterAConcurrentChangeToAnotherObject() {
         var shell = shell();
         shell.runAll("configure\ngroup h c\n");
         version.set(9);
@@ -332,7 +332,7 @@ class ShellTest {
     }
 
     @Test
-    void refusesToOverwriteAnothersChangeOfTheSameObject() {
+    void refusesToOverwriteAConcurrentChangeToTheSameObject() {
         var shell = shell();
         shell.runAll("configure\nproperty x=mine\n");
         version.set(9);
@@ -361,7 +361,7 @@ class ShellTest {
     }
 
     @Test
-    void movesAndSaysWhereItRunsNow() {
+    void movePrintsTheNewLocation() {
         assertThat(oneShot("resource move g n2")).isEqualTo(ExitStatus.DONE);
 
         assertThat(screen.out).containsExactly("g runs on n2 (took 412ms)");
@@ -369,7 +369,7 @@ class ShellTest {
     }
 
     @Test
-    void failsWhereARestartIsNotDoneInTime() {
+    void restartFailsOnTimeout() {
         assertThat(oneShot("resource restart a")).isEqualTo(ExitStatus.REFUSED);
 
         assertThat(screen.err).containsExactly("error: not yet after 1min, it goes on: stop a on "
@@ -377,7 +377,7 @@ class ShellTest {
     }
 
     @Test
-    void shortensLevelsAndCommands() {
+    void acceptsAbbreviatedLevelsAndCommands() {
         assertThat(oneShot("conf sho g")).isEqualTo(ExitStatus.DONE);
         assertThat(oneShot("crm configure show g")).isEqualTo(ExitStatus.DONE);
 
@@ -385,7 +385,7 @@ class ShellTest {
     }
 
     @Test
-    void asksBeforeItVouchesForADeadNode() {
+    void confirmDeadAsksForConfirmation() {
         screen.answering("n");
         assertThat(oneShot("node confirm-dead n2")).isEqualTo(ExitStatus.REFUSED);
         assertThat(daemon.posted("/v1/node/confirm-dead")).isEmpty();
@@ -397,7 +397,7 @@ class ShellTest {
     }
 
     @Test
-    void asksWhyOfOneNode() {
+    void whyAcceptsOneNode() {
         assertThat(oneShot("resource why a --node n2")).isEqualTo(ExitStatus.DONE);
         assertThat(oneShot("resource why a n2")).isEqualTo(ExitStatus.DONE);
         assertThat(screen.out).containsExactly("it would be alone there", "it would be alone there");
@@ -409,7 +409,7 @@ class ShellTest {
     }
 
     @Test
-    void takesThisNodeWhereNoneIsNamed() {
+    void standbyDefaultsToTheLocalNode() {
         oneShot("node standby");
         oneShot("node standby n2 reboot");
 
@@ -459,7 +459,7 @@ class ShellTest {
     @ParameterizedTest
     @ValueSource(strings = {"resource meta a set x=1 2", "resource meta a set =1", "resource meta a set x",
             "node attribute n1 set"})
-    void setsNothingWhereNameAndValueAreNotClear(String line) {
+    void refusesAMalformedAssignment(String line) {
         assertThat(oneShot(line)).isEqualTo(ExitStatus.USAGE);
 
         assertThat(daemon.posted("/v1/edit")).isEmpty();

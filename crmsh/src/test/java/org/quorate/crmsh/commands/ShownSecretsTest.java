@@ -63,12 +63,12 @@ class ShownSecretsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"configure show", "configure show xml", "configure save -"})
-    void aPipeGetsThem(String line) {
+    void pipedOutputIncludesSecrets(String line) {
         assertThat(shown(line)).contains("geheim");
     }
 
     @Test
-    void aFileWithSecretsIsItsOwnersAlone() throws IOException {
+    void onlyTheOwnerCanReadAFileWithSecrets() throws IOException {
         var file = folder.resolve("backup.crm");
         screen.answering();
 

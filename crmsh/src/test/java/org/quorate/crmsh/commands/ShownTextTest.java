@@ -47,21 +47,21 @@ class ShownTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"status", "status --json", "node show", "node status-attr n1 show",
             "node status-attr n1 show x", "node attribute n1 show", "resource status", "resource why db"})
-    void aTerminalIsNotSteered(String line) {
+    void controlCodesDoNotReachATerminal(String line) {
         screen.answering();
 
         assertThat(shown(line)).contains("[2Jb").matches(Printable::isText);
     }
 
     @Test
-    void aProgramGetsAllOfIt() {
+    void aProgramGetsTheTextUnchanged() {
         assertThat(shown("node status-attr n1 show x")).isEqualTo("a\u001b[2Jb\u009bc\nd");
     }
 
     /** These pages are meant for people, so control codes are neutralised even in a pipe. */
     @ParameterizedTest
     @ValueSource(strings = {"status", "node show"})
-    void aPageForPeopleIsHarmlessInAPipeToo(String line) {
+    void humanReadablePagesHaveNoControlCodesInAPipe(String line) {
         assertThat(shown(line)).contains("[2Jb").matches(Printable::isText);
     }
 }

@@ -65,7 +65,7 @@ class SimulateTest {
     }
 
     @Test
-    void saysWhatChangesAndHowItIsAfterwards() {
+    void printsTheTransitionAndTheResultingState() {
         assertThat(simulate("--input", file("cluster.crm").toString())).isEqualTo(ExitStatus.DONE);
 
         assertThat(screen.out).containsExactly("Transition:",
@@ -76,7 +76,7 @@ class SimulateTest {
     }
 
     @Test
-    void whatRanOnANodeThatIsAwayStartsForThatReason() {
+    void namesTheLostNodeAsTheReasonForAStart() {
         var cib = started();
 
         assertThat(simulate("--input", cib, "--node-down", "n1")).isEqualTo(ExitStatus.DONE);
@@ -95,14 +95,14 @@ class SimulateTest {
     }
 
     @Test
-    void goesOnFromWhereItLeftOff() {
+    void continuesFromASavedSimulation() {
         simulate("--input", started());
 
         assertThat(screen.out).startsWith("Nothing is to be done.");
     }
 
     @Test
-    void asksWhatIf() {
+    void simulatesStandbyAndShowsScores() {
         var input = started();
 
         simulate("--input", input, "--node-standby", "n1", "--scores");
@@ -121,7 +121,7 @@ class SimulateTest {
     }
 
     @Test
-    void forgetsAFailureOfASavedSimulationInTime() throws IOException {
+    void aSavedFailureExpiresAfterTheFailureTimeout() throws IOException {
         Files.writeString(file("cluster.crm"),
                 CONFIGURATION.replace("Dummy", "Dummy meta migration-threshold=1"
                         + " failure-timeout=60s"));
@@ -224,7 +224,7 @@ class SimulateTest {
             "--live --quorum gone|2|--quorum gone: expected lost or held",
             "--live --operation-fails web|2|--operation-fails web: "
                     + "expected RESOURCE_OPERATION_INTERVAL@NODE=CODE"})
-    void saysWhatWasTypedWrong(String words, int code, String message) {
+    void reportsUsageErrors(String words, int code, String message) {
         var status = simulate(words == null ? new String[0] : words.split(" "));
 
         assertThat(status.code()).isEqualTo(code);
@@ -237,7 +237,7 @@ class SimulateTest {
             "cib.json|{\"configuration\": 5}|configuration",
             "c.crm|primitve x Dummy|did you mean 'primitive'?",
             "c.crm|property a=b|nodes: there is none: name each with a line 'node NAME'"})
-    void saysWhatIsWrongInAFile(String name, String content, String message) throws IOException {
+    void reportsErrorsInTheInputFile(String name, String content, String message) throws IOException {
         Files.writeString(file(name), content);
 
         assertThat(simulate("--input", file(name).toString())).isEqualTo(ExitStatus.REFUSED);
@@ -257,7 +257,7 @@ class SimulateTest {
     }
 
     @Test
-    void takesTheRunningCluster() throws IOException {
+    void simulatesTheLiveCluster() throws IOException {
         var status = """
                 {"v":1,"revision":1,"at":"2026-01-01T00:10:00Z","cluster":"demo","node":"n1","settled":true,
                  "quorum":{"quorate":true},"nodes":[{"node":"n1","kind":"node","presence":"member"},
@@ -284,7 +284,7 @@ class SimulateTest {
     }
 
     @Test
-    void knowsMembersThatNoConfigurationListsAndWhatOnlyFencingEnds() throws IOException {
+    void usesUnconfiguredMembersAndBlocksRecoveryThatNeedsFencing() throws IOException {
         var status = """
                 {"v":1,"revision":1,"at":"2026-01-01T00:10:00Z","cluster":"demo","node":"n1","settled":true,
                  "quorum":{"quorate":true},"nodes":[{"node":"n1","kind":"node","presence":"member"},
@@ -341,7 +341,7 @@ class SimulateTest {
     }
 
     @Test
-    void saysWhyNothingIsPromotedAndWhatHangsOnIt() throws IOException {
+    void explainsAMissingPromotionAndItsStoppedDependents() throws IOException {
         Files.writeString(file("database.crm"), DATABASE.replaceAll("(?m)^location .*", ""));
 
         simulate("--input", file("database.crm").toString());
@@ -354,7 +354,7 @@ class SimulateTest {
     }
 
     @Test
-    void refusesWhatACrmFileMeansWithItsPlace() throws IOException {
+    void reportsASemanticErrorWithItsLocation() throws IOException {
         Files.writeString(file("database.crm"), DATABASE.replace("clone data drbd", "clone data drdb"));
 
         assertThat(simulate("--input", file("database.crm").toString())).isEqualTo(ExitStatus.REFUSED);
@@ -364,7 +364,7 @@ class SimulateTest {
     }
 
     @Test
-    void warnsOfOptionsOfACibThatMeanNothing() throws IOException {
+    void warnsOfUnknownClusterOptions() throws IOException {
         var cib = Files.readString(Path.of(started())).replace("name=\"fencing-enabled\"",
                 "name=\"stonith-enabld\"");
         Files.writeString(file("odd.xml"), cib);
@@ -376,14 +376,14 @@ class SimulateTest {
     }
 
     @Test
-    void aTicketThatNothingNeedsIsTypedWrong() {
+    void refusesATicketThatNoConstraintUses() {
         assertThat(simulate("--input", started(), "--ticket-granted", "T")).isEqualTo(ExitStatus.REFUSED);
 
         assertThat(screen.err).contains("error: simulate: no constraint needs a ticket 'T'");
     }
 
     @Test
-    void passesOverRightsAndAlertsThatDecideNothing() throws IOException {
+    void ignoresAclsAndAlerts() throws IOException {
         Files.writeString(file("alert.crm"), CONFIGURATION + "alert a /bin/true\nrole r read xpath:/cib\n");
 
         assertThat(simulate("--input", file("alert.crm").toString())).isEqualTo(ExitStatus.DONE);

@@ -89,7 +89,7 @@ class StatusViewTest {
     }
 
     @Test
-    void showsWhatIsWrongWithItsReasonsOnEightyColumns() {
+    void showsProblemsAndReasonsInEightyColumns() {
         var page = page(new Screen.Traits(200, true, true, false, false));
 
         assertThat(page).isEqualTo("""
@@ -122,7 +122,7 @@ class StatusViewTest {
     }
 
     @Test
-    void whatRunsAndIsToBeMendedIsAWarningWhoseCommandsCanBeCopied() {
+    void showsADegradedResourceAsAWarningWithCopyableCommands() {
         var page = page(new Screen.Traits(80, true, true, false, false), """
                 {"v":1,"revision":1,"at":"2026-01-01T00:10:00Z","cluster":"demo","node":"n1","settled":true,
                  "quorum":{"quorate":true},"nodes":[],"resources":[{"primitive":"disk",
@@ -141,7 +141,7 @@ class StatusViewTest {
     }
 
     @Test
-    void coloursAndDrawsWhereTheTerminalCan() {
+    void usesColoursAndSymbolsIfSupported() {
         var page = page(new Screen.Traits(80, true, true, true, true));
 
         assertThat(page).contains("\u001b[31;1m", "\u25cf", "\u2717");

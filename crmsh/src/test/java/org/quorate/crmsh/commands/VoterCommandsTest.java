@@ -92,7 +92,7 @@ class VoterCommandsTest {
     }
 
     @Test
-    void removeTellsWhatStandsInTheWay() {
+    void removeReportsWhyItIsRefused() {
         answer = new FakeDaemon.Answer(409,
                 "{\"v\":1,\"problems\":[{\"path\":\"voter n3\",\"message\":\"is a member\"}]}");
 
@@ -102,7 +102,7 @@ class VoterCommandsTest {
     }
 
     @Test
-    void aWordThatIsNoAddressIsNamed() {
+    void reportsAnInvalidAddress() {
         assertThat(crm("cluster add n4 arbitre 10.0.0.9:7480 10.0.0.9:7481")).isEqualTo(ExitStatus.USAGE);
         assertThat(crm("cluster add n4 arbiter 10.0.0.9:7480")).isEqualTo(ExitStatus.USAGE);
         assertThat(crm("cluster add n4 10.0.0.9:7480 10.0.0.9")).isEqualTo(ExitStatus.USAGE);
@@ -112,7 +112,7 @@ class VoterCommandsTest {
     }
 
     @Test
-    void theStatusSaysWhatIsUnderWay() {
+    void statusShowsAVoterChangeInProgress() {
         crm("cluster status");
 
         assertThat(String.join("\n", screen.out)).contains("is settling", "voter 2 of n4 is awaited");

@@ -61,7 +61,7 @@ class WorkOnAFileTest {
     }
 
     @Test
-    void whatIsWrongChangesNothing() throws IOException {
+    void anInvalidCommandChangesNothing() throws IOException {
         assertThat(crm("configure colocation c inf: web none")).isNotEqualTo(ExitStatus.DONE);
         assertThat(Files.readString(file)).isEqualTo(CIB);
 

@@ -102,7 +102,7 @@ class WrittenFormTest {
     }
 
     @Test
-    void replacingItWithItsPrintChangesNothing() throws IOException {
+    void reloadingThePrintedConfigurationChangesNothing() throws IOException {
         var before = Files.readString(shell.file);
 
         shell.crm(shell.loading(TEXT).replace(" update ", " replace "));

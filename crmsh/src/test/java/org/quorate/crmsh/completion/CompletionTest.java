@@ -145,7 +145,7 @@ class CompletionTest {
             "|ra list |ocf systemd", "ra|list ocf |quorate", "ra|info ocf:|ocf:quorate:", "ra|meta IP|IPaddr",
             "ra|test ocf:quorate:IPaddr |ip= nic=", "ra|providers D|Dummy", "ra|lsb-check |",
             "cluster|wait |--timeout", "|nonsense x |"})
-    void offersWhatFits(String level, String line, String words) {
+    void offersTheCandidatesForEachPosition(String level, String line, String words) {
         assertThat(String.join(" ", offered(level == null ? "" : level, line)))
                 .isEqualTo(words == null ? "" : words);
     }

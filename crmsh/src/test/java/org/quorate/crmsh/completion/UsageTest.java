@@ -22,7 +22,7 @@ class UsageTest {
             odd [[a] ...] ... ] b; a a; a
             '';  a; ''
             """)
-    void tellsWhatMayFollow(String usage, String typed, String expected) {
+    void listsThePossibleNextArguments(String usage, String typed, String expected) {
         var arguments = typed.isEmpty() ? List.<String>of() : List.of(typed.split(" ", -1));
 
         assertThat(String.join(" ", Usage.next(usage, arguments))).isEqualTo(expected);

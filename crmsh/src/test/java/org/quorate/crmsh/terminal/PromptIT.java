@@ -125,7 +125,7 @@ class PromptIT {
     }
 
     @Test
-    void completesCollectsAsksAndRemembers() throws Exception {
+    void completesStagesConfirmsAndKeepsHistory() throws Exception {
         try (var daemon = FakeDaemon.start(PromptIT::answer)) {
             var process = start(daemon);
             try (var keyboard = process.getOutputStream()) {
@@ -219,7 +219,7 @@ class PromptIT {
     }
 
     @Test
-    void showsTheChoiceAtEachTabAndTypesNothing() throws Exception {
+    void repeatedTabListsCandidatesAndInsertsNothing() throws Exception {
         try (var daemon = FakeDaemon.start(PromptIT::answer)) {
             var process = start(daemon);
             try (var keyboard = process.getOutputStream()) {

@@ -10,27 +10,27 @@ import org.quorate.crmsh.client.Reply;
 import org.quorate.model.Problem;
 
 /** Finds failures since a command began that were not recovered elsewhere. Used by commands that wait. */
-final class Aftermath {
+final class NewFailures {
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     private final Session session;
     private final Set<String> before = new HashSet<>();
 
-    private Aftermath(Session session) {
+    private NewFailures(Session session) {
         this.session = session;
     }
 
     /** Records the failures that exist before the command runs; none if the daemon does not answer. */
-    static Aftermath beginning(Session session) {
-        var aftermath = new Aftermath(session);
+    static NewFailures beginning(Session session) {
+        var newFailures = new NewFailures(session);
         if (session.tryGet("/v1/status", LIMIT) instanceof Reply.Done(var status)) {
             for (var resource : status.list("resources", one -> one)) {
                 resource.list("failed", one -> one)
-                        .forEach(failure -> aftermath.before.add(key(resource, failure)));
+                        .forEach(failure -> newFailures.before.add(key(resource, failure)));
             }
         }
-        return aftermath;
+        return newFailures;
     }
 
     private static String key(JsonAt resource, JsonAt failure) {
