@@ -76,7 +76,7 @@ final class CibLevel implements Level {
     }
 
     private Configuration live() {
-        return session.onCluster(() -> Workspace.read(session).configuration());
+        return session.api().onCluster(() -> Workspace.read(session).configuration());
     }
 
     /** Staged changes go into the new shadow CIB. */
@@ -184,7 +184,7 @@ final class CibLevel implements Level {
         var name = arguments.maybe(0).orElseGet(this::inUse);
         var wanted = shadow(name);
         refuseStaged();
-        session.onCluster(() -> Staging.commitAtOnce(session,
+        session.api().onCluster(() -> Staging.commitAtOnce(session,
                 now -> Difference.between(now, Workspace.replacing(now, wanted)), session.message()));
         session.say("committed '" + name + "' to the cluster");
         if (name.equals(temporary)) {

@@ -171,7 +171,7 @@ final class ClusterBootstrap {
         Hosts.refuseFailures(
                 hosts.runOnAll(nodes.stream().map(NewNode::host).toList(), hosts.crm("cluster", "start")));
         for (var node : nodes) {
-            session.waitUntil("member:" + node.name(), session.options().limit());
+            session.api().waitUntil("member:" + node.name(), session.options().limit());
             session.say(node.name() + " is online");
         }
         session.say("to start at boot, install the unit (man quorated), then: crm cluster enable --all");

@@ -31,7 +31,7 @@ final class ClusterHealth {
         var status = session.clusterStatus();
         var problems = troubles(status);
         var warnings = risks(status);
-        var verified = session.ask("/v1/verify",
+        var verified = session.api().ask("/v1/verify",
                 Json.object().put("everywhere", status.field("quorum").flag("quorate", false)));
         verified.maybe("problems").map(ConfigurationJson::readProblems).orElse(List.of())
                 .forEach(each -> problems.add(each.toString()));
@@ -99,7 +99,7 @@ final class ClusterHealth {
                     .forEach(node -> found.add(voter.text("node") + " does not hear " + node));
         }
         for (var resource : status.list("resources", each -> each)) {
-            resource.list("failed", StatusView::failed)
+            resource.list("failed", StatusFailures::failed)
                     .forEach(text -> found.add(ResourceStates.id(resource) + ": " + text));
         }
         return found;

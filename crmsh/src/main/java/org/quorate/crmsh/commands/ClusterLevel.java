@@ -131,7 +131,7 @@ final class ClusterLevel implements Level {
     }
 
     private static void end(Session session, String path, Json.Fields body, Duration limit) {
-        var reply = session.tryPost(path, body.put("wait", Durations.text(limit)), limit);
+        var reply = session.api().tryPost(path, body.put("wait", Durations.text(limit)), limit);
         if (reply instanceof Reply.Done(var said) && !said.text("ended", "left").equals("left")) {
             throw Refusal.because((said.text("ended").equals("stays")
                     ? "this node stays in the cluster: "
@@ -140,7 +140,7 @@ final class ClusterLevel implements Level {
         }
         // The daemon may exit and close the connection before it replies.
         if (!(reply instanceof Reply.Broken)) {
-            session.accept(reply);
+            session.api().accept(reply);
         }
         if (!new DaemonStarter(session).waitUntilGone()) {
             throw Refusal.because("the daemon is shutting down, but has not exited yet; its log: "
@@ -151,7 +151,7 @@ final class ClusterLevel implements Level {
     private void waitIdle(Arguments arguments) {
         var options = onlyOptions(arguments, TIMEOUT + "=", SETTINGS + "=");
         var limit = limit(options, session.options().limit());
-        at(options, there -> there.waitUntil("settled", limit));
+        at(options, there -> there.api().waitUntil("settled", limit));
     }
 
     private void status(Arguments arguments) {

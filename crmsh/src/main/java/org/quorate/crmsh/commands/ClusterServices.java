@@ -80,7 +80,7 @@ final class ClusterServices {
      * kill their resources. The standby is transient, so it ends when the node leaves.
      */
     private void drain(List<String> nodes) {
-        if (!(session.tryGet("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status))) {
+        if (!(session.api().tryGet("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status))) {
             throw Refusal.because(
                     "to stop several nodes, type this on one that runs: " + String.join(", ", nodes));
         }
@@ -101,7 +101,7 @@ final class ClusterServices {
                             .toList(),
                     "unmanaged or in maintenance");
             order.forEach(node -> attributes.setTransient(node, "standby", "on"));
-            session.waitUntil("settled", limit);
+            session.api().waitUntil("settled", limit);
             refuseIfAny(activeOn(nodes, session.get("/v1/status")), "still active");
         } catch (Refusal refusal) {
             var _ = Thread.interrupted();

@@ -33,11 +33,11 @@ final class CommitCommands {
     }
 
     void verify() {
-        var asked = session.tryAsk("/v1/verify", changes().put("everywhere", true));
+        var asked = session.api().tryAsk("/v1/verify", changes().put("everywhere", true));
         // A first-release daemon rejects the field "everywhere", so retry without it.
         var reply = asked instanceof Reply.Refused
-                ? session.ask("/v1/verify", changes())
-                : session.accept(asked);
+                ? session.api().ask("/v1/verify", changes())
+                : session.api().accept(asked);
         session.warn(problems(reply, "warnings"));
         session.warn(Lint.findings(staging.now(), LintCommand.MACHINE));
         refuseProblems(reply);
@@ -95,7 +95,7 @@ final class CommitCommands {
     }
 
     private void confirm() {
-        var reply = session.ask("/v1/verify", changes());
+        var reply = session.api().ask("/v1/verify", changes());
         refuseProblems(reply);
         var warnings = problems(reply, "warnings");
         session.warn(warnings);

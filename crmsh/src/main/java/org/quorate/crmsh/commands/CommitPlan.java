@@ -21,7 +21,7 @@ final class CommitPlan {
      */
     static boolean tell(Session session, Workspace workspace) {
         tellDeleted(session, workspace);
-        if (!(session.tryAsk("/v1/plan", Json.object().put("edits",
+        if (!(session.api().tryAsk("/v1/plan", Json.object().put("edits",
                 ConfigurationJson.editsJson(workspace.edits()))) instanceof Reply.Done(var plan))) {
             return false;
         }

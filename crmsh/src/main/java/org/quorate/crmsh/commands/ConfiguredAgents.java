@@ -84,7 +84,8 @@ final class ConfiguredAgents {
     private void refuseIfTheClusterMayRun(Resource.Primitive primitive) {
         var id = primitive.id().value();
         boolean mayRun = session.place().cib().isEmpty()
-                && session.onCluster(() -> session.get("/v1/status")).list("resources", one -> one).stream()
+                && session.api().onCluster(() -> session.get("/v1/status")).list("resources", one -> one)
+                        .stream()
                         .filter(one -> one.text("primitive", "").replaceFirst(":\\d+$", "").equals(id))
                         .anyMatch(one -> !one.text("targetRole", "").equals("Stopped")
                                 || !one.list("running", JsonAt::value).isEmpty());

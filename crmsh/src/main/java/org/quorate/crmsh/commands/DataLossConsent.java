@@ -32,8 +32,9 @@ final class DataLossConsent {
         if (!canAnswer || !session.confirms(loss + ". Promote it?")) {
             throw Refusal.because(loss + "; to accept that: crm --force resource promote " + clone);
         }
-        session.post("/v1/node/attributes", Json.object().put("node", consent.text("node")).put("values",
-                Json.object().put(consent.text("attribute"), consent.text("value")).done()));
+        session.api().post("/v1/node/attributes",
+                Json.object().put("node", consent.text("node")).put("values",
+                        Json.object().put(consent.text("attribute"), consent.text("value")).done()));
         session.say("accepted: " + loss);
     }
 }

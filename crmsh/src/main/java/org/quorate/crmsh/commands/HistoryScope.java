@@ -110,7 +110,7 @@ final class HistoryScope {
 
     /** Asks the source for {@code /v1/CALL}. */
     JsonAt present(String call) {
-        return report.map(saved -> session.accept(saved.get("/v1/" + call, PastQueries.LIMIT)))
+        return report.map(saved -> session.api().accept(saved.get("/v1/" + call, PastQueries.LIMIT)))
                 .orElseGet(() -> session.get("/v1/" + call));
     }
 

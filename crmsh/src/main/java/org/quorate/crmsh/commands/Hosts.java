@@ -94,7 +94,7 @@ final class Hosts {
         this.sshOptions = List.copyOf(sshOptions);
         this.session = session;
         this.limit = limit;
-        if (session.tryGet("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status)
+        if (session.api().tryGet("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status)
                 && status.has("node")) {
             self = status.text("node");
             nodes = status.field("quorum").list("voters", voter -> voter.text("node"));

@@ -30,7 +30,8 @@ final class ImportLevel implements Level {
      *
      * @param files the source files of the import
      */
-    static void printOrLoad(Imported imported, Collection<SavedText> files, Arguments arguments, Session session) {
+    static void printOrLoad(Imported imported, Collection<SavedText> files, Arguments arguments,
+            Session session) {
         var text = text(imported, files, session);
         if (arguments.has(LOAD)) {
             session.edit(CrmLanguage.parse(text, session.agents()).edits());

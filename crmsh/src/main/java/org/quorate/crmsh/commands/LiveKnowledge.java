@@ -107,7 +107,7 @@ public final class LiveKnowledge implements Knowledge {
     }
 
     private Optional<JsonAt> ask(String path) {
-        return session.tryGet(path, LIMIT) instanceof Reply.Done(var body)
+        return session.api().tryGet(path, LIMIT) instanceof Reply.Done(var body)
                 ? Optional.of(body)
                 : Optional.empty();
     }

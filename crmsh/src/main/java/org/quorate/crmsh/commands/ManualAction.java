@@ -81,7 +81,7 @@ final class ManualAction {
 
     private String unsealed(Resource.Primitive primitive, String name, String value) {
         return Secrets.isSealed(value)
-                ? session.post("/v1/resource/secret",
+                ? session.api().post("/v1/resource/secret",
                         Json.object().put("resource", primitive.id().value()).put("parameter", name).put("do",
                                 "show"))
                         .text("value")

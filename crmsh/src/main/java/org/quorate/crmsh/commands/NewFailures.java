@@ -24,7 +24,7 @@ final class NewFailures {
     /** Records the failures that exist before the command runs; none if the daemon does not answer. */
     static NewFailures beginning(Session session) {
         var newFailures = new NewFailures(session);
-        if (session.tryGet("/v1/status", LIMIT) instanceof Reply.Done(var status)) {
+        if (session.api().tryGet("/v1/status", LIMIT) instanceof Reply.Done(var status)) {
             for (var resource : status.list("resources", one -> one)) {
                 resource.list("failed", one -> one)
                         .forEach(failure -> newFailures.before.add(key(resource, failure)));
@@ -44,7 +44,7 @@ final class NewFailures {
         var problems = new ArrayList<Problem>();
         for (var resource : session.get("/v1/status").list("resources", one -> one)) {
             var failed = resource.list("failed", one -> one).stream()
-                    .filter(failure -> !before.contains(key(resource, failure))).map(StatusView::failed)
+                    .filter(failure -> !before.contains(key(resource, failure))).map(StatusFailures::failed)
                     .toList();
             if (!failed.isEmpty() && !isSound(resource)) {
                 problems.add(new Problem(resource.text("primitive", ""),

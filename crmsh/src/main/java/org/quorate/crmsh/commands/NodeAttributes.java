@@ -117,7 +117,7 @@ final class NodeAttributes {
 
     /** An empty value removes the attribute. */
     void setTransient(String node, String name, String value) {
-        session.post("/v1/node/attributes",
+        session.api().post("/v1/node/attributes",
                 Json.object().put("node", node).put("values", Json.texts(Map.of(name, value))));
     }
 

@@ -205,7 +205,7 @@ final class NodeLevel implements Level {
         status.list("nodes", each -> each).stream().filter(each -> each.text("node").equals(node))
                 .flatMap(each -> each.maybe("incarnation").stream())
                 .forEach(life -> request.put("incarnation", life.whole()));
-        session.post("/v1/node/confirm-dead", request);
+        session.api().post("/v1/node/confirm-dead", request);
         session.say(node + " is confirmed dead; its resources are recovered now");
         session.waitIfAsked();
     }

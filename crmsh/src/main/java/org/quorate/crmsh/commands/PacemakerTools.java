@@ -32,7 +32,7 @@ final class PacemakerTools {
         if (file.isPresent()) {
             return onFile(file.get().toString(), tool, List.of(arguments));
         }
-        var reply = session.ask("/v1/agent/command",
+        var reply = session.api().ask("/v1/agent/command",
                 Json.object().put("command", tool).put("arguments", Json.texts(List.of(arguments))));
         return checked(reply.whole("exit"), reply.text("out"), reply.text("error"));
     }

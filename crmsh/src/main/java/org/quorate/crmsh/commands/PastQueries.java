@@ -31,13 +31,13 @@ final class PastQueries {
         if (session.isOnFile()) {
             throw Refusal.because("a CIB file or shadow CIB has no history; ask the live cluster");
         }
-        var reply = session.tryGet("/v1/history/" + call, LIMIT);
+        var reply = session.api().tryGet("/v1/history/" + call, LIMIT);
         if (reply instanceof Reply.Refused(_, var problems)
                 && problems.stream().anyMatch(problem -> problem.path().startsWith("/v1/history/"))) {
             throw Refusal.because("the running daemon is of a release without history; after an upgrade,"
                     + " type: crm cluster restart");
         }
-        return session.accept(reply);
+        return session.api().accept(reply);
     }
 
     static Configuration configuration(JsonAt reply) {
@@ -98,7 +98,7 @@ final class PastQueries {
     /** Runs a command in a shell of its own, so that it neither sees nor disturbs staged edits. */
     static void runThrough(Session session, UnaryOperator<Api> view, List<String> words) {
         var tokens = words.stream().map(word -> new Token(word, 1, 1)).toList();
-        session.through(view, () -> new Shell(session).runAtRoot(tokens));
+        session.api().through(view, () -> new Shell(session).runAtRoot(tokens));
     }
 
     static List<String> diff(Session session, Configuration before, Configuration after) {

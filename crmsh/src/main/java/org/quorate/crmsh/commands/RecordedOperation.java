@@ -40,7 +40,7 @@ record RecordedOperation(String node, String resource, String key, long exit, St
 
     String line() {
         return resource + " on " + node + ": "
-                + (key.equals("monitor_0") ? "probe" : StatusView.operation(key)) + ", exit " + exit;
+                + (key.equals("monitor_0") ? "probe" : StatusFailures.operation(key)) + ", exit " + exit;
     }
 
     String lineWithTimes() {

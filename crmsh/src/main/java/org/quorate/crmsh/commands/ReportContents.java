@@ -93,12 +93,12 @@ final class ReportContents {
     }
 
     private void ask(String call, String query) {
-        var reply = session.tryGet(call + query, PastQueries.LIMIT);
+        var reply = session.api().tryGet(call + query, PastQueries.LIMIT);
         if (reply instanceof Reply.Interrupted) {
             throw Refusal.because("interrupted; no report was written");
         }
         try {
-            replies.put(call, session.accept(reply));
+            replies.put(call, session.api().accept(reply));
         } catch (Refusal refusal) {
             missing.add(call + ": " + String.join("; ", refusal.lines()));
         }

@@ -34,11 +34,12 @@ final class ResourceFailures {
         long count = verb.equals("set") ? count(arguments.maybe(3).orElse("")) : 0;
         var operation = arguments.from(verb.equals("set") ? 4 : 3);
         if (count == 0 && failures.stream().allMatch(of(operation))) {
-            session.post("/v1/resource/forget", Json.object().put("what", "cleanup")
+            session.api().post("/v1/resource/forget", Json.object().put("what", "cleanup")
                     .put("resources", Json.texts(List.of(resource))).put("nodes", Json.texts(List.of(node))));
         } else {
-            session.post("/v1/resource/failcount", Json.object().put("resource", resource).put("node", node)
-                    .put("operation", operation(operation)).put("count", count));
+            session.api().post("/v1/resource/failcount",
+                    Json.object().put("resource", resource).put("node", node)
+                            .put("operation", operation(operation)).put("count", count));
         }
         session.waitIfAsked();
     }

@@ -148,7 +148,8 @@ final class ResourceQueries {
         }
         var ids = related.stream().map(constraint -> constraint.id().value()).collect(Collectors.toSet());
         new Printer(session.agents()).entries(configuration, Printer.Arrangement.SORTED).stream()
-                .filter(entry -> ids.contains(entry.id())).forEach(entry -> session.sayConfiguration(entry.text()));
+                .filter(entry -> ids.contains(entry.id()))
+                .forEach(entry -> session.sayConfiguration(entry.text()));
     }
 
     void why(Arguments arguments) {

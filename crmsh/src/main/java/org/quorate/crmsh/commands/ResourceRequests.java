@@ -18,14 +18,15 @@ final class ResourceRequests {
     void restart(Arguments arguments) {
         var configuration = Workspace.read(session).configuration();
         for (var resource : Known.resources(configuration, arguments.texts())) {
-            report(session.postWithin("/v1/resource/restart", Json.object().put("resource", resource.value()),
+            report(session.api().postWithin("/v1/resource/restart",
+                    Json.object().put("resource", resource.value()),
                     session.options().limit()), "restarted");
         }
     }
 
     /** @param node empty for the best other node */
     JsonAt move(String resource, String node) {
-        var reply = session.postWithin("/v1/resource/move",
+        var reply = session.api().postWithin("/v1/resource/move",
                 Json.object().put("resource", resource).putUnlessEmpty("to", node),
                 session.options().limit());
         report(reply, "moved");
@@ -35,7 +36,7 @@ final class ResourceRequests {
     /** Cancels a resource's requests, including the one that keeps it in place after a move. */
     void clear(String resource) {
         if (!session.isOnFile()) {
-            session.post("/v1/resource/clear", Json.object().put("resource", resource));
+            session.api().post("/v1/resource/clear", Json.object().put("resource", resource));
         }
     }
 
@@ -68,7 +69,7 @@ final class ResourceRequests {
         var fields = Json.object().put("what", what);
         arguments.maybe(0).ifPresent(resource -> fields.put("resources", Json.texts(List.of(resource))));
         arguments.maybe(1).ifPresent(node -> fields.put("nodes", Json.texts(List.of(node))));
-        var reply = session.postWithin("/v1/resource/forget", fields, session.options().limit());
+        var reply = session.api().postWithin("/v1/resource/forget", fields, session.options().limit());
         if (reply.text("ended", "").equals("waiting")) {
             throw Refusal.because("not yet settled after " + Durations.text(session.options().limit()) + ": "
                     + String.join("; ", reply.list("says", JsonAt::text)));

@@ -31,7 +31,7 @@ final class ResourceSecrets {
         if (isSet) {
             fields.put("value", arguments.maybe(3).orElseGet(() -> askValue(arguments)));
         }
-        var reply = session.post("/v1/resource/secret", fields);
+        var reply = session.api().post("/v1/resource/secret", fields);
         var name = arguments.text(2) + " of " + arguments.text(0);
         switch (verb) {
             case "show" -> printValue(name, reply);

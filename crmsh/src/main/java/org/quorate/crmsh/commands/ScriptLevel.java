@@ -119,7 +119,8 @@ final class ScriptLevel implements Level {
     }
 
     private void print(Parsed parsed) {
-        session.sayConfiguration(new Printer(AgentKnowledge.NONE).print(parsed.configuration(), Arrangement.AS_DEFINED)
-                .stripTrailing());
+        session.sayConfiguration(
+                new Printer(AgentKnowledge.NONE).print(parsed.configuration(), Arrangement.AS_DEFINED)
+                        .stripTrailing());
     }
 }

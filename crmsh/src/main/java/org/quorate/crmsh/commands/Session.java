@@ -2,22 +2,18 @@ package org.quorate.crmsh.commands;
 
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.client.Reply;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Durations;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
@@ -25,18 +21,11 @@ import org.quorate.model.Secrets;
 /** The context that all commands share: the screen, the options and the daemon. Not thread-safe. */
 public final class Session implements AutoCloseable {
 
-    /** The timeout of calls that do not wait for the cluster to act. */
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
-    /** Added to the timeout of a waiting call, to allow for delays in the network and the daemon. */
-    private static final Duration MARGIN = Duration.ofSeconds(10);
-
     private final Screen screen;
     private Options options;
     private final Map<String, String> environment;
     private final DaemonPlace place;
-    private final Api cluster;
-    /** The cluster, or the shadow CIB that is in use. */
-    private Api client;
+    private final ApiCalls api;
     private Optional<Path> cibFile;
     private Optional<String> shadow = Optional.empty();
     /** Cached, because checking for each line takes longer than printing it. */
@@ -45,7 +34,6 @@ public final class Session implements AutoCloseable {
     private final AgentKnowledge agents;
     private String line = "";
     private Optional<NewFailures> newFailures = Optional.empty();
-    private int calls;
     private final Supplier<LocalAgents> machine;
     private @Nullable LocalAgents local;
 
@@ -64,8 +52,8 @@ public final class Session implements AutoCloseable {
         this.screen = screen;
         this.options = options;
         this.place = place;
-        this.cluster = Api.at(place);
-        this.client = cluster;
+        var cluster = Api.at(place);
+        this.api = new ApiCalls(place, cluster);
         this.cibFile = place.cib();
         this.agents = new DaemonAgents(cluster);
         this.isTerminal = screen.traits().isTerminal();
@@ -74,7 +62,7 @@ public final class Session implements AutoCloseable {
 
     /** Directs all further commands to a shadow CIB. */
     void workOn(String name, Path file) {
-        client = Api.onFile(file);
+        api.useFile(file);
         shadow = Optional.of(name);
         cibFile = Optional.of(file);
     }
@@ -82,35 +70,13 @@ public final class Session implements AutoCloseable {
     /** Directs all further commands to the cluster. */
     void workOnCluster() {
         cibFile = place.cib();
-        client = cluster;
+        api.useCluster();
         shadow = Optional.empty();
     }
 
     /** The shadow CIB in use. */
     Optional<String> shadow() {
         return shadow;
-    }
-
-    /** Runs a query against the cluster, even while a shadow CIB is in use. */
-    <T> T onCluster(Supplier<T> question) {
-        var before = client;
-        client = cluster;
-        try {
-            return question.get();
-        } finally {
-            client = before;
-        }
-    }
-
-    /** Runs commands against another view of the cluster, such as its past. */
-    void through(UnaryOperator<Api> view, Runnable work) {
-        var before = client;
-        client = view.apply(cluster);
-        try {
-            work.run();
-        } finally {
-            client = before;
-        }
     }
 
     /** The shadow CIB or {@code CIB_file} that commands work on; empty for the cluster. */
@@ -244,58 +210,13 @@ public final class Session implements AutoCloseable {
         return get("/v1/status");
     }
 
+    ApiCalls api() {
+        return api;
+    }
+
+    /** Sends a GET request and returns the body. {@link #api} has the other kinds of call. */
     JsonAt get(String pathAndQuery) {
-        return accept(client.get(pathAndQuery, ANSWER_LIMIT));
-    }
-
-    /** A call that waits up to a limit for something to happen. */
-    JsonAt getWithin(String pathAndQuery, Duration limit) {
-        return accept(client.get(pathAndQuery, limit.plus(MARGIN)));
-    }
-
-    /** Returns the raw reply, for callers that interpret refusals themselves. */
-    Reply tryGet(String pathAndQuery, Duration limit) {
-        return client.get(pathAndQuery, limit);
-    }
-
-    /** Like {@link #getWithin}, but returns the raw reply. */
-    Reply tryGetWithin(String pathAndQuery, Duration limit) {
-        return client.get(pathAndQuery, limit.plus(MARGIN));
-    }
-
-    Reply tryPost(String path, Json.Fields fields, Duration limit) {
-        return client.post(path, keyed(fields), limit.plus(MARGIN));
-    }
-
-    /** Sends a POST request that changes nothing. */
-    JsonAt ask(String path, Json.Fields fields) {
-        return accept(tryAsk(path, fields));
-    }
-
-    /** Like {@link #ask}, but returns the raw reply. Interrupting the wait aborts the command. */
-    Reply tryAsk(String path, Json.Fields fields) {
-        var reply = client.post(path, fields.done(), ANSWER_LIMIT);
-        if (reply instanceof Reply.Interrupted) {
-            throw Refusal.because("given up; nothing changed");
-        }
-        return reply;
-    }
-
-    JsonAt post(String path, Json.Fields fields) {
-        return accept(client.post(path, keyed(fields), ANSWER_LIMIT));
-    }
-
-    JsonAt postWithin(String path, Json.Fields fields, Duration limit) {
-        return accept(
-                client.post(path, keyed(fields.put("wait", Durations.text(limit))), limit.plus(MARGIN)));
-    }
-
-    /** Adds a unique idempotency key, so that a repeated request takes effect only once. */
-    private Json keyed(Json.Fields fields) {
-        calls++;
-        return fields.put("key", "crm-" + ProcessHandle.current().pid() + "-"
-                + Long.toString(System.currentTimeMillis(), 36) + "-" + Long.toString(System.nanoTime(), 36)
-                + "-" + calls).put("client", "crm").done();
+        return api.get(pathAndQuery);
     }
 
     /** Commits edits immediately, without a version check, and prints the cluster's warnings. */
@@ -309,7 +230,7 @@ public final class Session implements AutoCloseable {
     }
 
     private void edit(List<ConfigurationEdit> edits, Json.Fields fields) {
-        var reply = post("/v1/edit", fields.put("message", message())
+        var reply = api.post("/v1/edit", fields.put("message", message())
                 .putUnlessEmpty("force", Json.of(options.has(Options.Flag.FORCE)))
                 .put("edits", org.quorate.codec.ConfigurationJson.editsJson(edits)));
         reply.maybe("warnings").map(org.quorate.codec.ConfigurationJson::readProblems)
@@ -331,7 +252,7 @@ public final class Session implements AutoCloseable {
     /** Like {@link #waitIfAsked}, but returns the unrecovered failures instead of refusing. */
     List<Problem> waitAndListFailures() {
         if (options.has(Options.Flag.WAIT)) {
-            waitUntil("settled", options.limit());
+            api.waitUntil("settled", options.limit());
             var done = newFailures;
             newFailures = Optional.empty();
             return done.map(NewFailures::problems).orElse(List.of());
@@ -339,26 +260,11 @@ public final class Session implements AutoCloseable {
         return List.of();
     }
 
-    /** Waits until a condition holds. Refuses on timeout. */
-    void waitUntil(String what, Duration limit) {
-        var reply = getWithin("/v1/wait?until=" + what + "&limit=" + Durations.text(limit), limit);
-        if (!reply.text("ended").equals("holds")) {
-            var says = reply.list("says", JsonAt::text);
-            throw Refusal.because("not yet after " + Durations.text(limit)
-                    + (says.isEmpty() ? "" : ": " + String.join("; ", says)));
-        }
-    }
-
-    /** Returns the body of a successful reply; otherwise throws a refusal. */
-    JsonAt accept(Reply reply) {
-        return new Replies(place).body(reply);
-    }
-
     @Override
     public void close() {
         if (local != null) {
             local.close();
         }
-        cluster.close();
+        api.close();
     }
 }

@@ -1,9 +1,6 @@
 package org.quorate.crmsh.commands;
 
-import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -11,7 +8,6 @@ import org.quorate.codec.CodecException;
 import org.quorate.crmsh.commands.Vocabulary.Meaning;
 import org.quorate.crmsh.language.Lexer;
 import org.quorate.crmsh.language.Token;
-import org.quorate.model.Suggestion;
 
 /**
  * Interprets command lines: resolves the level and the command, runs the command and prints any error. A
@@ -24,8 +20,7 @@ public final class Shell {
 
     private final Session session;
     private final RootLevel root;
-    private final Map<String, Level> visited = new HashMap<>();
-    private final ArrayDeque<Level> path = new ArrayDeque<>();
+    private final LevelPath path;
     private boolean hasEnded;
     /** The line of a batch file that is running; empty outside a batch. */
     private List<Token> batchLine = List.of();
@@ -33,7 +28,7 @@ public final class Shell {
     public Shell(Session session) {
         this.session = session;
         this.root = new RootLevel(this);
-        path.push(root);
+        this.path = new LevelPath(root);
     }
 
     Session session() {
@@ -42,7 +37,7 @@ public final class Shell {
 
     /** Whether a level has been entered and not yet left. */
     boolean isIn(String name) {
-        return path.stream().anyMatch(level -> level.name().equals(name));
+        return path.contains(name);
     }
 
     boolean isInBatch() {
@@ -55,18 +50,12 @@ public final class Shell {
 
     /** The current level. */
     public Level level() {
-        return path.element();
+        return path.current();
     }
 
     /** The level of that name. */
     public Level level(String name) {
-        // Not computeIfAbsent: making one level may ask for another.
-        var level = visited.get(name);
-        if (level == null) {
-            level = root.makeLevel(name);
-            visited.put(name, level);
-        }
-        return level;
+        return path.level(name);
     }
 
     /** The full name of the command or level that a word means; empty if it is unknown or ambiguous. */
@@ -84,7 +73,7 @@ public final class Shell {
 
     /** Whether the shell is in a level other than the root. */
     public boolean isBelowRoot() {
-        return path.size() > 1;
+        return path.isBelowRoot();
     }
 
     /** Runs a batch file, or standard input for {@code -}. Each error names its line. */
@@ -226,21 +215,10 @@ public final class Shell {
 
     /** Without words the shell stays in the level. With words it runs them there and comes back. */
     private void enter(Level other, List<Token> words) {
-        path.push(other);
         if (words.isEmpty()) {
-            return;
-        }
-        int depth = path.size();
-        try {
-            interpret(other, words);
-        } finally {
-            // The words may have changed the level themselves, as in "configure cib" or "node up".
-            if (path.size() == depth && level().equals(other)) {
-                path.pop();
-            }
-        }
-        if (!path.contains(other)) {
-            other.finish();
+            path.enter(other);
+        } else {
+            path.visit(other, () -> interpret(other, words));
         }
     }
 
@@ -250,9 +228,9 @@ public final class Shell {
         }
         switch (name) {
             case "help" -> help(level(), words);
-            case "cd" -> cd(words.isEmpty() ? "/" : words.getFirst());
+            case "cd" -> path.cd(words.isEmpty() ? "/" : words.getFirst());
             case "ls" -> new Vocabulary(level(), root).names().forEach(session::say);
-            case "up" -> up();
+            case "up" -> path.up();
             default -> quit();
         }
     }
@@ -262,43 +240,7 @@ public final class Shell {
     }
 
     private void quit() {
-        hasEnded = upToRoot();
-    }
-
-    private void cd(String target) {
-        if (target.startsWith("/") && !upToRoot()) {
-            return;
-        }
-        for (var step : target.split("/", -1)) {
-            if (step.equals("..")) {
-                if (isBelowRoot() && !up()) {
-                    return;
-                }
-            } else if (!step.isEmpty() && !step.equals(".")) {
-                if (!(Names.match(step, RootLevel.LEVELS) instanceof Names.Match.One(var name))) {
-                    throw Refusal.usage("there is no level '" + step + "' here"
-                            + Suggestion.hint(step, RootLevel.LEVELS));
-                }
-                path.push(level(name));
-            }
-        }
-    }
-
-    /** Leaves all levels. Returns false if the user chose to stay in one. */
-    private boolean upToRoot() {
-        while (up()) {
-            // One level at a time.
-        }
-        return !isBelowRoot();
-    }
-
-    /** Leaves the current level. Returns false at the root, or if the user chose to stay. */
-    private boolean up() {
-        if (!isBelowRoot() || !level().leave()) {
-            return false;
-        }
-        path.pop();
-        return true;
+        hasEnded = path.upToRoot();
     }
 
     /** The prompt text, such as {@code crm(live/n1)configure# }. */

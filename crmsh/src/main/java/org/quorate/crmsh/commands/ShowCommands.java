@@ -45,7 +45,8 @@ final class ShowCommands {
         var arrangement = session.preferences().isOn(Preference.SORT_ELEMENTS)
                 ? Arrangement.SORTED
                 : Arrangement.AS_DEFINED;
-        chosen.parts(printer, arrangement).forEach(part -> session.sayConfiguration(obscured.in(part.stripTrailing())));
+        chosen.parts(printer, arrangement)
+                .forEach(part -> session.sayConfiguration(obscured.in(part.stripTrailing())));
         chosen.refuseUnknown(printer);
     }
 

@@ -62,7 +62,7 @@ final class SimulateCommand {
 
     /** Reads the live CIB with its status, or {@code CIB_file} if that is set; never a shadow CIB. */
     static Cib live(Session session, Instant now) {
-        return session.place().cib().map(SimulateCommand::read).orElseGet(() -> session.onCluster(
+        return session.place().cib().map(SimulateCommand::read).orElseGet(() -> session.api().onCluster(
                 () -> Unchanged.assume(
                         LiveCib.of(session.get("/v1/cib").field("configuration"), session.get("/v1/status")),
                         now)));

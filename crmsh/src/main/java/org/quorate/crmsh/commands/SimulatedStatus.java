@@ -48,8 +48,9 @@ final class SimulatedStatus {
     /** A shadow CIB uses its own status if it has one, or if no daemon runs here. */
     private Sourced current() {
         return held.or(() -> session.shadow().map(name -> new Sourced(SHADOW + name, read(SHADOW + name)))
-                .filter(own -> !own.cib().nodeStates().isEmpty() || session.onCluster(
-                        () -> session.tryGet("/v1/status", Options.LIMIT) instanceof Reply.Unreachable)))
+                .filter(own -> !own.cib().nodeStates().isEmpty() || session.api().onCluster(
+                        () -> session.api().tryGet("/v1/status",
+                                Options.LIMIT) instanceof Reply.Unreachable)))
                 .orElseGet(() -> new Sourced(LIVE, read(LIVE)));
     }
 

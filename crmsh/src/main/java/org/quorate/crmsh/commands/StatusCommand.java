@@ -43,14 +43,14 @@ final class StatusCommand {
         show(status, arguments);
         while (arguments.has("--watch")) {
             long revision = status.whole("revision");
-            var reply = session.tryGetWithin(
+            var reply = session.api().tryGetWithin(
                     "/v1/status?since=" + revision + "&limit=" + Durations.text(WATCH),
                     WATCH);
             if (reply instanceof Reply.Interrupted) {
                 session.say(""); // The terminal has already echoed ^C.
                 return;
             }
-            status = session.accept(reply);
+            status = session.api().accept(reply);
             if (status.whole("revision") != revision) {
                 show(status, arguments);
             }

@@ -35,7 +35,7 @@ record StatusSections(JsonAt status, Paint paint) {
             primitive.list("running", place -> place)
                     .forEach(place -> byNode.computeIfAbsent(place.text("node"), _ -> new ArrayList<>())
                             .add(primitive.text("primitive") + "  " + place.text("role", "Started")
-                                    + StatusView.remarks(place) + "  " + primitive.text("agent", "")));
+                                    + StatusResources.remarks(place) + "  " + primitive.text("agent", "")));
         }
         var lines = new ArrayList<String>();
         byNode.forEach((node, items) -> lines.addAll(section("On " + node, items)));

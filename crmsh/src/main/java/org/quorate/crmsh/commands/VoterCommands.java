@@ -40,7 +40,7 @@ final class VoterCommands {
                     + Suggestion.hint(arguments.text(1), List.of(ARBITER)));
         }
         var places = addresses(arguments, isArbiter ? 2 : 1);
-        var said = session.post(PATH, request("add", name).put("kind", isArbiter ? ARBITER : "node")
+        var said = session.api().post(PATH, request("add", name).put("kind", isArbiter ? ARBITER : "node")
                 .put("log", places.getFirst())
                 .put("heartbeats", Json.texts(places.subList(1, places.size()))));
         if (arguments.wantsJson()) {
@@ -94,7 +94,7 @@ final class VoterCommands {
                         "stopping " + name + " would end the quorum; start or add another voter first");
             }
             new ClusterServices(session, session.options().limit()).stop(List.of(name));
-            session.waitUntil("gone:" + name, session.options().limit());
+            session.api().waitUntil("gone:" + name, session.options().limit());
         }
     }
 
@@ -112,7 +112,7 @@ final class VoterCommands {
 
     private void remove(String name) {
         QuorumForecast.tell(session, QuorumForecast.afterRemovalOf(name, session.get("/v1/status")));
-        session.post(PATH, request("remove", name));
+        session.api().post(PATH, request("remove", name));
         session.say("node " + name + " is no longer a voter; crm cluster status says when that has settled");
     }
 
@@ -124,7 +124,7 @@ final class VoterCommands {
             request.put("log", places.getFirst())
                     .put("heartbeats", Json.texts(places.subList(1, places.size())));
         }
-        awaited(session.post(PATH, request)).ifPresent(voter -> {
+        awaited(session.api().post(PATH, request)).ifPresent(voter -> {
             session.say("node " + name + " is to return as voter " + voter.number() + ". On " + name + ":");
             session.say("  quorated rejoin --number " + voter.number());
             session.say("  crm cluster start");

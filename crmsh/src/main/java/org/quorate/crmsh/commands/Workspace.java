@@ -122,11 +122,11 @@ final class Workspace {
                 // Somebody else committed the same change.
                 return;
             }
-            var reply = session.tryPost("/v1/edit", Json.object().put("baseVersion", base.version())
+            var reply = session.api().tryPost("/v1/edit", Json.object().put("baseVersion", base.version())
                     .put("message", message).putUnlessEmpty("force", Json.of(isForced))
                     .put("edits", ConfigurationJson.editsJson(edits)), LIMIT);
             if (!(reply instanceof Reply.Refused refused && refused.status() == CONFLICT && mergeLatest())) {
-                session.accept(reply).maybe("warnings").map(ConfigurationJson::readProblems)
+                session.api().accept(reply).maybe("warnings").map(ConfigurationJson::readProblems)
                         .ifPresent(session::warn);
                 return;
             }

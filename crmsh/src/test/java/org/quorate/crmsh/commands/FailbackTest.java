@@ -39,7 +39,8 @@ class FailbackTest {
 
     @ParameterizedTest
     @CsvSource({"2026-12-24 02:30:00Z, n1", "2026-12-24 12:30:00Z, n2"})
-    void failsBackOnlyWithinTheTimeWindow(String date, String expected, @TempDir Path folder) throws IOException {
+    void failsBackOnlyWithinTheTimeWindow(String date, String expected, @TempDir Path folder)
+            throws IOException {
         var begun = Files.writeString(folder.resolve("begun.crm"), CONFIGURATION).toString();
         var moved = folder.resolve("moved.xml").toString();
         simulate("--input", begun, "--node-standby", "n1", "--save", moved);

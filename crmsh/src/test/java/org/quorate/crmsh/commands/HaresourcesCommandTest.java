@@ -101,7 +101,8 @@ class HaresourcesCommandTest {
     @ParameterizedTest
     @CsvSource({"on, VM1", "off, VM2"})
     void aDatabaseRunsWhereItsDiskIsPromoted(String failback, String expected) throws IOException {
-        var started = importAndStart("VM1 127.0.0.9 drbddisk::r0 Filesystem::/dev/drbd0::/drbd::ext4 mysqld\n",
+        var started = importAndStart(
+                "VM1 127.0.0.9 drbddisk::r0 Filesystem::/dev/drbd0::/drbd::ext4 mysqld\n",
                 "node VM1 VM2\nauto_failback " + failback + "\n", DRBD_SCORES);
         assertThat(screen.out).contains("  mysqld               Started on VM1");
 

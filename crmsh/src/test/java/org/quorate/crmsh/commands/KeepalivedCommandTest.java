@@ -115,7 +115,8 @@ class KeepalivedCommandTest {
     @ParameterizedTest
     @CsvSource({"'', 0, n2", "weight -60, 0, n2", "weight -40, 0, n1", "weight 60, 0, n2", "weight 40, 0, n1",
             "weight 60, 1, n1", "'', 1, n1"})
-    void aFailedScriptHasTheSameEffectAsInKeepalived(String weight, String onN1, String expected) throws IOException {
+    void aFailedScriptHasTheSameEffectAsInKeepalived(String weight, String onN1, String expected)
+            throws IOException {
         var tracked = "track_script {\n chk_web\n }";
         runImport(CHECK.formatted(weight) + instance("MASTER", 150, tracked),
                 CHECK.formatted(weight) + instance("BACKUP", 100, tracked));

@@ -1,0 +1,137 @@
+package org.quorate.crmsh.commands;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.client.Api;
+import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.crmsh.client.Reply;
+import org.quorate.model.Durations;
+
+/** Sends a session's API calls to the cluster or a shadow CIB, with timeouts and idempotency keys. */
+final class ApiCalls implements AutoCloseable {
+
+    /** The timeout of calls that do not wait for the cluster to act. */
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
+    /** Added to the timeout of a waiting call, to allow for delays in the network and the daemon. */
+    private static final Duration MARGIN = Duration.ofSeconds(10);
+
+    private final DaemonPlace place;
+    private final Api cluster;
+    /** The cluster, or the shadow CIB that is in use. */
+    private Api client;
+    private int calls;
+
+    ApiCalls(DaemonPlace place, Api cluster) {
+        this.place = place;
+        this.cluster = cluster;
+        this.client = cluster;
+    }
+
+    void useFile(Path file) {
+        client = Api.onFile(file);
+    }
+
+    void useCluster() {
+        client = cluster;
+    }
+
+    /** Runs a query against the cluster, even while a shadow CIB is in use. */
+    <T> T onCluster(Supplier<T> question) {
+        var before = client;
+        client = cluster;
+        try {
+            return question.get();
+        } finally {
+            client = before;
+        }
+    }
+
+    /** Runs commands against another view of the cluster, such as its past. */
+    void through(UnaryOperator<Api> view, Runnable work) {
+        var before = client;
+        client = view.apply(cluster);
+        try {
+            work.run();
+        } finally {
+            client = before;
+        }
+    }
+
+    JsonAt get(String pathAndQuery) {
+        return accept(client.get(pathAndQuery, ANSWER_LIMIT));
+    }
+
+    /** A call that waits up to a limit for something to happen. */
+    JsonAt getWithin(String pathAndQuery, Duration limit) {
+        return accept(client.get(pathAndQuery, limit.plus(MARGIN)));
+    }
+
+    /** Returns the raw reply, for callers that interpret refusals themselves. */
+    Reply tryGet(String pathAndQuery, Duration limit) {
+        return client.get(pathAndQuery, limit);
+    }
+
+    /** Like {@link #getWithin}, but returns the raw reply. */
+    Reply tryGetWithin(String pathAndQuery, Duration limit) {
+        return client.get(pathAndQuery, limit.plus(MARGIN));
+    }
+
+    Reply tryPost(String path, Json.Fields fields, Duration limit) {
+        return client.post(path, keyed(fields), limit.plus(MARGIN));
+    }
+
+    /** Sends a POST request that changes nothing. */
+    JsonAt ask(String path, Json.Fields fields) {
+        return accept(tryAsk(path, fields));
+    }
+
+    /** Like {@link #ask}, but returns the raw reply. Interrupting the wait aborts the command. */
+    Reply tryAsk(String path, Json.Fields fields) {
+        var reply = client.post(path, fields.done(), ANSWER_LIMIT);
+        if (reply instanceof Reply.Interrupted) {
+            throw Refusal.because("given up; nothing changed");
+        }
+        return reply;
+    }
+
+    JsonAt post(String path, Json.Fields fields) {
+        return accept(client.post(path, keyed(fields), ANSWER_LIMIT));
+    }
+
+    JsonAt postWithin(String path, Json.Fields fields, Duration limit) {
+        return accept(
+                client.post(path, keyed(fields.put("wait", Durations.text(limit))), limit.plus(MARGIN)));
+    }
+
+    /** Adds a unique idempotency key, so that a repeated request takes effect only once. */
+    private Json keyed(Json.Fields fields) {
+        calls++;
+        return fields.put("key", "crm-" + ProcessHandle.current().pid() + "-"
+                + Long.toString(System.currentTimeMillis(), 36) + "-" + Long.toString(System.nanoTime(), 36)
+                + "-" + calls).put("client", "crm").done();
+    }
+
+    /** Waits until a condition holds. Refuses on timeout. */
+    void waitUntil(String what, Duration limit) {
+        var reply = getWithin("/v1/wait?until=" + what + "&limit=" + Durations.text(limit), limit);
+        if (!reply.text("ended").equals("holds")) {
+            var says = reply.list("says", JsonAt::text);
+            throw Refusal.because("not yet after " + Durations.text(limit)
+                    + (says.isEmpty() ? "" : ": " + String.join("; ", says)));
+        }
+    }
+
+    /** Returns the body of a successful reply; otherwise throws a refusal. */
+    JsonAt accept(Reply reply) {
+        return new Replies(place).body(reply);
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}
