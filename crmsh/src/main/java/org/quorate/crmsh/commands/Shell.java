@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,6 +22,8 @@ public final class Shell {
     private final Session session;
     private final RootLevel root;
     private final LevelPath path;
+    /** Explains the current line's subsequence matches if it fails, because they may be typos. */
+    private final List<String> abbreviationNotes = new ArrayList<>();
     private boolean hasEnded;
     /** The line of a batch file that is running; empty outside a batch. */
     private List<Token> batchLine = List.of();
@@ -150,11 +153,16 @@ public final class Shell {
         } catch (CodecException e) {
             return reported(Refusal.because("the daemon's answer is not understood: " + e.getMessage()
                     + "; are crm and quorated the same version?"));
+        } finally {
+            abbreviationNotes.clear();
         }
     }
 
     private ExitStatus reported(Refusal refusal) {
         refusal.lines().forEach(line -> session.screen().errorLine("error: " + numbered(line)));
+        if (!refusal.lines().isEmpty()) {
+            abbreviationNotes.forEach(note -> session.screen().errorLine("note: " + numbered(note)));
+        }
         return refusal.status();
     }
 
@@ -177,8 +185,13 @@ public final class Shell {
         if (word.text().equals(REGRESSION_MODE)) {
             return;
         }
+        var vocabulary = new Vocabulary(level, root);
+        var meaning = vocabulary.meaning(word.text());
+        if (vocabulary.isSubsequenceMatch(word.text())) {
+            abbreviationNotes
+                    .add("'" + word.text() + "' was read as an abbreviation of '" + meaning.name() + "'");
+        }
         // Not a switch: the JVM's first pattern switch takes longer than a short command.
-        var meaning = new Vocabulary(level, root).meaning(word.text());
         if (meaning instanceof Meaning.Run(var owner, var command)) {
             execute(owner, command, command.arguments(word, rest));
         } else if (meaning instanceof Meaning.Enter(var name)) {

@@ -63,6 +63,16 @@ final class Vocabulary {
 
     /** Empty for an unknown word. Refuses an ambiguous one. */
     Optional<Meaning> find(String word) {
+        var found = byNameOrPrefix(word);
+        return found.isPresent() ? found : only(word, Names.withSubsequence(word, names()));
+    }
+
+    /** Whether a word that {@link #find} resolves matches only as a subsequence. */
+    boolean isSubsequenceMatch(String word) {
+        return byNameOrPrefix(word).isEmpty();
+    }
+
+    private Optional<Meaning> byNameOrPrefix(String word) {
         var builtIn = word.equals("-h") || word.equals("--help") ? "help" : BUILT_IN.get(word);
         if (builtIn != null) {
             return Optional.of(new Meaning.BuiltIn(builtIn));
@@ -82,7 +92,7 @@ final class Vocabulary {
         }
         return Names.match(word, BUILT_IN.keySet()) instanceof Names.Match.One(var name)
                 ? find(name)
-                : only(word, Names.withSubsequence(word, names()));
+                : Optional.empty();
     }
 
     /** A command and its aliases count as one candidate. */
