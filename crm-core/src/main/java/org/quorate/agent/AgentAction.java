@@ -3,7 +3,7 @@ package org.quorate.agent;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What an agent can be asked to do, with the word that goes on its command line (OCF 1.1, section 4). */
+/** The actions of a resource agent, each with its command-line argument (OCF 1.1, section 4). */
 public enum AgentAction {
 
     START("start"), STOP("stop"), MONITOR("monitor"), PROMOTE("promote"), DEMOTE("demote"), NOTIFY(

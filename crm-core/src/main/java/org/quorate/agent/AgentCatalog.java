@@ -3,7 +3,7 @@ package org.quorate.agent;
 import org.quorate.model.AgentName;
 import java.util.SortedSet;
 
-/** The agents that this node has. */
+/** The agents that are installed on this node. */
 public interface AgentCatalog {
 
     /** All installed agents. Only reads directories, which takes milliseconds. */

@@ -138,7 +138,7 @@ public record AgentMetadata(AgentName name, String version, String shortText, St
         return names;
     }
 
-    /** Whether it has a promoted role. */
+    /** Whether the agent supports the promoted role. */
     public boolean isPromotable() {
         return supports(AgentAction.PROMOTE);
     }

@@ -1,6 +1,6 @@
 package org.quorate.agent;
 
-/** What an agent's exit status means (OCF 1.1, section 4.5; 190 and 191 are Pacemaker's). */
+/** The exit codes of an agent (OCF 1.1, section 4.5; 190 and 191 are Pacemaker's). */
 public enum ExitCode {
 
     OK(0, "ok"), ERROR(1, "error"), ARGS(2, "invalid parameter"), UNIMPLEMENTED(3,
@@ -22,7 +22,7 @@ public enum ExitCode {
         return number;
     }
 
-    /** The words shown to an operator. */
+    /** The description shown to an operator. */
     public String text() {
         return text;
     }

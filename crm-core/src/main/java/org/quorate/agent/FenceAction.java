@@ -1,6 +1,6 @@
 package org.quorate.agent;
 
-/** What a fence agent can be asked to do (the ClusterLabs fence agent API). */
+/** The actions of a fence agent (the ClusterLabs fence agent API). */
 public enum FenceAction {
 
     ON("on"), OFF("off"), REBOOT("reboot"), STATUS("status"), LIST("list"), MONITOR("monitor"), METADATA(

@@ -74,14 +74,17 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
         }
     }
 
-    /** {@code pcmk_host_check}, where it is set. */
+    /** The value of {@code pcmk_host_check}, if it is set. */
     public Optional<HostCheck> configuredCheck() {
         return parameter(HOST_CHECK)
                 .flatMap(word -> Arrays.stream(HostCheck.values())
                         .filter(check -> check.word().equalsIgnoreCase(word.strip())).findFirst());
     }
 
-    /** {@code pcmk_host_check}; its default depends on what is configured and on what the agent can do. */
+    /**
+     * The effective {@code pcmk_host_check}. Its default depends on the other parameters and on the agent's
+     * actions.
+     */
     public HostCheck hostCheck(AgentMetadata metadata) {
         var configured = configuredCheck();
         if (configured.isPresent()) {
@@ -139,7 +142,10 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
         return Optional.ofNullable(parameters.get(name)).filter(value -> !value.isBlank());
     }
 
-    /** {@code n1:1;n2:2,3}, also with {@code =} and with blanks between the pairs. */
+    /**
+     * Parses {@code pcmk_host_map}, such as {@code n1:1;n2:2,3}. It also accepts {@code =}, and blanks
+     * between the pairs.
+     */
     private SortedMap<String, String> hostMap() {
         return parameter("pcmk_host_map").map(FenceDevice::pairs)
                 .orElseGet(() -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
@@ -157,7 +163,7 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
         return map;
     }
 
-    /** The first word of such a map that is not a pair. */
+    /** The first word of a node-to-value map that is not a pair. */
     static Optional<String> unpaired(String text) {
         return words(text, PAIRS).stream().filter(pair -> {
             var sides = pair.split(SIDES, 2);

@@ -5,7 +5,7 @@ import java.time.Duration;
 /** How a fencing request ended. Anything but {@link Done} means that the target's state is unknown. */
 public sealed interface FenceOutcome {
 
-    /** The device did it. For status: the target is on. */
+    /** The action succeeded. For status, the target is on. */
     record Done(String output) implements FenceOutcome {}
 
     /** Only for status: the target is off. */

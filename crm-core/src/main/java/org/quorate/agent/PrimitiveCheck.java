@@ -18,7 +18,7 @@ import org.quorate.model.Suggestion;
 /** Validates a primitive against its agent's metadata. */
 public final class PrimitiveCheck {
 
-    /** Actions that every agent has to know, listed or not (OCF 1.1, section 4). */
+    /** The actions that every agent must support, even if its metadata omits them (OCF 1.1, section 4). */
     private static final Set<String> ALWAYS = Set.of("start", "stop", "monitor");
 
     /** The parameters that turn on tracing in agents built on ocf-shellfuncs. */

@@ -8,7 +8,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 
 /**
- * What a node knows while it has no quorum. The other nodes may have changed everything since.
+ * A node's view while it has no quorum. The other nodes may have changed everything since.
  *
  * @param since when this state was last known to be current
  * @param state the last agreed state, without the resources that this node has released since

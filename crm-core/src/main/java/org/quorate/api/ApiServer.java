@@ -19,17 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the control API (docs/api.md) on a unix socket: a virtual thread for each connection, at most
- * {@link ApiSettings#CONNECTIONS} of them.
+ * Serves the control API (docs/api.md) on a unix socket. Each connection gets a virtual thread, up to
+ * {@link ApiSettings#CONNECTIONS}.
  */
 public final class ApiServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
-    /** How long calls under way may still answer when the server closes. */
+    /** The grace period for running calls when the server closes. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
-    /** How long to wait when the system could not hand over a connection (too many open files). */
+    /** The pause after a failed accept, as with too many open files. */
     private static final Duration ACCEPT_AGAIN = Duration.ofMillis(100);
 
     private static final int LOOKS_FOR_IDLE = 4;
@@ -51,9 +51,9 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /**
-     * Binds the socket and answers from then on.
+     * Binds the socket and starts serving.
      *
-     * @param group members of this group of the system may call, besides root and the daemon's own user
+     * @param group members of this system group may call, besides root and the daemon's own user
      * @throws IOException with a message for the operator, when the socket cannot be bound
      */
     public static ApiServer start(Path socket, String group, ClusterControl control) throws IOException {
@@ -147,7 +147,7 @@ public final class ApiServer implements AutoCloseable {
                 .forEach(connection -> connection.closeIfIdle(settings.idle()));
     }
 
-    /** Stops accepting, lets calls under way answer for a second, then closes. */
+    /** Stops accepting connections, gives running calls a second to reply, then closes. */
     @Override
     public void close() {
         idleWatch.shutdownNow();

@@ -23,7 +23,7 @@ final class ApiSocket {
     private static final Logger LOG = LoggerFactory.getLogger(ApiSocket.class);
     private static final int BACKLOG = 64;
 
-    /** What sockaddr_un holds, with its final zero. */
+    /** The longest path that fits into sockaddr_un with its terminating zero. */
     private static final int LONGEST_PATH = 107;
 
     private ApiSocket() {}

@@ -3,7 +3,10 @@ package org.quorate.api;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** Refuses a request that a resource cannot follow now. It must not take effect later by surprise. */
+/**
+ * Refuses a request that cannot be carried out on the resource now, so that it does not take effect later by
+ * surprise.
+ */
 final class Askable {
 
     private Askable() {}

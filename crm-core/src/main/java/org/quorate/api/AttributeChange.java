@@ -8,7 +8,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
-/** A change of a node's transient attributes, as all nodes understand it. */
+/** Builds a command that changes a node's transient attributes, in a form that all nodes can read. */
 public final class AttributeChange {
 
     private AttributeChange() {}
@@ -17,7 +17,7 @@ public final class AttributeChange {
      * While a node of an older version remains, the command carries no incarnation and no delay.
      *
      * @param values empty ones are removed
-     * @param delay how long they must have changed on no node before decisions heed them
+     * @param delay the dampening: how long the values must be stable on all nodes before they take effect
      */
     public static Command of(ClusterState state, NodeName node, SortedMap<String, String> values,
             Duration delay, Instant now) {

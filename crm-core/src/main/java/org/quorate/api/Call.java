@@ -18,7 +18,7 @@ record Call(Caller caller, HttpRequest request) {
 
     private static final int LONGEST_KEY = 128;
 
-    /** The body, an object; an empty body is an object without fields. */
+    /** Parses the body as a JSON object. An empty body counts as an empty object. */
     JsonAt body(String... known) {
         var bytes = request.body();
         var body = JsonAt.root(bytes.length == 0 ? Json.nothing() : Json.read(bytes));
@@ -62,7 +62,7 @@ record Call(Caller caller, HttpRequest request) {
         return request.query().getOrDefault(name, List.of());
     }
 
-    /** Refuses a query with a name that the call does not know. */
+    /** Refuses unknown query parameters. */
     void onlyQuery(String... known) {
         for (var name : request.query().keySet()) {
             if (!List.of(known).contains(name)) {

@@ -1,9 +1,9 @@
 package org.quorate.api;
 
-/** Who is at the other end of a connection, as the kernel says. */
+/** The user at the other end of a connection, as reported by the kernel. */
 record Caller(String user, Right right) {
 
-    /** What it may do. */
+    /** The caller's permissions. */
     enum Right {
         EVERYTHING, NOTHING
     }

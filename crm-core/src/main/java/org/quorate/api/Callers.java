@@ -8,7 +8,7 @@ import java.util.List;
 import jdk.net.ExtendedSocketOptions;
 import org.quorate.api.Caller.Right;
 
-/** Tells callers apart by the credentials that the kernel keeps of a connection (SO_PEERCRED, unix(7)). */
+/** Identifies callers by the peer credentials of their connections (SO_PEERCRED, unix(7)). */
 final class Callers {
 
     private static final Path GROUPS = Path.of("/etc/group");
@@ -27,7 +27,7 @@ final class Callers {
         this.groups = groups;
     }
 
-    /** Who may call, in words. */
+    /** Describes the users who may call, for error messages. */
     String allowed() {
         return "root" + (self.equals("root") ? "" : ", " + self) + " and members of group " + group;
     }
@@ -48,7 +48,7 @@ final class Callers {
         return new Caller(user, may ? Right.EVERYTHING : Right.NOTHING);
     }
 
-    /** Whether the group lists the user; it may have changed since the last call, so it is read again. */
+    /** Whether the user is in the group. The group is read for each call, because it may have changed. */
     private boolean isListed(String user) {
         try {
             for (var line : Files.readAllLines(groups)) {

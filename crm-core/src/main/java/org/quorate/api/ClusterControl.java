@@ -16,12 +16,12 @@ import org.quorate.state.Owners;
 import org.quorate.state.Voter;
 
 /**
- * What the control API asks of the daemon. Every method may be called from any thread, returns at once and
- * does not throw; the stages complete within the limit that was given and never exceptionally.
+ * The daemon's interface to the control API. All methods are thread-safe, return at once and do not throw.
+ * Their stages complete within the given limit, and never exceptionally.
  */
 public interface ClusterControl extends ClusterView {
 
-    /** What this node has recorded of the past. */
+    /** The history that this node has recorded. */
     ClusterHistory history();
 
     /** This daemon's scheduling delays and timing margins. */
@@ -57,7 +57,7 @@ public interface ClusterControl extends ClusterView {
     /** Whether a node is known to have applied the log up to this entry. */
     boolean hasApplied(NodeName node, long index);
 
-    /** Offers a command to the log. A retry with the same key changes nothing the second time. */
+    /** Submits a command to the log. A retry with the same key has no further effect. */
     CompletionStage<Answer> submit(Command command, Duration limit);
 
     /**
@@ -79,7 +79,7 @@ public interface ClusterControl extends ClusterView {
     /**
      * Exits the daemon and leaves its resources running. The next daemon takes them over.
      *
-     * @param limit how long the caller waits; it goes on afterwards
+     * @param limit how long the caller waits; the restart continues afterwards
      */
     CompletionStage<Departure> restart(Duration limit);
 
@@ -110,7 +110,7 @@ public interface ClusterControl extends ClusterView {
             }
         }
 
-        /** It cannot leave now. */
+        /** The node cannot leave now. */
         record Stays(String why) implements Departure {}
     }
 }

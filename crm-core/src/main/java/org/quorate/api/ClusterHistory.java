@@ -12,19 +12,19 @@ import org.quorate.history.PastState;
 import org.quorate.model.Configuration;
 import org.quorate.state.Work;
 
-/** What this node has recorded of the past. The methods read the disk, and any thread may call them. */
+/** The history that this node has recorded. The methods read the disk and are thread-safe. */
 public interface ClusterHistory {
 
-    /** Hands over the events in the order of the log. It may skip those before {@code since}. */
+    /** Passes the events to the reader in log order. Events before {@code since} may be skipped. */
     void events(Instant since, Consumer<HistoryEvent> reader) throws IOException;
 
     /** The recorded commits, oldest first. */
     List<ConfigurationVersion> versions() throws IOException;
 
-    /** Empty if the content of that version is not kept. */
+    /** The configuration of a version; empty if its content is not kept. */
     Optional<Configuration> configuration(long version) throws IOException;
 
-    /** Empty if the time is before the history begins, or in a gap. */
+    /** The state at a time; empty if the time is before the history begins, or in a gap. */
     Optional<PastState> stateAt(Instant time) throws IOException;
 
     /** The state right after a log entry; empty if that is not kept. */

@@ -111,7 +111,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
         return state.configuration().primitivesOf(id);
     }
 
-    /** The outermost resource that contains it, or the resource itself. */
+    /** The outermost group or clone that contains the resource, or the resource itself. */
     ResourceId top(ResourceId id) {
         return state.configuration().topOf(id);
     }
@@ -129,7 +129,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
         return isTrue(meta(id, meta, otherwise));
     }
 
-    /** Whether the cluster may start and stop it where it is. */
+    /** Whether the cluster may start and stop the resource at its current location. */
     boolean isManaged(ResourceId id) {
         boolean resting = isOn(id, "maintenance", "false")
                 || OptionCatalog.isOn(state.configuration(), "maintenance-mode")
@@ -190,7 +190,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
 
     // ----- names
 
-    /** The resource of that name; a {@link Refusal} naming the nearest when there is none. */
+    /** Looks up a resource. For an unknown name, throws a {@link Refusal} that suggests the closest one. */
     ResourceId known(String name) {
         var names = new TreeSet<String>();
         state.configuration().resources().forEach(resource -> names.add(resource.id().value()));
@@ -202,7 +202,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
         return new ResourceId(name);
     }
 
-    /** The node of that name; a {@link Refusal} naming the nearest when there is none. */
+    /** Looks up a node. For an unknown name, throws a {@link Refusal} that suggests the closest one. */
     NodeName knownNode(String name) {
         var names = new TreeSet<String>();
         nodes().keySet().forEach(node -> names.add(node.value()));

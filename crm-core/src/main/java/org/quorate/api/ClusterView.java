@@ -7,7 +7,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Reason;
 
-/** What status and explanations are made from: the cluster now, or at an earlier time. For any thread. */
+/** The source of status and explanations: the cluster now, or at an earlier time. Thread-safe. */
 public interface ClusterView {
 
     /** How this daemon sees itself and its peers. */
@@ -16,18 +16,18 @@ public interface ClusterView {
     /** The newest state that this node has applied. */
     ClusterState state();
 
-    /** What this node would know by itself if it had no quorum. */
+    /** The view that this node reports while it has no quorum. */
     default Alone alone() {
         var state = state();
         return new Alone(Alone.newest(state), state, Alone.Itself.KNOWN);
     }
 
-    /** What is unsafe in this node's settings and files, a sentence each. */
+    /** The security problems in this node's settings and files, one sentence each. */
     default List<String> unsafe() {
         return List.of();
     }
 
-    /** What else the status should say about this node, a sentence each. */
+    /** Further status notes about this node, one sentence each. */
     List<String> notes();
 
     /** The decision for a state. During a transition it may be that of a slightly older state. */
@@ -37,8 +37,9 @@ public interface ClusterView {
     String words(Reason reason);
 
     /**
-     * Why a resource is where it is, why it is not elsewhere, and the smallest change that would allow it, a
-     * line each. With nodes, only about those. Empty for a resource that is not configured.
+     * Explains a resource's placement: why it runs on its node, why not on others, and the smallest change
+     * that would allow those. Each fact is one line. A non-empty {@code nodes} limits the answer to those
+     * nodes. Empty if the resource is not configured.
      */
     List<String> explain(ResourceId resource, Collection<NodeName> nodes);
 }

@@ -6,7 +6,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
-/** Something that can be waited for. */
+/** A cluster condition that a caller can wait for. */
 sealed interface Condition {
 
     List<String> WORDS = List.of("settled", "idle", "quorate", "member", "gone", "running", "stopped");
@@ -29,7 +29,10 @@ sealed interface Condition {
     /** No primitive of the resource runs anywhere. */
     record Stopped(ResourceId resource) implements Condition {}
 
-    /** Reads {@code settled}, {@code member:n1}, ...; a {@link Refusal} for unknown names. */
+    /**
+     * Parses a condition such as {@code settled} or {@code member:n1}. Throws {@link Refusal} for unknown
+     * names.
+     */
     static Condition of(String text, ClusterSnapshot snapshot) {
         int colon = text.indexOf(':');
         var name = colon < 0 ? "" : text.substring(colon + 1);
@@ -46,7 +49,7 @@ sealed interface Condition {
         };
     }
 
-    /** A node that is waited for need not be known yet. */
+    /** Accepts any valid name, because a caller may wait for a node that has never joined. */
     private static NodeName node(String name) {
         if (!NodeName.isValid(name)) {
             throw new CodecException("'" + name + "' is not the name of a node", "until");

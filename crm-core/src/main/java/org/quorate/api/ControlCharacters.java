@@ -61,7 +61,7 @@ final class ControlCharacters {
             }
             case Json.Later(var later) -> look(later.get(), object, name);
             case Json.Whole _,Json.Fraction _,Json.Word _ -> {
-                // Numbers and words have none.
+                // Numbers and literals contain no control characters.
             }
         }
     }

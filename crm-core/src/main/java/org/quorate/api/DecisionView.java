@@ -14,8 +14,8 @@ import org.quorate.state.Reason;
  * The decision for one state.
  *
  * @param basedOn the index of that state
- * @param actionsToCome how many actions the next transition would hold that the adopted one does not; 0 when
- *        all is as it should be
+ * @param actionsToCome how many actions the next transition would hold that the adopted one does not; 0 if no
+ *     further action is needed
  * @param resources the decision for each primitive and group of the configuration
  * @param notes remarks about the whole cluster
  */
@@ -32,8 +32,8 @@ public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId
      *
      * @param wanted where it should be; empty when it should run nowhere
      * @param why the reasons for that placement, or for none; never empty
-     * @param nodes what each node that can run resources scores
-     * @param blocked what keeps the cluster from bringing it there; empty when nothing does
+     * @param nodes the score of each node that can run resources
+     * @param blocked the obstacles to that placement, if any
      */
     public record Judgement(List<Place> wanted, List<Reason> why, SortedMap<NodeName, NodeScore> nodes,
             List<Reason> blocked) {

@@ -76,7 +76,7 @@ final class EditCalls {
         }
     }
 
-    /** Edits that the daemon makes itself, and why. */
+    /** Edits that the daemon generates itself, with their origin and commit message. */
     record Change(String key, List<ConfigurationEdit> edits, Origin origin, String message) {
 
         Change {

@@ -28,7 +28,7 @@ final class Examination {
         this.control = control;
     }
 
-    /** Problems forbid the configuration, warnings do not. */
+    /** The result of the validation. Problems reject the configuration; warnings do not. */
     record Findings(List<Problem> problems, List<Problem> warnings) {
 
         Findings {
@@ -77,7 +77,7 @@ final class Examination {
         return new Findings(problems, warnings);
     }
 
-    /** What a check finds now and did not find before. */
+    /** The problems that a check finds in the new configuration but not in the old one. */
     private static List<Problem> added(Configuration before, Configuration after,
             Function<Configuration, List<Problem>> check) {
         var found = check.apply(after);
@@ -100,7 +100,7 @@ final class Examination {
                 .toList();
     }
 
-    /** Finds what nodes of an older version would misread. */
+    /** Finds features that nodes of an older version would misread. */
     private Optional<Problem> unreadable(Configuration after) {
         var old = FeatureLevel.below(control.state(), FeatureLevel.neededFor(after));
         return old.isEmpty()
@@ -121,7 +121,10 @@ final class Examination {
         return configuration.cloneOf(primitive.id()).filter(Clone::isPromotable).isPresent();
     }
 
-    /** Checked wherever the agent is installed, even on an arbiter. */
+    /**
+     * Finds a promotable resource whose agent cannot promote. This is checked wherever the agent is
+     * installed, even on an arbiter.
+     */
     private Optional<Problem> unpromotable(Configuration after, Primitive primitive) {
         boolean isProblem = isPromoted(after, primitive)
                 && control.agents().metadata(primitive.agent()) instanceof Lookup.Found(var metadata)

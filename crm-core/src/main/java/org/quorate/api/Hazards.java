@@ -19,8 +19,8 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 
 /**
- * Finds resources that neither a kill nor anything else would end. After their node is lost, the cluster
- * cannot know that they have stopped.
+ * Finds resources that killing does not stop and that have no other protection. After their node is lost, the
+ * cluster cannot know that they have stopped.
  */
 final class Hazards {
 
@@ -43,7 +43,7 @@ final class Hazards {
                 .toList();
     }
 
-    /** The option says that every node has a watchdog. */
+    /** Reports a missing watchdog if the configuration declares that every node has one. */
     private Optional<Problem> missingWatchdog(String andElse) {
         var timeout = OptionCatalog.property(configuration, "fencing-watchdog-timeout");
         return Durations.parse(timeout).filter(Duration::isZero).isPresent() || doAllNodesHaveAWatchdog()

@@ -25,10 +25,13 @@ import org.quorate.history.HistoryEvent.Kind;
 import org.quorate.history.PastState;
 import org.quorate.model.Configuration;
 
-/** The calls about the past. They need no quorum. */
+/** The API calls that read the history. They need no quorum. */
 final class HistoryCalls {
 
-    /** How long a call waits for the one before it. They take turns, because each may hold a whole state. */
+    /**
+     * How long a call waits for the previous one. Calls run one at a time, because each may hold a whole
+     * state in memory.
+     */
     private static final Duration TURN = Duration.ofSeconds(20);
 
     private final ClusterView present;
@@ -56,7 +59,10 @@ final class HistoryCalls {
                         (name, read) -> routes.put("GET", "/v1/history/" + name, call -> inTurn(read, call)));
     }
 
-    /** On a platform thread: a long read must not hold up the virtual threads that run agents. */
+    /**
+     * Runs one read at a time on a platform thread, so that a long read does not delay the virtual threads
+     * that run agents.
+     */
     private Reply inTurn(Reading reading, Call call) throws InterruptedException {
         if (!turn.tryAcquire(TURN.toMillis(), TimeUnit.MILLISECONDS)) {
             return Reply.problem(Reply.UNAVAILABLE, "history", "other queries are running; try again");
@@ -173,7 +179,7 @@ final class HistoryCalls {
         return new PastView(present, past, at, quorumNotes(past, at));
     }
 
-    /** The log cannot record that no majority was left, but this node's own events do. */
+    /** Reports a loss of quorum from this node's own events, because the log cannot record one. */
     private List<String> quorumNotes(PastState past, Instant at) throws IOException {
         var notes = new ArrayList<String>();
         history.events(past.since(), event -> {

@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
  */
 final class HttpConnection implements AutoCloseable {
 
-    /** The longest body of a request. */
+    /** The size limit of a request body, in bytes. */
     static final int LONGEST_BODY = 4 << 20;
 
-    /** The longest head of a request. */
+    /** The size limit of the request line and headers, in bytes. */
     static final int LONGEST_HEAD = 16 << 10;
 
     /** How much of an oversized body is read and discarded, so that its sender gets to read the reply. */
@@ -98,7 +98,7 @@ final class HttpConnection implements AutoCloseable {
 
     // ----- reading
 
-    /** Empty at the orderly end of the connection. */
+    /** Reads the request line and headers; empty if the client closed the connection cleanly. */
     private Optional<Head> readHead() throws IOException {
         var line = readLine();
         if (line.isEmpty()) {
@@ -250,7 +250,10 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    /** Lets the call under way answer within the limit; a connection without a call ends at once. */
+    /**
+     * Closes the connection once the running call has replied, or at the limit. An idle connection closes at
+     * once.
+     */
     void endAfterReply(Duration limit) {
         last = true;
         if (!answering) {

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A request as it came; the body is complete. */
-@SuppressWarnings("ArrayRecordComponent") // read once, compared by nobody
+/** A received request with its complete body. */
+@SuppressWarnings("ArrayRecordComponent") // the body is read once and never compared
 record HttpRequest(String method, String path, TreeMap<String, List<String>> query, byte[] body,
         After after) {
 

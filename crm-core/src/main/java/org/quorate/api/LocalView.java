@@ -21,12 +21,11 @@ public record LocalView(String cluster, NodeName node, String version, long revi
         Leadership leadership, MembershipView heard, Path logFile) {
 
     /**
-     * The quorum as this node holds it.
+     * This node's view of the quorum.
      *
-     * @param leaseRemaining how long this node may still keep its resources; zero when it holds no lease,
-     *        and then
-     *        it is not quorate
-     * @param voters all voters, heard or not, the own one and the arbiter included
+     * @param leaseRemaining how long this node may still keep its resources; zero when it holds no lease, and
+     *     then it is not quorate
+     * @param voters all voters, reachable or not, including this node and the arbiter
      */
     public record Quorum(Duration leaseRemaining, SortedSet<NodeName> voters) {
 

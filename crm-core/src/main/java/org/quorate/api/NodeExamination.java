@@ -31,7 +31,8 @@ final class NodeExamination {
     private final Set<Problem> warnings = new LinkedHashSet<>();
 
     /**
-     * Resources whose agent objects on a node where they run well. Its objections elsewhere prove nothing.
+     * Resources that fail validation on a node where they run well. Their validation failures on other nodes
+     * therefore prove nothing.
      */
     private final Set<String> doubted = new HashSet<>();
 

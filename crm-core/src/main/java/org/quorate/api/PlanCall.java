@@ -12,7 +12,7 @@ import org.quorate.model.EditResult;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 
-/** Tells what edits would do to the resources that run; changes nothing. */
+/** Predicts the effect of edits on the running resources, without changing anything. */
 record PlanCall(ClusterControl control, InstantSource clock) {
 
     /** With more resources, simulating the transitions would delay a commit too long. */

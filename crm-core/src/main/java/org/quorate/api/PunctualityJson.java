@@ -21,7 +21,7 @@ final class PunctualityJson {
 
     private PunctualityJson() {}
 
-    /** Whole milliseconds: nothing here is finer. */
+    /** Writes the times in whole milliseconds, which is their precision. */
     static Json.Fields of(Punctuality punctuality) {
         var heartbeats = punctuality.heartbeats();
         return Reply.fields()
@@ -43,7 +43,7 @@ final class PunctualityJson {
         return duration.toMillis() + "ms";
     }
 
-    /** Empty when all is as it should be. */
+    /** Advice on priorities and timings; empty if none is needed. */
     static List<String> advice(Punctuality punctuality, Timings inForce) {
         var advice = new ArrayList<String>();
         ofPriority(punctuality.heartbeats().urgency(), inForce.failureDetection()).ifPresent(advice::add);

@@ -17,7 +17,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Suggestion;
 import org.quorate.state.ConfigurationChange;
 
-/** The calls that change nothing. */
+/** The read-only API calls. */
 final class QueryCalls {
 
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(30);

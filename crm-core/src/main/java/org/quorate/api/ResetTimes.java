@@ -9,12 +9,15 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Owners;
 
-/** Whether nodes that rely on their watchdogs would be reset before others take over from them. */
+/** Checks that watchdogs reset their nodes before other nodes take over. */
 final class ResetTimes {
 
     private ResetTimes() {}
 
-    /** With a slower watchdog the machine would be reset while it holds its lease. */
+    /**
+     * Reports a watchdog that is too slow for failure-detection. It would reset a machine that still holds
+     * its lease.
+     */
     static Optional<Problem> problem(ClusterState state, Configuration after) {
         var times = Owners.timings(after);
         return state.nodes().entrySet().stream()

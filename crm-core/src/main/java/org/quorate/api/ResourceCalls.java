@@ -114,7 +114,7 @@ final class ResourceCalls {
         }, wait);
     }
 
-    /** What is in the way, in words. */
+    /** Describes the obstacles to a request. */
     private List<String> troubles(ClusterSnapshot snapshot, ResourceId id) {
         var says = new ArrayList<String>();
         for (var primitive : snapshot.primitives(id)) {

@@ -14,7 +14,10 @@ import org.quorate.state.Reason;
 /** Summarises a resource: where it runs, whether it should, and what failed. */
 record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason, String> words) {
 
-    /** One sentence. It never calls a resource fine that has failed, or that should run and does not. */
+    /**
+     * A one-sentence summary. It never reports a resource as healthy if it has failed, or if it should run
+     * and does not.
+     */
     String headline(List<ClusterSnapshot.Running> running, DecisionView.Judgement judged) {
         var places = running.stream().map(place -> place.node().value()).distinct().toList();
         var wanted = judged.wanted().stream().map(place -> place.node().value()).distinct().toList();
@@ -35,8 +38,7 @@ record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason
     }
 
     /**
-     * Each failure that still counts, with the agent's exit code and what it said; of all nodes where none
-     * is named.
+     * The current failures, each with its exit code and exit reason. An empty {@code nodes} means all nodes.
      */
     List<String> failures(Collection<NodeName> nodes) {
         var lines = new ArrayList<String>();

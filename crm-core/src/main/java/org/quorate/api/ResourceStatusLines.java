@@ -26,7 +26,10 @@ import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Work;
 
-/** The resources of the status: clones, groups, primitives, and what was removed and still runs. */
+/**
+ * Builds the resource section of the status: clones, groups, primitives, and removed resources that still
+ * run.
+ */
 final class ResourceStatusLines {
 
     private static final int NOT_RUNNING = 7;
@@ -88,7 +91,7 @@ final class ResourceStatusLines {
                 .orElse("");
     }
 
-    /** What is known of it. */
+    /** Adds the known state of the resource to the fields. */
     private Json.Fields fact(Json.Fields fields, ResourceId id) {
         var status = snapshot.state().resource(id);
         var failed = new ArrayList<Json>();
@@ -164,7 +167,7 @@ final class ResourceStatusLines {
         return !isNoFailure;
     }
 
-    /** What is being done to each primitive, in words; the first of several. */
+    /** Describes the first pending action of each primitive. */
     private static Map<ResourceId, String> pending(ClusterSnapshot snapshot) {
         var pending = new HashMap<ResourceId, String>();
         for (var action : snapshot.open()) {

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells load balancers whether a resource serves on this node, over HTTP and TCP ({@code roles} in
- * quorated.conf(5)). Reads nothing but the path, changes nothing, and says nothing else.
+ * quorated.conf(5)). The server reads only the request path, changes nothing and reveals no other
+ * information.
  */
 public final class RoleServer implements AutoCloseable {
 
@@ -33,7 +34,7 @@ public final class RoleServer implements AutoCloseable {
     private static final int METHOD_NOT_ALLOWED = 405;
     private static final int UNAVAILABLE = 503;
     private static final int WAITING_CONNECTIONS = 128;
-    /** Limits of the library's server, which reads them once. */
+    /** The system properties that limit the JDK's HTTP server. It reads them only once. */
     private static final List<String> LIMITS = List.of("jdk.httpserver.maxConnections=512",
             "sun.net.httpserver.maxReqTime=5", "sun.net.httpserver.idleInterval=30");
 
@@ -46,7 +47,7 @@ public final class RoleServer implements AutoCloseable {
     }
 
     /**
-     * Answers at that address from then on.
+     * Binds the address and starts serving.
      *
      * @throws IOException with a message for the operator, when the address cannot be bound
      */

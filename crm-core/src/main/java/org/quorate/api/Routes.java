@@ -5,14 +5,14 @@ import java.util.TreeMap;
 import org.quorate.codec.CodecException;
 import org.quorate.model.Suggestion;
 
-/** Which call answers which path. */
+/** Maps request paths to their handlers. */
 final class Routes {
 
     private static final String AGENT = "/v1/agents/";
 
     private final TreeMap<String, Route> routes = new TreeMap<>();
 
-    /** Answers a call. May wait, within the limits that the call names. */
+    /** Handles a call. It may block for as long as the call's timeouts allow. */
     @FunctionalInterface
     interface Answering {
 

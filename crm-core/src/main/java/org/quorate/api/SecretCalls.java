@@ -24,7 +24,7 @@ import org.quorate.state.NodeStatus.Kind;
 /** The calls that seal, unseal and show parameters. */
 final class SecretCalls {
 
-    /** How long the nodes may take to say that they have the log up to a change. */
+    /** How long to wait for the nodes to confirm that they have applied a change. */
     private static final Duration ARRIVAL = Duration.ofSeconds(5);
     private static final Duration LOOK = Duration.ofMillis(50);
 
@@ -40,7 +40,7 @@ final class SecretCalls {
         vault = control.vault();
     }
 
-    /** What is done with a secret. */
+    /** The operations on a secret. */
     enum Doing {
         SET, STASH, UNSTASH, DELETE, SHOW, CHECK
     }

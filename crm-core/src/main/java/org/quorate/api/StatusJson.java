@@ -146,7 +146,7 @@ final class StatusJson {
                 .putUnlessEmpty("silent", Json.of(isSilent(name))).done();
     }
 
-    /** Without quorum: this node hears nothing of it now. */
+    /** Whether this node is without quorum and does not hear the named node. */
     private boolean isSilent(NodeName name) {
         var heard = snapshot.view().heard().heard().get(name);
         return snapshot.alone().isPresent() && !name.equals(snapshot.view().node()) && (heard == null || heard

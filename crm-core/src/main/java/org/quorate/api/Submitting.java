@@ -15,7 +15,7 @@ final class Submitting {
     static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static final Duration SLACK = Duration.ofSeconds(2);
-    /** The DC answers; this node sees the change a moment later. */
+    /** How long to wait for this node to apply a command that the DC has already answered. */
     private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
     private final ClusterControl control;
@@ -24,10 +24,10 @@ final class Submitting {
         this.control = control;
     }
 
-    /** Where a command took effect. */
+    /** The log position at which a command took effect. */
     sealed interface Effect {
 
-        /** At this index. */
+        /** The command took effect at this index. */
         record At(long index) implements Effect {}
 
         /** The command was a duplicate. */

@@ -14,7 +14,7 @@ import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 
-/** The calls about who votes. */
+/** The API calls that manage the voter list. */
 final class VoterCalls {
 
     /** How long this node may take to catch up with the DC. */

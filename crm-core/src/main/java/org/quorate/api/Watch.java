@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** Waits for changes of what the status shows. */
+/** Waits for changes of the status. */
 final class Watch {
 
     private static final Duration SLACK = Duration.ofSeconds(2);
@@ -26,12 +26,14 @@ final class Watch {
             control.changed(revision, limit).toCompletableFuture().get(limit.plus(SLACK).toMillis(),
                     TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            // The caller looks at the clock and at the state itself.
+            // The caller rechecks the deadline and the state.
             return;
         }
     }
 
-    /** Whether the condition came to hold within the limit. It is looked at after each change. */
+    /**
+     * Waits for the condition and rechecks it after each change. Returns false if the limit expires first.
+     */
     boolean until(BooleanSupplier condition, Duration limit) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (true) {

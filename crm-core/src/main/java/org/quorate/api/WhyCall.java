@@ -66,7 +66,10 @@ record WhyCall(ClusterView control) {
         return says;
     }
 
-    /** This node cannot decide, and its last decision would be misleading. */
+    /**
+     * The explanation without quorum. This node cannot decide then, and its last decision would be
+     * misleading.
+     */
     private static List<String> saysAlone(ClusterSnapshot snapshot, ResourceId id, Alone alone) {
         var self = snapshot.view().node();
         var says = new ArrayList<String>();

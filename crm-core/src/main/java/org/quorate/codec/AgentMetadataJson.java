@@ -14,7 +14,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Durations;
 import org.quorate.model.EnumWords;
 
-/** What an agent says about itself, in the form that docs/api.md describes. */
+/** Encodes agent metadata in the form that docs/api.md describes. */
 public final class AgentMetadataJson {
 
     private AgentMetadataJson() {}

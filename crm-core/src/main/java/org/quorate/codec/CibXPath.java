@@ -43,7 +43,7 @@ public final class CibXPath {
         }
     }
 
-    /** Elements only: no caller needs the text between them. */
+    /** Converts elements only, because no caller needs the text between them. */
     private static Node node(Document document, Element element, List<Integer> way) {
         var node = document.createElement(element.name());
         element.attributes().forEach(node::setAttribute);

@@ -17,9 +17,8 @@ import org.quorate.cib.ElementText;
 import org.quorate.cib.XmlComments;
 
 /**
- * Pacemaker's CIB as XML: {@code <cib>} with {@code <configuration>} and {@code <status>}. What is not
- * understood
- * is kept. Document types and external entities are refused; comments inside the root are kept.
+ * Pacemaker's CIB as XML: {@code <cib>} with {@code <configuration>} and {@code <status>}. Unknown content is
+ * kept. Document types and external entities are refused; comments inside the root are kept.
  */
 public final class CibXml {
 
@@ -31,7 +30,7 @@ public final class CibXml {
     /**
      * Reads a CIB.
      *
-     * @throws CodecException with line and column where the bytes are no CIB
+     * @throws CodecException with line and column, if the bytes are not a CIB
      */
     public static Cib read(byte[] bytes) {
         var root = readElement(bytes);
@@ -89,7 +88,7 @@ public final class CibXml {
         return root;
     }
 
-    /** Reads one element with all inside it, without recursion. */
+    /** Reads one element and its descendants, without recursion. */
     private record ElementReader(XMLStreamReader in) {
 
         /** An element whose end has not been read yet. */
@@ -148,7 +147,7 @@ public final class CibXml {
         return "line " + location.getLineNumber() + ", column " + location.getColumnNumber();
     }
 
-    /** The parser's own sentence, without the position that it writes before it. */
+    /** The parser's error message without its position prefix. */
     private static String firstLine(XMLStreamException e) {
         var text = String.valueOf(e.getMessage());
         return text
@@ -157,12 +156,12 @@ public final class CibXml {
                 .lines().findFirst().orElse("");
     }
 
-    /** Writes a CIB so that reading it gives the same. */
+    /** Writes a CIB so that it reads back unchanged. */
     public static byte[] write(Cib cib) {
         return write(cib.root()).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Writes an element, two spaces to a level. */
+    /** Writes an element, indented by two spaces per level. */
     public static String write(Element element) {
         return ElementText.indented(element);
     }

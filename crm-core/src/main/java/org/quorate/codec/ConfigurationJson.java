@@ -17,7 +17,7 @@ import org.quorate.model.ResourceId;
 
 /**
  * Configurations, edits and problems as JSON, in the form that docs/api.md describes. Reading throws
- * {@link CodecException} with the place of what is wrong.
+ * {@link CodecException} with the path of the error.
  */
 public final class ConfigurationJson {
 

@@ -19,7 +19,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
 
-/** Constraints. */
+/** Encodes constraints as JSON. */
 final class ConstraintJson {
 
     private ConstraintJson() {}

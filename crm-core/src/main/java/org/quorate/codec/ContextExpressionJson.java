@@ -14,7 +14,7 @@ import org.quorate.model.Expression.DateField;
 import org.quorate.model.Expression.DateUnit;
 import org.quorate.model.Instants;
 
-/** The tests of a rule that look at the time, at the agent or at the operation. */
+/** Encodes the date, resource and operation expressions of rules. */
 final class ContextExpressionJson {
 
     private ContextExpressionJson() {}

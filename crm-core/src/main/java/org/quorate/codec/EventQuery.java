@@ -21,7 +21,7 @@ import org.quorate.history.Incidents;
  */
 public record EventQuery(EventSource source, Map<String, List<String>> query) {
 
-    /** A reply holds the newest events or incidents, and at most so many. */
+    /** The limits on events and incidents per reply. The newest are kept. */
     private static final int MOST_EVENTS = 20_000;
     private static final int MOST_INCIDENTS = 1000;
 
@@ -53,7 +53,10 @@ public record EventQuery(EventSource source, Map<String, List<String>> query) {
                 .collect(Collectors.toSet());
     }
 
-    /** The summaries of the incidents in a time frame, or the whole of the one that has {@code number}. */
+    /**
+     * The summaries of the incidents in a time range, or one complete incident if the query has
+     * {@code number}.
+     */
     public Json.Obj incidents() {
         var since = time("since", Instant.MIN);
         var until = time("until", Instant.MAX);
@@ -77,12 +80,12 @@ public record EventQuery(EventSource source, Map<String, List<String>> query) {
         return query.getOrDefault(name, List.of());
     }
 
-    /** The time that the query gives for this name. */
+    /** Reads a query parameter as a time. */
     public Instant time(String name, Instant otherwise) {
         return all(name).isEmpty() ? otherwise : JsonAt.at(name, Json.text(all(name).getFirst())).instant();
     }
 
-    /** The number that the query gives for this name; 0 if it gives none. */
+    /** Reads a query parameter as a number; 0 if it is absent. */
     public long number(String name) {
         var text = all(name).isEmpty() ? "0" : all(name).getFirst();
         if (!text.matches("\\d{1,18}")) {

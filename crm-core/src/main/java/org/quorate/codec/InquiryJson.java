@@ -6,7 +6,10 @@ import org.quorate.agent.Objection;
 import org.quorate.model.AgentName;
 import org.quorate.model.EnumWords;
 
-/** Encodes the parts of an inquiry and its answer. Decoded calls only validate, whatever the entry says. */
+/**
+ * Encodes the parts of an inquiry and its answer. A decoded call is always a {@code validate-all}, whatever
+ * the entry contains.
+ */
 final class InquiryJson {
 
     private InquiryJson() {}

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.model.Printable;
 
-/** A JSON value. The order of fields is part of an object's bytes, not of its equality. */
+/** A JSON value. The order of an object's fields affects its encoding, but not its equality. */
 public sealed interface Json {
 
     /** An object. */
@@ -182,7 +182,7 @@ public sealed interface Json {
         return JsonReader.read(utf8);
     }
 
-    /** Without blanks. */
+    /** The value as compact JSON. */
     default byte[] bytes() {
         var bytes = new ByteArrayOutputStream();
         write(bytes);
@@ -201,7 +201,7 @@ public sealed interface Json {
                 : text;
     }
 
-    /** Without blanks. What the stream throws comes as an {@link java.io.UncheckedIOException}. */
+    /** Writes compact JSON. I/O errors are thrown as {@link java.io.UncheckedIOException}. */
     default void write(OutputStream to) {
         JsonWriter.write(this, to);
     }
@@ -230,7 +230,7 @@ public sealed interface Json {
             return put(name, of(value));
         }
 
-        /** Leaves out what is empty: an empty text, list or object, and {@code false}. */
+        /** Adds the field unless its value is an empty string, list or object, or {@code false}. */
         public Fields putUnlessEmpty(String name, Json value) {
             return value.isEmpty() ? this : put(name, value);
         }

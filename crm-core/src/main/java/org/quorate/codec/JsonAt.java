@@ -46,7 +46,7 @@ public final class JsonAt {
         return value;
     }
 
-    /** {@code resources[3].agent}; empty at the root. */
+    /** The path of this value, such as {@code resources[3].agent}; empty at the root. */
     public String where() {
         if (parent == null) {
             return name;
@@ -97,7 +97,7 @@ public final class JsonAt {
         return all;
     }
 
-    /** Refuses a field that is not one of these: a caller who mistypes a name should hear of it. */
+    /** Refuses unknown fields, so that a mistyped name is reported. */
     public JsonAt only(String... known) {
         for (var field : names()) {
             if (!List.of(known).contains(field)) {

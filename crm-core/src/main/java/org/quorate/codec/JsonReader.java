@@ -29,14 +29,16 @@ final class JsonReader {
         this.pieces = pieces;
     }
 
-    /** Takes the items of a list, the fields of an object, or a value that is neither. */
+    /**
+     * Receives a streamed value in pieces: the items of a list, the fields of an object, or a single scalar.
+     */
     @FunctionalInterface
     interface Pieces {
 
         /**
-         * Takes the next one.
+         * Receives the next piece.
          *
-         * @param name of the field; empty where it is no field
+         * @param name the field name; empty for a list item or a scalar
          */
         void take(String name, JsonAt piece);
     }
@@ -77,7 +79,7 @@ final class JsonReader {
         return pieces.keySet().stream().anyMatch(each -> path.isEmpty() || each.startsWith(path + "."));
     }
 
-    /** An object with pieces in it. */
+    /** Reads an object that contains streamed values. */
     private Json around(String path) {
         var fields = new LinkedHashMap<String, Json>();
         while (in.nextToken() != JsonToken.END_OBJECT) {
@@ -177,7 +179,7 @@ final class JsonReader {
         }
     }
 
-    /** Refuses text that could not be written again. */
+    /** Refuses lone surrogates, because they could not be written back. */
     private String whole(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -7,7 +7,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Writes JSON without blanks. */
+/** Writes compact JSON. */
 final class JsonWriter {
 
     static final JsonFactory FACTORY = new JsonFactory();
@@ -41,7 +41,7 @@ final class JsonWriter {
         out.writeEndArray();
     }
 
-    /** A number or a word, as it is. */
+    /** Writes a number or a literal without quotes. */
     void literal(String literal) {
         out.writeRawValue(literal);
     }

@@ -13,7 +13,7 @@ import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.NodeStatus.Traits;
 import org.quorate.state.Owner;
 
-/** What is known of a node. */
+/** Encodes the status of a node. */
 final class NodeStatusJson {
 
     private NodeStatusJson() {}

@@ -15,7 +15,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
 
-/** Sets of names and values with their rules. */
+/** Encodes name-value sets and their rules. */
 final class NvSetJson {
 
     static final NvSet NONE = new NvSet("", Score.ZERO, List.of(), new TreeMap<>());

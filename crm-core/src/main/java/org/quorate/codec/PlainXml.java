@@ -17,7 +17,7 @@ final class PlainXml {
     /** The limit on attributes and nesting depth for plain XML. */
     private static final int MAX_ATTRIBUTES = 60;
     private static final int MAX_DEPTH = 60;
-    /** Longer names are not plain. */
+    /** Longer names are left to the full parser. */
     private static final int MAX_NAME = 200;
 
     private static final List<String> DECLARATIONS = List.of("<?xml version=\"1.0\"?>",
@@ -50,7 +50,7 @@ final class PlainXml {
         }
     }
 
-    /** The outermost element; empty where the bytes are not plain, or no XML. */
+    /** Returns the root element; empty if the bytes are not plain XML. */
     static Optional<Element> read(byte[] bytes) {
         try {
             return Optional.of(new PlainXml(bytes).document());
@@ -140,7 +140,7 @@ final class PlainXml {
 
     private Element element(String name) {
         var element = Element.of(name, Arrays.copyOf(namesAndValues, attributes));
-        // Fewer if a name appears twice.
+        // The element has fewer attributes than were read if a name appears twice.
         check(2 * element.attributes().size() == attributes);
         return element;
     }

@@ -43,7 +43,7 @@ final class RepeatedTexts {
         return made;
     }
 
-    /** As {@link #text}, and the same object as a constant of that text. */
+    /** Like {@link #text}, but returns the same instance as an equal string constant. */
     String name(int begin, int end, int hash) {
         var place = place(hash, names);
         var known = names[place];

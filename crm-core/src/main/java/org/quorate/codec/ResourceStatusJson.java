@@ -21,8 +21,8 @@ import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 
 /**
- * What is known of a resource. Most resources of a large cluster are known not to run on most nodes; those
- * nodes are one list of names.
+ * Encodes the status of a resource. In a large cluster most resources are stopped on most nodes, so those
+ * nodes are written as one list of names.
  */
 final class ResourceStatusJson {
 

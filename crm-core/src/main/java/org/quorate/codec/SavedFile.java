@@ -33,7 +33,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
     /** Artefacts of other systems and of terminals. Kept separate, because most files have none. */
     private static final class Foreign {
 
-        /** Colours and other commands to a terminal. */
+        /** Terminal escape sequences, such as colour codes. */
         private static final Pattern TERMINAL = Pattern
                 .compile(
                         "\u001b(?:\\[[0-?]*[ -/]*[@-~]|\\][^\u0007\u001b]*(?:\u0007|\u001b\\\\)"
@@ -47,7 +47,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
         }
     }
 
-    /** How XML begins. */
+    /** The patterns that recognize the start of XML. */
     private static final class Xml {
 
         private static final Pattern BEGINS = Pattern
@@ -59,11 +59,11 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
         private Xml() {}
     }
 
-    /** What a file holds. */
+    /** The format of a file's content. */
     public enum Kind {
-        /** A CIB, or its configuration alone. */
+        /** A whole CIB, or only its configuration section. */
         XML,
-        /** What the API calls a configuration. */
+        /** A configuration in the API's JSON form. */
         JSON,
         /** Lines of text. */
         LINES
@@ -76,7 +76,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
     /**
      * Reads a file.
      *
-     * @throws CodecException where it is packed and damaged, or packed in another way
+     * @throws CodecException if its compression is damaged or unsupported
      */
     public static SavedFile of(byte[] bytes) {
         var unpacked = unpacked(bytes);
@@ -108,7 +108,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Its lines, for settings, without characters that only look like blanks. */
+    /** The lines of a settings file, cleaned of characters that only look like blanks. */
     public List<String> settings() {
         return text.replace('\u00a0', ' ').replace("\ufeff", "").lines().toList();
     }
@@ -157,7 +157,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
 
     // ----- characters
 
-    /** ASCII and nothing that would have to be changed. */
+    /** Whether the bytes are ASCII and need no conversion. */
     private static boolean isPlain(byte[] bytes) {
         for (byte one : bytes) {
             if (one < ' ' && one != '\n' && one != '\t') {
@@ -177,7 +177,10 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
         return text.startsWith("\ufeff") ? text.substring(1) : text;
     }
 
-    /** UTF-16 text that begins with ASCII has a zero in every other leading byte. */
+    /**
+     * Guesses the encoding without a byte-order mark. In UTF-16 text that begins with ASCII, every other byte
+     * is zero.
+     */
     private static String unmarked(byte[] bytes) {
         if (bytes.length > 3 && bytes[0] == 0 && bytes[1] != 0 && bytes[2] == 0 && bytes[3] != 0) {
             return "UTF-16BE";
@@ -193,7 +196,7 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
                         : "UTF-8";
     }
 
-    /** Bytes that are not UTF-8 are shown as on Windows, so that the word stays recognizable. */
+    /** Decodes UTF-8. Invalid bytes are read in the Windows encoding, so that the word stays recognizable. */
     private static String utf8(byte[] bytes, List<Problem> problems) {
         var in = ByteBuffer.wrap(bytes);
         var out = CharBuffer.allocate(bytes.length);

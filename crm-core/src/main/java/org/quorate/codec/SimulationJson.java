@@ -18,9 +18,7 @@ import org.quorate.policy.play.WhyNot;
 import org.quorate.decision.Sentences;
 import org.quorate.state.Reason;
 
-/**
- * A simulation as JSON: actions, what comes before what, where everything is before and after, the summary.
- */
+/** Encodes a simulation: its actions, their ordering, the placement before and after, and the summary. */
 public final class SimulationJson {
 
     private SimulationJson() {}
@@ -39,7 +37,7 @@ public final class SimulationJson {
                 .done();
     }
 
-    /** The same, with each resource's score on each node and its sources. */
+    /** The simulation with each resource's score on each node and the sources of that score. */
     public static Json.Obj withScores(String name, Simulation simulation) {
         var scores = new ArrayList<Json>();
         for (var primitive : simulation.decided().primitives()) {

@@ -30,8 +30,8 @@ import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voters;
 
 /**
- * Snapshots of the state. Equal states have equal bytes. Fields that a newer version wrote at the top level
- * are handed over with the state, and written again.
+ * Encodes snapshots of the state. Equal states have equal bytes. Top-level fields of a newer version are
+ * returned with the state and written back.
  */
 public final class StateCodec {
 
@@ -64,12 +64,12 @@ public final class StateCodec {
         return json(snapshot).bytes();
     }
 
-    /** The same bytes; the whole is never in memory, neither as bytes nor as JSON. */
+    /** Streams a snapshot without holding all of its bytes or its JSON in memory. */
     public static void write(Snapshot snapshot, OutputStream to) {
         json(snapshot).write(to);
     }
 
-    /** How many bytes of a snapshot a change in the history takes. */
+    /** The number of bytes that a configuration change takes in a snapshot. */
     public static int size(ConfigurationChange change) {
         return json(change).bytes().length;
     }

@@ -3,7 +3,7 @@ package org.quorate.codec;
 import java.time.Instant;
 import java.time.LocalDate;
 
-/** Times as this program writes them. */
+/** Parses the timestamps that Quorate writes. */
 final class Times {
 
     private static final int SECONDS = "2026-11-21T00:39:24".length();

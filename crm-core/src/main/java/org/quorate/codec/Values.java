@@ -44,7 +44,7 @@ final class Values {
         return actionId(in, in.text());
     }
 
-    /** Reads {@code 12.3}. */
+    /** Parses an action id such as {@code 12.3}. */
     static ActionId actionId(JsonAt in, String text) {
         return parseActionId(text).orElseThrow(() -> in.wrong("'" + text + "' is not the id of an action"));
     }

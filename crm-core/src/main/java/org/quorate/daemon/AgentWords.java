@@ -27,12 +27,15 @@ final class AgentWords {
         return isProbe && outcome.code() == ExitCode.NOT_RUNNING ? List.of() : ofRecurring(call, outcome);
     }
 
-    /** The same for a monitor that expects the resource to run. */
+    /** Like {@link #of}, for a monitor that expects the resource to run. */
     static List<String> ofRecurring(AgentCall call, AgentOutcome outcome) {
         return lastLines(outcome, output -> Secrets.masked(output, call.parameters()));
     }
 
-    /** The same for fencing. Several devices may have run, so the secrets of all resources are masked. */
+    /**
+     * Like {@link #of}, for fencing. Several devices may have run, so the secrets of all resources are
+     * masked.
+     */
     static List<String> ofFencing(Configuration configuration, AgentOutcome outcome) {
         return outcome.code().isWell() ? List.of() : lastLines(outcome, output -> {
             var masked = output;

@@ -52,7 +52,7 @@ record AlertEvents(NodeName self, ClusterState before, ClusterState after) {
         return Stream.of(Map.of("kind", "node", "node", node.value(), "nodeid", node.value(), "desc", state));
     }
 
-    /** A probe that finds nothing is no event. */
+    /** A probe that finds the resource stopped causes no alert. */
     private Stream<Map<String, String>> ended(Work work, OpRecord result) {
         return switch (work) {
             case Work.Fence fence ->

@@ -38,7 +38,7 @@ final class AttributeKeeper implements Bulletin, AutoCloseable {
     private final NodeName node;
     private final Supplier<ClusterState> state;
     private final BiFunction<byte[], Duration, CompletionStage<Submission>> log;
-    /** An empty value stays here until the attribute is gone from the state. */
+    /** The wanted values. An empty value stays here until the attribute is gone from the state. */
     private final SortedMap<String, String> said = new TreeMap<>();
     private boolean isBusy;
     private boolean isClosed;
@@ -60,7 +60,7 @@ final class AttributeKeeper implements Bulletin, AutoCloseable {
         }
     }
 
-    /** The state has changed. */
+    /** Submits the values that differ from the state. Call it after each state change. */
     synchronized void look() {
         var now = state.get();
         if (said.isEmpty() || isBusy || isClosed || now.position().index() < agreedAt) {

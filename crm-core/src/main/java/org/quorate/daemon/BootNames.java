@@ -19,7 +19,7 @@ final class BootNames {
 
     private BootNames() {}
 
-    /** {@link Boot#UNKNOWN} where one of the two is missing. */
+    /** Returns {@link Boot#UNKNOWN} if either id is missing. */
     static Boot read() {
         return read(MACHINE, BOOT);
     }

@@ -40,7 +40,7 @@ import org.quorate.state.Outcome;
 import org.quorate.state.Reason;
 import org.quorate.state.Voter;
 
-/** What the control API may ask of this daemon. */
+/** Implements {@link ClusterControl} for this daemon. */
 final class Control implements ClusterControl {
 
     private final Settings settings;
@@ -85,7 +85,7 @@ final class Control implements ClusterControl {
         self = parts.self();
     }
 
-    /** Something that the status shows has changed. */
+    /** Signals that the status has changed. */
     void touch() {
         var now = revision.incrementAndGet();
         List<Waiting> due;
@@ -96,7 +96,7 @@ final class Control implements ClusterControl {
         due.forEach(one -> one.change().complete(now));
     }
 
-    /** This node's lease is held, or has ended. */
+    /** Records whether this node holds its lease. */
     void quorate(boolean isQuorate) {
         var now = Instant.now();
         solitude.updateAndGet(before -> isQuorate ? before.held() : before.lost(now));

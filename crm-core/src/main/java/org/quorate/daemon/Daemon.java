@@ -50,7 +50,7 @@ final class Daemon implements AutoCloseable {
 
     private final Settings settings;
     private final Places places;
-    /** Names this run of the daemon. */
+    /** Identifies this daemon process. */
     private final String life = UUID.randomUUID().toString();
     private final InquiryDesk inquiries;
     private final FileLock lock;
@@ -250,7 +250,7 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    /** Why it had to end; empty when it was asked to. */
+    /** The reason why the daemon failed; empty after a requested shutdown. */
     String failure() {
         return effects.failure();
     }

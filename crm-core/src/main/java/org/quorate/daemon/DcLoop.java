@@ -46,7 +46,7 @@ final class DcLoop implements AutoCloseable {
         thread.offer(() -> step(event));
     }
 
-    /** Makes the thread read the newest state. For any thread. */
+    /** Makes the thread read the newest state. Thread-safe. */
     void stateChanged() {
         if (stateWaits.compareAndSet(false, true)) {
             thread.offer(() -> {

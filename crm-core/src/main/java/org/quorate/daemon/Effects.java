@@ -67,7 +67,7 @@ final class Effects {
     private final AtomicLong lastTicket = new AtomicLong();
     private final ConcurrentMap<Long, Running> actions = new ConcurrentHashMap<>();
     private final ConcurrentMap<ActionId, Long> tickets = new ConcurrentHashMap<>();
-    /** What recurring monitors run, by their ticket. */
+    /** The calls of the recurring monitors, by ticket. */
     private final ConcurrentMap<Long, AgentCall> monitors = new ConcurrentHashMap<>();
     private final ConcurrentMap<Long, ActionId> questions = new ConcurrentHashMap<>();
     /** {@link #LONGEST_GUARD} minus the time left when the guardian's deadline was extended. */
@@ -79,7 +79,7 @@ final class Effects {
             Isolator isolator,
             JoinGate admission, Inbox inbox) {}
 
-    /** An action that runs, or the isolation that waits for a stop. */
+    /** A running action. A fence action has no agent call. */
     private record Running(ActionId action, long startedNanos, Optional<AgentCall> call) {}
 
     Effects(NodeName self, ReplicatedState replicated, Parts parts) {
@@ -100,7 +100,7 @@ final class Effects {
         endSoon(why);
     }
 
-    /** Why the daemon had to end; empty when it was asked to. */
+    /** The reason why the daemon failed; empty after a requested shutdown. */
     String failure() {
         return failure.get();
     }
@@ -207,8 +207,8 @@ final class Effects {
     }
 
     /**
-     * The least time left until the guardian's deadline at an extension in the last minute; zero if there
-     * was none. For any thread.
+     * The least time left until the guardian's deadline at an extension in the last minute; zero if there was
+     * none. Thread-safe.
      */
     Duration guardLeft() {
         long used = guardUsed.of(parts.membership().clock().nanos());
@@ -253,7 +253,7 @@ final class Effects {
                         new FenceOutcome.NotInstalled(fence.device() + " is no longer a fence device")));
     }
 
-    /** The end of an agent's run; from any thread. */
+    /** Handles the result of an agent. Thread-safe. */
     void agentEnded(AgentResult result) {
         var running = actions.remove(result.ticket());
         if (running == null) {

@@ -28,7 +28,9 @@ record EntryReaders(NodeName self, String life, Narrator narrator, InquiryDesk i
         }
     }
 
-    /** Alerts begin when this daemon has joined. An earlier daemon sent those that the log replays. */
+    /**
+     * Sends alerts only after this daemon has joined. An earlier daemon sent those for the replayed entries.
+     */
     private void alert(AppliedEntry entry) {
         var status = entry.after().nodes().get(self);
         if (status != null && status.life().equals(life) && entry.isAccepted()) {

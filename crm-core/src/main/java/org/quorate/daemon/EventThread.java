@@ -18,7 +18,7 @@ final class EventThread<E> implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventThread.class);
 
-    /** More waiting events than this mean that the thread is stuck: the daemon ends. */
+    /** The queue limit. A longer queue means that the thread is stuck, and the daemon exits. */
     private static final int LONGEST_QUEUE = 100_000;
 
     /** The most events handled in one batch. */
@@ -75,12 +75,12 @@ final class EventThread<E> implements AutoCloseable {
         wake = NEVER;
     }
 
-    /** What priority the thread has; from any thread. */
+    /** The thread's scheduling priority. Thread-safe. */
     Urgency urgency() {
         return urgency;
     }
 
-    /** The longest wait of an event in the last minute. For any thread. */
+    /** The longest wait of an event in the last minute. Thread-safe. */
     Duration delay() {
         return Duration.ofNanos(delay.of(clock.nanos()));
     }

@@ -23,7 +23,7 @@ final class Exempt {
         this.guardian = guardian;
     }
 
-    /** Called by the log's thread after each entry. */
+    /** Updates the exempt resources. The log's thread calls it after each entry. */
     void look(Configuration configuration) {
         if (configuration.equals(seen)) {
             return;

@@ -15,7 +15,7 @@ final class Exposure {
 
     private Exposure() {}
 
-    /** What is unsafe, and what to do; nothing where all is well. */
+    /** The security problems, each with its remedy. */
     static List<String> of(Settings settings) {
         var unsafe = new ArrayList<String>();
         switch (settings.security()) {

@@ -9,8 +9,8 @@ import org.quorate.model.Secrets;
 import org.quorate.state.Command;
 
 /**
- * Holds the last lines of agents that failed on this node until their results go to the log. They travel
- * with the results, so every node can show them in an incident. For any thread.
+ * Holds the last lines of agents that failed on this node until their results go to the log. They travel with
+ * the results, so every node can show them in an incident. Thread-safe.
  */
 final class FailureOutputs {
 
@@ -19,7 +19,7 @@ final class FailureOutputs {
 
     private final SequencedMap<String, String> outputs = new LinkedHashMap<>();
 
-    /** No lines forget the earlier output of this key. */
+    /** Stores the output for a key. An empty list removes the earlier output. */
     synchronized void put(String key, List<String> lines) {
         outputs.remove(key);
         if (!lines.isEmpty()) {

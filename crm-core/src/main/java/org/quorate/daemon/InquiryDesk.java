@@ -38,7 +38,10 @@ final class InquiryDesk {
         awaited = new ConcurrentHashMap<>();
     }
 
-    /** The objections of that run of a daemon. Empty if it does not answer within 24 s. */
+    /**
+     * Asks a daemon process to validate the calls and returns its objections. Empty if it does not answer
+     * within 24 s.
+     */
     CompletionStage<Optional<List<Objection>>> ask(String whom, List<AgentCall> calls) {
         var id = UUID.randomUUID().toString();
         var answer = new CompletableFuture<Optional<List<Objection>>>();
@@ -56,7 +59,7 @@ final class InquiryDesk {
                 .whenComplete((_, _) -> awaited.remove(id));
     }
 
-    /** An entry of the log was applied; does not wait. */
+    /** Handles an applied log entry without blocking. */
     void heard(Command command) {
         if (command instanceof Command.Inquiry(var id, var whom, var calls, _) && whom.equals(life)) {
             Thread.startVirtualThread(

@@ -31,7 +31,7 @@ final class Isolator {
     private final LocalExecutor executor;
     private final BootClock clock;
     private final Inbox inbox;
-    /** Tickets below zero are the isolator's, those above zero belong to actions. */
+    /** The isolator uses negative tickets, and actions use positive ones. */
     private final AtomicLong lastTicket = new AtomicLong();
     private final ConcurrentMap<Long, CompletableFuture<AgentOutcome>> stops = new ConcurrentHashMap<>();
 
@@ -70,7 +70,10 @@ final class Isolator {
         }
     }
 
-    /** Kills because other nodes take over soon, however long a stop would take. Reports the result. */
+    /**
+     * Kills the resource and describes the result. Other nodes take over soon, however long a stop would
+     * take.
+     */
     private String kill(AgentCall call, Duration waited) {
         int processes = executor.processes().kill(call.resource());
         int addresses = executor.removeAddresses(call.resource());

@@ -52,7 +52,7 @@ final class KeptDetection {
         }
     }
 
-    /** The times with which this daemon started. */
+    /** The timings with which this daemon started. */
     Timings atStart() {
         return atStart;
     }

@@ -23,10 +23,10 @@ final class LogFile extends OutputStream {
     /** How many lines may wait for a slow disk. Further lines are counted and dropped. */
     private static final int MOST_WAITING = 10_000;
 
-    /** Where {@code crm cluster start} keeps what a daemon says before its log is open. */
+    /** The file in which {@code crm cluster start} captures a daemon's output before its log is open. */
     private static final String OUTPUT = "quorated.out";
 
-    /** How the control characters beyond ASCII begin in UTF-8. */
+    /** The first UTF-8 byte of the C1 control characters. */
     private static final byte FIRST_OF_TWO = (byte) 0xc2;
 
     private static final Path STANDARD_OUTPUT = Path.of("/proc/self/fd/1");
@@ -166,7 +166,7 @@ final class LogFile extends OutputStream {
         }
     }
 
-    /** False when nobody takes it. */
+    /** Writes to standard output. Returns false if the lines were not written there. */
     private boolean say(byte[] lines) {
         try {
             console.write(lines);

@@ -62,7 +62,7 @@ final class Loop implements AutoCloseable {
         thread.offer(new News.Heard(event));
     }
 
-    /** Makes the loop read the newest state. For any thread. */
+    /** Makes the loop read the newest state. Thread-safe. */
     void stateChanged() {
         if (stateWaits.compareAndSet(false, true)) {
             thread.offer(new News.StateChanged());
@@ -70,8 +70,8 @@ final class Loop implements AutoCloseable {
     }
 
     /**
-     * Releases this node's resources and ends the daemon, as when the log or guardian has failed. For any
-     * thread.
+     * Releases this node's resources and ends the daemon, as when the log or guardian has failed.
+     * Thread-safe.
      */
     void mustEnd(String why) {
         thread.offer(new News.MustEnd(why));
@@ -101,12 +101,12 @@ final class Loop implements AutoCloseable {
         }
     }
 
-    /** What priority the loop has; from any thread. */
+    /** The loop's scheduling priority. Thread-safe. */
     Urgency urgency() {
         return thread.urgency();
     }
 
-    /** The longest wait of an event in the last minute. For any thread. */
+    /** The longest wait of an event in the last minute. Thread-safe. */
     Duration delay() {
         return thread.delay();
     }

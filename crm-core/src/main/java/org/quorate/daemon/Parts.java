@@ -11,7 +11,7 @@ final class Parts {
 
     private Parts() {}
 
-    /** Hands on what is written to it. */
+    /** An output stream that emits its bytes as snapshot parts. */
     static final class Out extends OutputStream {
 
         private final Consumer<byte[]> taker;
@@ -37,7 +37,7 @@ final class Parts {
         }
     }
 
-    /** Reads one part after the other. */
+    /** An input stream over consecutive snapshot parts. */
     static final class In extends InputStream {
 
         private final Iterator<byte[]> parts;
@@ -53,7 +53,7 @@ final class Parts {
             return bytes;
         }
 
-        /** Whether there is more; looks for the next part that is not empty. */
+        /** Advances to the next non-empty part if needed. Returns false at the end. */
         private boolean isAtByte() {
             while (next == part.length && parts.hasNext()) {
                 part = parts.next();

@@ -26,7 +26,7 @@ final class Places {
         return state.voters().areKnown() ? state.voters().names() : new TreeSet<>(atSetUp.keySet());
     }
 
-    /** The voters of the settings; the number of each is 1 at set-up. */
+    /** The voters from the settings, each with voter number 1. */
     List<Voter> atSetUp() {
         return atSetUp.entrySet().stream().map(peer -> new Voter(peer.getKey(), kind(peer.getValue().role()),
                 1, peer.getValue().raft().toString(),
@@ -40,7 +40,7 @@ final class Places {
         };
     }
 
-    /** Where heartbeats go, also those of a voter that is awaited. */
+    /** The heartbeat addresses of all voters, including an awaited one. */
     SortedMap<NodeName, List<HostPort>> heartbeats(ClusterState state) {
         var places = new TreeMap<NodeName, List<HostPort>>();
         if (!state.voters().areKnown()) {

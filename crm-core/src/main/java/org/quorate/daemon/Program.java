@@ -2,7 +2,7 @@ package org.quorate.daemon;
 
 import java.nio.file.Path;
 
-/** Where the program is installed. */
+/** Locates the installation folder. */
 final class Program {
 
     private Program() {}

@@ -42,10 +42,10 @@ public final class Quorated {
             file again.
             """;
 
-    /** How long the end of the daemon waits for a slow disk to take the last lines of its log. */
+    /** How long an exiting daemon waits for its last log lines to reach a slow disk. */
     private static final Duration LOG_LIMIT = Duration.ofSeconds(2);
 
-    /** The log, once the settings have told where it is. */
+    /** The log file; null until the settings have been read. */
     private static final AtomicReference<@Nullable LogFile> LOG_FILE = new AtomicReference<>();
 
     private final PrintStream out;
@@ -73,7 +73,7 @@ public final class Quorated {
         }
     }
 
-    /** From here on what is logged goes to the file of the settings. */
+    /** Redirects logging to the file named in the settings. */
     private void openLog(Path file) {
         var log = LogFile.open(file, out);
         LOG_FILE.set(log);

@@ -12,8 +12,9 @@ import org.quorate.membership.setup.VoterMarker;
 import org.quorate.model.Suggestion;
 
 /**
- * {@code quorated rejoin}: on a node whose data folder is lost or damaged, puts the folder aside and makes an
- * empty one, with which the node returns as a new voter. Its keys and settings must still be there.
+ * Implements {@code quorated rejoin} for a node whose data folder is lost or damaged. It moves the folder
+ * aside and creates an empty one, with which the node returns as a new voter. The node's keys and settings
+ * must still exist.
  */
 final class Rejoin {
 
@@ -88,7 +89,7 @@ final class Rejoin {
                         data + " belongs to node " + before.get().node() + ", not to " + settings.node());
             }
             var aside = data.resolveSibling(data.getFileName() + ".before-" + number);
-            // Taken from the marker or, if that is lost too, from the certificate of the cluster's CA.
+            // The cluster is read from the marker or, if that is lost too, from the CA certificate.
             var cluster = before.isPresent()
                     ? before.get().cluster()
                     : ClusterSetup.clusterOf(file.toAbsolutePath().resolveSibling(""));

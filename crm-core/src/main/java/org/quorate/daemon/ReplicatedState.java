@@ -61,7 +61,7 @@ final class ReplicatedState implements AgreedState {
         return OutcomeCodec.encode(applied.outcome());
     }
 
-    /** Why a command cannot be offered to the log: the state would be larger than it may be. */
+    /** Refuses a command that would make the state exceed its size limit. */
     Optional<Problem> refusal(Command command) {
         return new StateLimit().refusal(current.state(), command, bytesAtMost.get());
     }

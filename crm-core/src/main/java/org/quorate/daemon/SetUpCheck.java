@@ -29,7 +29,7 @@ final class SetUpCheck {
 
     private SetUpCheck() {}
 
-    /** What is wrong with an address as it was typed, or the address. */
+    /** A parsed address, or the reason why it is invalid. */
     record Read(Optional<HostPort> place, String problem) {
 
         private static Read wrong(String text, String what) {
@@ -37,7 +37,10 @@ final class SetUpCheck {
         }
     }
 
-    /** {@code 10.0.0.1}, {@code db1:7500}, {@code fd00::1}, {@code [fd00::1]:7500}. */
+    /**
+     * Parses an address such as {@code 10.0.0.1}, {@code db1:7500}, {@code fd00::1} or
+     * {@code [fd00::1]:7500}.
+     */
     static Read read(String text, int usualPort) {
         var host = text;
         var port = usualPort;
@@ -67,7 +70,10 @@ final class SetUpCheck {
                 .orElse(new Read(Optional.of(new HostPort(host, port)), ""));
     }
 
-    /** IPv4 addresses have four numbers; Java knows forms with fewer, which people mistype. */
+    /**
+     * Parses an IP address. IPv4 needs all four numbers: Java accepts shorter forms, but those are usually
+     * typos.
+     */
     private static Optional<InetAddress> literal(String host) {
         if (NUMBERS.matcher(host).matches() && host.split("\\.", -1).length != 4) {
             return Optional.empty();
@@ -79,7 +85,7 @@ final class SetUpCheck {
         }
     }
 
-    /** Why no node can be at an address; empty where one can. */
+    /** The reason why a node cannot use the address; empty if it can. */
     private static String unusable(InetAddress address) {
         if (address.isAnyLocalAddress()) {
             return "stands for every address of a machine; the others need one to find this node by";
@@ -92,10 +98,10 @@ final class SetUpCheck {
                 : "";
     }
 
-    /** A node: the log's address, and one per link for heartbeats. */
+    /** A node's addresses: one for the log, and one per link for heartbeats. */
     record Place(HostPort log, List<HostPort> heartbeats) {}
 
-    /** What keeps these nodes from being a cluster. */
+    /** The problems that prevent these nodes from forming a cluster. */
     static List<String> problems(SortedMap<NodeName, Place> nodes) {
         var problems = new ArrayList<String>();
         var taken = new TreeMap<String, NodeName>();
@@ -141,7 +147,7 @@ final class SetUpCheck {
                 .orElse(place.host().toLowerCase(Locale.ROOT)) + " " + place.port();
     }
 
-    /** Whether only its own machine reaches it. */
+    /** Whether the address is reachable only from its own machine. */
     static boolean isLoopback(HostPort place) {
         return place.host().equalsIgnoreCase("localhost")
                 || literal(place.host()).map(InetAddress::isLoopbackAddress).orElse(false);

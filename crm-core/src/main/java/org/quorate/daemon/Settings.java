@@ -16,9 +16,9 @@ import org.quorate.membership.setup.Security;
  * One daemon's start-up settings. Everything else is in the replicated configuration.
  *
  * @param cluster the name of the cluster, for display
- * @param folders where it keeps things
- * @param tracking how processes of resources are known: by control groups where the kernel lets us, or by
- *        marks alone
+ * @param folders the locations of its files
+ * @param tracking how processes of resources are identified: by control groups if available, or only by
+ *     environment marks
  * @param watchdog the watchdog that resets this machine if its guardian stalls; empty for none
  */
 public record Settings(String cluster, NodeName node, SortedMap<NodeName, PeerSettings> peers,
@@ -30,12 +30,12 @@ public record Settings(String cluster, NodeName node, SortedMap<NodeName, PeerSe
     }
 
     /**
-     * Where the daemon keeps things.
+     * The locations of the daemon's files.
      *
-     * @param data the log of the cluster; must survive
-     * @param run sockets, guardian, what runs; on tmpfs
-     * @param log the daemon's own log file, for people
-     * @param program where the distribution is: agents, helpers, guardian
+     * @param data the replicated log; on persistent storage
+     * @param run sockets, the guardian's files and the records of running resources; on tmpfs
+     * @param log the daemon's own text log
+     * @param program the installation folder, with agents, helpers, guardian
      */
     public record Folders(Path data, Path run, Path log, Path program) {
 
@@ -45,10 +45,10 @@ public record Settings(String cluster, NodeName node, SortedMap<NodeName, PeerSe
     }
 
     /**
-     * Who may ask the daemon.
+     * The access to the daemon's interfaces.
      *
      * @param callers the group whose members may call the API besides root and the daemon's own user
-     * @param roles where load balancers may ask what serves on this node; empty for nowhere
+     * @param roles the address at which load balancers ask whether a resource serves here; empty to disable
      */
     public record Access(String callers, Optional<HostPort> roles) {}
 }

@@ -14,7 +14,7 @@ import org.quorate.state.Boot;
 import org.quorate.state.ClusterState;
 
 /**
- * What this node knows without quorum: since when, and which resources it has released. The log learns of
+ * Records since when this node has had no quorum, and which resources it has released. The log learns of
  * those only later. Immutable.
  *
  * @param lostAt when its lease ended; empty while it holds one, and before the first
@@ -50,7 +50,7 @@ record Solitude(Optional<Instant> lostAt, Incarnation was, Map<ResourceId, Strin
         return new Solitude(lostAt, mine, changed);
     }
 
-    /** The agreed state as this node would correct it. */
+    /** The last agreed state, corrected by this node's local knowledge. */
     Alone of(ClusterState agreed, Self self) {
         var since = lostAt.orElseGet(() -> Alone.newest(agreed));
         var status = agreed.nodes().get(self.node());

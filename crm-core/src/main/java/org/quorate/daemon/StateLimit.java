@@ -66,7 +66,7 @@ final class StateLimit {
     }
 
     /**
-     * Why a command cannot be taken, if it would make the state larger than it may be.
+     * Refuses a command that would make the state exceed its size limit.
      *
      * @param atMost an upper bound on the state's size; a state far below the limit is not measured
      */

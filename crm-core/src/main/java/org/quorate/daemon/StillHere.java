@@ -6,7 +6,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 
-/** What a node that leaves still waits for, in words. */
+/** Describes the resources that a leaving node still waits for. */
 final class StillHere {
 
     private StillHere() {}
@@ -19,7 +19,7 @@ final class StillHere {
                     lines.add(id + " could not be stopped; end it by hand, then: crm resource refresh " + id);
                 case Activity.Active _,Activity.Failing _ -> lines.add(id + " still runs here");
                 case Activity.Unknown _,Activity.Inactive _ -> {
-                    // It blocks nothing.
+                    // The resource does not delay the shutdown.
                 }
             }
         });

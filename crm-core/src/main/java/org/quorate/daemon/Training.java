@@ -52,7 +52,7 @@ final class Training {
             new NodeName("t3"));
     private static final ResourceId DUMMY = new ResourceId("dummy");
 
-    /** What agents ask while a service is being recovered. */
+    /** The commands that agents call during a recovery. */
     private static final List<String> COMMANDS = List.of(
             "{\"command\":\"crm_master\",\"arguments\":[\"-l\",\"reboot\",\"-v\",\"5\"],"
                     + "\"environment\":{\"OCF_RESOURCE_INSTANCE\":\"dummy\"}}",
@@ -140,7 +140,7 @@ final class Training {
         return all;
     }
 
-    /** From every node, so that some of it is forwarded to the leader. */
+    /** Submits commands. Every node does so, which also exercises forwarding to the leader. */
     private static void submit(Daemon daemon)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         var edit = new Command.EditConfiguration(UUID.randomUUID().toString(), Instant.now(),

@@ -142,7 +142,7 @@ public final class AgentBench implements AutoCloseable {
                 .map(pid -> pid + " (" + ProcessTable.name(pid) + ")").toList();
     }
 
-    /** Kills what still runs, from any thread, and leaves no file. */
+    /** Kills the remaining processes and deletes the folder. Thread-safe. */
     @Override
     public void close() {
         run.cancel();

@@ -18,7 +18,7 @@ final class AgentEnvironment {
     static final String CGROUP = "QUORATE_CGROUP";
     /** The soft limit of open files that the process sets before it executes the agent. */
     static final String OPEN_FILES = "QUORATE_OPEN_FILES";
-    /** Promotion scores go through {@code crm_attribute -p} from 3.10.0 on. */
+    /** Agents set promotion scores with {@code crm_attribute -p} from feature set 3.10.0 on. */
     private static final String FEATURE_SET = "3.19.0";
     private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
@@ -46,7 +46,7 @@ final class AgentEnvironment {
         return environment;
     }
 
-    /** For runs that belong to no resource: meta-data, fence agents. */
+    /** The environment for runs without a resource, such as meta-data calls and fence agents. */
     Map<String, String> common() {
         var environment = new TreeMap<String, String>();
         environment.put("LC_ALL", "C");

@@ -30,7 +30,7 @@ final class AgentFiles {
         this.settings = settings;
     }
 
-    /** Where the agent is or would be; empty for a standard that is not run from a file. */
+    /** The path of the agent, even if it is not installed; empty for a standard without agent files. */
     Optional<Path> path(AgentName name) {
         return switch (name.standard()) {
             case "ocf" ->

@@ -99,7 +99,7 @@ final class AgentLauncher {
         };
     }
 
-    /** The output of a local command; empty if it cannot be run. */
+    /** Runs a local command and returns its output; empty if it cannot be run. */
     String ask(List<String> question, Duration timeout, AgentRun run) {
         return switch (command(question, timeout, run)) {
             case Ended.Ran(_, var out, var error) -> out + error;
@@ -112,7 +112,7 @@ final class AgentLauncher {
         return command(command, Map.of(), timeout, run);
     }
 
-    /** The same with more variables. */
+    /** Runs a command with additional environment variables. */
     Ended command(List<String> command, Map<String, String> variables, Duration timeout, AgentRun run) {
         var all = new TreeMap<>(variables);
         all.putAll(environment.common());
@@ -183,7 +183,7 @@ final class AgentLauncher {
                 timeout, new AgentRun(), AgentOutput.LONGEST);
     }
 
-    /** A fence agent: no arguments, everything on stdin. */
+    /** Runs a fence agent. It takes no arguments and reads its parameters from stdin. */
     Ended fence(Path file, String input, Duration timeout, AgentRun run) {
         var spawn = new AgentProcess.Spawn(List.of(file.toString()), environment.common(), input);
         return launch(spawn, timeout, run, AgentOutput.LONGEST);

@@ -38,7 +38,9 @@ final class AgentProcess {
             + "{ my ($name, $value) = split /=/, delete $ENV{$_}, 2; $ENV{$name} = $value } "
             + "exec { $ARGV[0] } @ARGV or exit 127";
 
-    /** What to run. The input is written to its stdin, which is then closed; an empty one means /dev/null. */
+    /**
+     * A command to run. The input is written to its stdin, which is then closed. Empty input means /dev/null.
+     */
     record Spawn(List<String> command, Map<String, String> environment, String input) {
 
         Spawn {
@@ -47,7 +49,7 @@ final class AgentProcess {
         }
     }
 
-    /** How it ended. */
+    /** How the process ended. */
     sealed interface End {
 
         record Exited(int status) implements End {}
@@ -122,8 +124,7 @@ final class AgentProcess {
     }
 
     /**
-     * Waits for its end, at most for the timeout; then kills the group, with no SIGTERM first (as Pacemaker
-     * does).
+     * Waits for the process to exit. On timeout, kills its group without a SIGTERM first, as Pacemaker does.
      */
     End await(Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();

@@ -24,7 +24,7 @@ public final class AlertRunner implements AutoCloseable {
     private static final int AT_ONCE = 16;
     /** The Pacemaker version whose variables we provide. Agents refuse to run without a version. */
     private static final String VERSION = "2.1.5";
-    /** The format of the time is that of date(1). */
+    /** Formats the timestamp with date(1) before the agent runs. */
     private static final String STAMPED = "CRM_alert_timestamp=$(date -d \"$1\" \"+$2\");"
             + " export CRM_alert_timestamp; exec \"$0\"";
 
@@ -37,7 +37,7 @@ public final class AlertRunner implements AutoCloseable {
         this.launcher = launcher;
     }
 
-    /** Returns at once; an event is dropped while 4,096 others wait. */
+    /** Queues an alert and returns at once. Drops it if 4,096 others are waiting. */
     public void tell(Alert alert, Map<String, String> event, Instant at) {
         var variables = new TreeMap<>(alert.parameters());
         variables.keySet().removeIf(name -> !name.matches("\\w+"));

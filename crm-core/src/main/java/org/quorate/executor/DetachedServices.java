@@ -50,7 +50,7 @@ final class DetachedServices {
                 PidFiles.of(call, agentState).stream().map(file -> now + " " + file).toList());
     }
 
-    /** Call after that action, whatever its outcome. */
+    /** Call after an action that may have started a service, whatever its outcome. */
     void began(AgentCall call) throws IOException {
         end(call.resource());
     }
@@ -71,7 +71,7 @@ final class DetachedServices {
         }
     }
 
-    /** The resource has stopped. */
+    /** Drops the record of a stopped resource. */
     void forget(String resource) throws IOException {
         Files.deleteIfExists(notes.resolve(resource));
     }
@@ -87,7 +87,7 @@ final class DetachedServices {
         }
     }
 
-    /** The same for one resource. */
+    /** The pids of the running detached services of one resource. */
     Set<Long> running(String resource) {
         return read(notes.resolve(resource)).collect(Collectors.toSet());
     }

@@ -14,16 +14,16 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
         String openFiles) {
 
     /**
-     * Where things are.
+     * The folders that the executor uses.
      *
-     * @param ocfRoot     OCF_ROOT: agents of other providers live in its {@code resource.d}
-     * @param ourAgents   our own {@code resource.d}: the only place where {@code ocf:quorate:*} is looked for
-     * @param helpers     the commands that agents call back; first in their PATH, and their HA_SBIN_DIR
+     * @param ocfRoot OCF_ROOT: agents of other providers live in its {@code resource.d}
+     * @param ourAgents our own {@code resource.d}: the only place where {@code ocf:quorate:*} is looked for
+     * @param helpers the commands that agents call back; first in their PATH, and their HA_SBIN_DIR
      * @param fenceAgents where fence agents are
-     * @param agentState  HA_RSCTMP: where agents keep their state files; on tmpfs
-     * @param run         private to this node, on tmpfs, kept over a restart of the daemon
-     * @param etc         has the init scripts in {@code init.d}, and Heartbeat's in {@code ha.d/resource.d};
-     *                    the plugins of Nagios are in {@code usr/lib/nagios/plugins} beside it
+     * @param agentState HA_RSCTMP: where agents keep their state files; on tmpfs
+     * @param run private to this node, on tmpfs, kept over a restart of the daemon
+     * @param etc has the init scripts in {@code init.d}, and Heartbeat's in {@code ha.d/resource.d}; the
+     *     plugins of Nagios are in {@code usr/lib/nagios/plugins} beside it
      */
     public record Folders(Path ocfRoot, Path ourAgents, Path helpers, Path fenceAgents, Path agentState,
             Path run, Path etc) {
@@ -51,9 +51,9 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
 
     /** How the processes of a resource are identified. */
     public enum Tracking {
-        /** By control group where the kernel lets us, and by the marks. */
+        /** By environment marks, and also by control group if the kernel allows it. */
         CGROUPS,
-        /** Only by the marks in their environment: touches nothing outside {@code runFolder}. */
+        /** Only by environment marks. This touches nothing outside the run folder. */
         MARKS
     }
 

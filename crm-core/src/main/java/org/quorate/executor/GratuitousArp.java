@@ -34,7 +34,7 @@ final class GratuitousArp {
             var frame = arena.allocate(FRAME);
             boolean isTold = Sockets.bind(socket, place);
             for (int turn = 0; turn < TIMES && PresentAddresses.now().all().contains(address); turn++) {
-                // Some devices accept only one of the two.
+                // Send both a request and a reply, because some devices accept only one kind.
                 for (short operation : new short[]{REQUEST, REPLY}) {
                     write(frame.asByteBuffer(), operation, mac, address.address());
                     isTold &= Sockets.send(socket, frame);

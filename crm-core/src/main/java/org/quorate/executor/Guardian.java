@@ -153,7 +153,7 @@ public final class Guardian implements AutoCloseable {
         return deadline.equals(NONE) ? Optional.empty() : Optional.of(deadline);
     }
 
-    /** Resources that the guardian leaves alone: those with contract at-least-one. */
+    /** Sets the resources that the guardian leaves alone: the at-least-one resources. */
     public synchronized void exempt(SortedSet<String> resources) throws IOException {
         GuardianNotes.write(runFolder.resolve("exempt"), List.copyOf(resources));
     }
@@ -163,7 +163,7 @@ public final class Guardian implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Its process, for tests and status. */
+    /** The guardian's pid, for tests and status. */
     public long pid() {
         return process.pid();
     }

@@ -70,7 +70,7 @@ final class HostChecks {
                 : known.hosts().contains(call.device().alias(call.target()));
     }
 
-    /** On or off: whatever it is, the device knows the node. */
+    /** Whether the device reports the node as on or off. Either answer shows that it knows the node. */
     private boolean hasStatus(FenceCall call, AgentMetadata metadata, AgentRun run) {
         return switch (attempts.run(as(FenceAction.STATUS, call), metadata, run)) {
             case FenceOutcome.Done _,FenceOutcome.IsOff _ -> true;

@@ -39,7 +39,7 @@ final class InstalledAgents implements AgentCatalog {
             .map(action -> new AgentMetadata.Action(action, Duration.ofSeconds(15), Duration.ZERO, 0, ""))
             .toList();
 
-    /** Longer than the 90 s that systemd itself gives a unit (systemd-system.conf(5)). */
+    /** The default actions of a unit. Their timeout exceeds systemd's own 90 s (systemd-system.conf(5)). */
     private static final List<AgentMetadata.Action> UNIT_ACTIONS = Stream.of("start", "stop", "monitor")
             .map(action -> new AgentMetadata.Action(action, Duration.ofSeconds(100), Duration.ZERO, 0, ""))
             .toList();

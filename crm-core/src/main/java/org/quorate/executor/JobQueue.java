@@ -53,7 +53,7 @@ final class JobQueue {
         }
     }
 
-    /** Queues a job; false, and nothing done, when the queue is full. */
+    /** Queues a job. Returns false if the queue is full. */
     synchronized boolean submit(Kind kind, String resource, Runnable job) {
         if (queue.size() >= LONGEST) {
             return false;

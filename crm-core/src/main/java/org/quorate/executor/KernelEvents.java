@@ -34,7 +34,7 @@ final class KernelEvents implements AutoCloseable {
         this.hurry = hurry;
     }
 
-    /** That monitor has found its resource running. */
+    /** Starts listening for a resource that its monitor found running. */
     synchronized void runs(AgentCall monitor) {
         if (network == null && (watchesLink(monitor) || ResourceAddresses.address(monitor).isPresent())) {
             network = new NetworkEvents(this::networkChanged);
@@ -46,7 +46,7 @@ final class KernelEvents implements AutoCloseable {
         }
     }
 
-    /** The monitors of that resource have ended. */
+    /** Stops listening for a resource whose monitors have ended. */
     synchronized void stops(String resource) {
         if (disks.remove(resource) && disks.isEmpty() && drbd != null) {
             drbd.close();

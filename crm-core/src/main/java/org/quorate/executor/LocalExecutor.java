@@ -166,7 +166,7 @@ public final class LocalExecutor implements AutoCloseable {
         return processes;
     }
 
-    /** Kills the agents that run; services live on. Open tickets end as cancelled. */
+    /** Kills the running agents, but not their services. Open tickets end as cancelled. */
     @Override
     public void close() {
         timer.shutdownNow();

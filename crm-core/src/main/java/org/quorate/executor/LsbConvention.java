@@ -19,7 +19,7 @@ final class LsbConvention {
         };
     }
 
-    /** 150 and 151 are Pacemaker's own: not installed, not permitted. */
+    /** Maps an exit status to OCF. 150 (not installed) and 151 (not permitted) are Pacemaker's extensions. */
     static ExitCode meaning(AgentAction action, int status) {
         if (action != AgentAction.MONITOR) {
             return status <= 7 ? ExitCode.of(status) : ExitCode.ERROR;

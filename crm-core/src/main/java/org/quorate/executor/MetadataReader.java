@@ -114,7 +114,7 @@ final class MetadataReader {
     private Action action() {
         int depth = attribute("depth").matches("\\d{1,4}") ? Integer.parseInt(attribute("depth")) : 0;
         var conditions = EnumSet.noneOf(Condition.class);
-        // "required" is what older agents say for "automatic".
+        // Older agents write "required" instead of "automatic".
         if (isTrue(attribute("automatic")) || isTrue(attribute("required"))) {
             conditions.add(Condition.AUTOMATIC);
         }
@@ -125,7 +125,10 @@ final class MetadataReader {
                 attribute("role"), conditions);
     }
 
-    /** {@code 20}, {@code 20s}, {@code 100ms}, {@code 2m}, {@code 1h}; anything else is zero. */
+    /**
+     * Parses a time such as {@code 20}, {@code 20s}, {@code 100ms}, {@code 2m} or {@code 1h}. Anything else
+     * is zero.
+     */
     static Duration time(String text) {
         var match = TIME.matcher(text.strip());
         if (!match.matches()) {
@@ -162,7 +165,7 @@ final class MetadataReader {
         return Optional.ofNullable(xml.getAttributeValue(null, name)).orElse("").strip();
     }
 
-    /** The text of the element; descriptions may have other elements in them, whose words count too. */
+    /** The text of the element, including that of nested elements in descriptions. */
     private String text() throws XMLStreamException {
         var element = xml.getLocalName();
         var text = new StringBuilder();

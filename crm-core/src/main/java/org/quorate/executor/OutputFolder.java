@@ -25,7 +25,7 @@ final class OutputFolder {
         this.folder = folder;
     }
 
-    /** A new file of which {@code kept} bytes will be kept. */
+    /** Opens a new output file that keeps the last {@code kept} bytes. */
     AgentOutput open(String stream, int kept) {
         var file = folder.resolve(Long.toHexString(number.incrementAndGet()) + "." + stream);
         inUse.add(file);
@@ -37,7 +37,7 @@ final class OutputFolder {
         inUse.remove(output.file());
     }
 
-    /** To be called every few seconds. */
+    /** Truncates or removes the files that services inherited. Call it every few seconds. */
     void sweep() {
         try (var files = Files.newDirectoryStream(folder)) {
             for (var file : files) {

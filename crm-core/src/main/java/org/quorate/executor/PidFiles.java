@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.quorate.agent.AgentCall;
 
-/** Where agents keep the process ids of their services. */
+/** Locates the pid files of the services that agents start. */
 final class PidFiles {
 
     /** The default pid file of each agent. {@code {id}}, {@code {state}} and parameters are substituted. */

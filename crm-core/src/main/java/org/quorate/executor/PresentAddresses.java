@@ -20,12 +20,12 @@ record PresentAddresses(List<NodeAddress> all) {
         }
     }
 
-    /** Whether the address of that resource is there, on its interface. */
+    /** Whether the resource's address is present on its interface. */
     boolean has(AgentCall call) {
         return !of(call).isEmpty();
     }
 
-    /** The address of that resource, as the kernel has it. */
+    /** The kernel's entries for the resource's address. */
     Set<NodeAddress> of(AgentCall call) {
         var wanted = ResourceAddresses.address(call);
         return onInterface(call).filter(one -> wanted.equals(Optional.of(one.address())))

@@ -18,7 +18,7 @@ import org.quorate.agent.FenceRunner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fences with agents that run as processes, and with the delays that {@code pcmk_*} parameters ask for. */
+/** Runs fence agents as processes, after the delays set by {@code pcmk_*} parameters. */
 final class ProcessFenceRunner implements FenceRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessFenceRunner.class);

@@ -56,7 +56,7 @@ final class ProcessTable {
         }
     }
 
-    /** The name of its program, of at most 15 characters; empty when it has ended. */
+    /** The program name of a process, at most 15 characters; empty if it has exited. */
     static String name(long pid) {
         try {
             return Files.readString(PROC.resolve(pid + "/comm"), StandardCharsets.ISO_8859_1).strip();

@@ -63,7 +63,7 @@ final class RecurringMonitors implements MonitorRunner {
         monitor.scheduleNext(interval.compareTo(FIRST) < 0 ? interval : FIRST);
     }
 
-    /** Agents tell a recurring monitor from a probe by its interval. */
+    /** Adds the interval, by which agents distinguish a recurring monitor from a probe. */
     private static AgentCall recurring(AgentCall call, Duration interval) {
         var meta = new TreeMap<>(call.meta());
         meta.put("interval", Long.toString(interval.toMillis()));
@@ -79,7 +79,7 @@ final class RecurringMonitors implements MonitorRunner {
         }
     }
 
-    /** Ends all monitors of a resource, for an operation that changes what they would see. */
+    /** Cancels all monitors of a resource, before an operation changes its state. */
     void end(String resource) {
         exits.stops(resource);
         events.stops(resource);
@@ -158,7 +158,7 @@ final class RecurringMonitors implements MonitorRunner {
             scheduleNext(operations.rest(call));
         }
 
-        /** Under the lock, so that nothing is reported after {@link #end}. */
+        /** Reports under the lock, so that no result follows {@link #end}. */
         private synchronized void finish(AgentResult result) {
             if (!ended && (reported == null || !result.outcome().repeats(reported))) {
                 reported = result.outcome();

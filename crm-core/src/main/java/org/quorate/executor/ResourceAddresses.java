@@ -58,7 +58,7 @@ final class ResourceAddresses {
         write(earlier.resolve(call.resource()), there);
     }
 
-    /** Call after that action, whatever its outcome. */
+    /** Call after an action that may have added addresses, whatever its outcome. */
     void began(AgentCall call) throws IOException {
         end(call.resource());
     }
@@ -78,14 +78,14 @@ final class ResourceAddresses {
         }
     }
 
-    /** The resource has stopped. */
+    /** Drops the record of a stopped resource. */
     void forget(String resource) throws IOException {
         brought.remove(resource);
         named.remove(resource);
         Files.deleteIfExists(notes.resolve(resource));
     }
 
-    /** Removes what a resource brought up, also while its agent still runs; returns how many there were. */
+    /** Removes the addresses that a resource added, even while its agent still runs. Returns their number. */
     int remove(String resource) {
         try {
             var meant = new HashSet<>(brought.getOrDefault(resource, Set.of()));
@@ -108,7 +108,7 @@ final class ResourceAddresses {
         try {
             return Optional.ofNullable(value).map(text -> InetAddress.ofLiteral(text.split("/", 2)[0]));
         } catch (IllegalArgumentException e) {
-            // The agent will say what is wrong with it.
+            // The agent reports the invalid address.
             return Optional.empty();
         }
     }
@@ -131,7 +131,7 @@ final class ResourceAddresses {
         return address.address().equals(named.get(resource));
     }
 
-    /** Several resources may start at the same time. */
+    /** Whether the address belongs to another resource, which may be starting at the same time. */
     private boolean isOfAnother(String resource, NodeAddress address) {
         return named.entrySet().stream()
                 .anyMatch(other -> !other.getKey().equals(resource)

@@ -22,7 +22,7 @@ final class ResourceCgroups {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceCgroups.class);
     private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
-    /** The most kill rounds. Several are needed, because a process may fork meanwhile. */
+    /** The limit of kill rounds. Several are needed, because a process may fork meanwhile. */
     private static final int ROUNDS = 20;
 
     private final @Nullable Path folder;
@@ -40,7 +40,7 @@ final class ResourceCgroups {
         return new ResourceCgroups(folder);
     }
 
-    /** Makes this node's folder if the kernel lets us. */
+    /** Creates this node's cgroup folder if the kernel allows it. */
     static ResourceCgroups open(String nodeToken) {
         var root = mount();
         if (root.isEmpty()) {
@@ -58,7 +58,7 @@ final class ResourceCgroups {
         return none();
     }
 
-    /** The resource's group, made if it is not there. */
+    /** The resource's control group, created on demand. */
     Optional<Path> of(String resource) {
         if (folder == null) {
             return Optional.empty();
@@ -71,7 +71,7 @@ final class ResourceCgroups {
         }
     }
 
-    /** Where the groups are, for the guardian. */
+    /** The parent folder of the groups, for the guardian. */
     Optional<Path> folder() {
         return Optional.ofNullable(folder);
     }
@@ -114,7 +114,7 @@ final class ResourceCgroups {
         remove(folder);
     }
 
-    /** A group with processes in it stays. */
+    /** Removes a group unless it still has processes. */
     private static void remove(Path group) {
         var _ = group.toFile().delete();
     }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class ResourceProcesses {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceProcesses.class);
-    /** The most kill rounds. Several are needed, because a process may fork meanwhile. */
+    /** The limit of kill rounds. Several are needed, because a process may fork meanwhile. */
     private static final int ROUNDS = 20;
 
     private final MarkedProcesses marked;
@@ -31,14 +31,14 @@ public final class ResourceProcesses {
     }
 
     /**
-     * SIGKILL to every process of one resource; returns how many there were. Waits until they are gone, up
-     * to 2 s.
+     * Sends SIGKILL to every process of a resource and returns their number. Waits up to 2 s for them to
+     * exit.
      */
     public int kill(String resource) {
         return cgroups.kill(resource) + kill(resource::equals);
     }
 
-    /** SIGKILL to the processes of all resources of this node; returns how many there were. */
+    /** Sends SIGKILL to the processes of all resources on this node and returns their number. */
     public int killAll() {
         return cgroups.killAll() + kill(_ -> true);
     }
@@ -91,7 +91,9 @@ public final class ResourceProcesses {
         return all.stream().filter(stat -> pids.contains(stat.pid())).toList();
     }
 
-    /** Adds children, and members of sessions that a marked process leads; until nothing is added. */
+    /**
+     * Repeatedly adds children, and members of sessions that a marked process leads, until the set is stable.
+     */
     private static void spread(List<Stat> all, Set<Long> pids) {
         var added = new ArrayList<Long>();
         do {

@@ -112,7 +112,7 @@ final class ResourceTraces {
         return services.running(resources);
     }
 
-    /** The same for one resource. */
+    /** The pids of the running detached services of one resource. */
     Set<Long> detached(String resource) {
         return services.running(resource);
     }

@@ -65,7 +65,7 @@ final class Rtnetlink {
         }
     }
 
-    /** Removes these addresses, as far as they are there; returns how many. */
+    /** Removes those of the addresses that are present, and returns their number. */
     static int remove(Set<NodeAddress> meant) throws IOException {
         try (var kernel = new NetlinkSocket()) {
             int removed = 0;
@@ -79,7 +79,10 @@ final class Rtnetlink {
         }
     }
 
-    /** Without this, removing an address would also remove the others in its network. */
+    /**
+     * Makes the kernel keep secondary addresses. Otherwise removing an address would also remove the others
+     * in its network.
+     */
     private static void keepSecondaries(String nic) {
         try {
             Files.writeString(Path.of("/proc/sys/net/ipv4/conf", nic, "promote_secondaries"), "1");
@@ -88,7 +91,7 @@ final class Rtnetlink {
         }
     }
 
-    /** Puts an IPv4 address on the interface of that index; false where the kernel refuses. */
+    /** Adds an IPv4 address to the interface with that index. Returns false if the kernel refuses. */
     static boolean add(NodeAddress address, int link) throws IOException {
         var ip = address.address().getAddress();
         var broadcast = ByteBuffer.allocate(4).putInt(ByteBuffer.wrap(ip).getInt() | -1 >>> address.prefix())

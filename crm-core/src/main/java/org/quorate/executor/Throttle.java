@@ -8,7 +8,7 @@ import java.util.function.IntConsumer;
 import org.quorate.model.Configuration;
 import org.quorate.rules.ClusterOptions;
 
-/** How many agents run on this node at once: as configured, and half as many while it is overloaded. */
+/** Limits the concurrent agents on this node to the configured number, or to half of it under overload. */
 final class Throttle {
 
     private final int usual;
@@ -25,7 +25,7 @@ final class Throttle {
         limit = usual;
     }
 
-    /** The load of the last minute, for each core; 0 where the kernel does not say. */
+    /** The one-minute load average per core; 0 if it is unavailable. */
     static double loadOfThisMachine() {
         try {
             return Double.parseDouble(Files.readString(Path.of("/proc/loadavg")).split(" ", 2)[0])
@@ -35,7 +35,7 @@ final class Throttle {
         }
     }
 
-    /** Takes the limits of a configuration. */
+    /** Applies the limits of a configuration. */
     synchronized void follow(Configuration configuration) {
         int set = ClusterOptions.nodeActionLimit(configuration);
         int atOnce = set == 0 ? usual : set;

@@ -82,7 +82,7 @@ final class TimedOperations implements Operations {
         }
     }
 
-    /** From now until the next run of a recurring monitor. */
+    /** The time until the next run of a recurring monitor. */
     Duration rest(AgentCall call) {
         var first = untilFirst(call);
         return first.isPositive()

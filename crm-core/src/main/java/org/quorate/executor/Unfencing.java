@@ -41,7 +41,7 @@ final class Unfencing {
         this.attempts = attempts;
     }
 
-    /** Why the call must not be run here; empty when it may. */
+    /** Unfences this node if needed. Returns the reason if the call must not run here. */
     Optional<String> refusal(AgentCall call, AgentRun run) {
         for (var device : call.admission().devices()) {
             if (isNeeded(device)) {

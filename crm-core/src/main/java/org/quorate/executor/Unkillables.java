@@ -33,7 +33,10 @@ final class Unkillables {
     private final Set<String> up = new TreeSet<>();
     private volatile Optional<Reliance> reliance = Optional.empty();
 
-    /** @param notes has an empty file for each of them, kept across daemon restarts */
+    /**
+     *
+     * @param notes has an empty file for each tracked resource, kept across daemon restarts
+     */
     Unkillables(Path notes) throws IOException {
         this.notes = notes;
         GuardianNotes.list(notes).forEach(file -> up.add(file.getFileName().toString()));

@@ -15,7 +15,7 @@ import org.quorate.model.Secrets;
  */
 final class Unsealing {
 
-    /** A line for a fence agent. */
+    /** Matches a line of fence agent input that has a sealed value. */
     private static final Pattern LINE = Pattern.compile("(?m)^([^=\\n]+)=(" + Secrets.SEALED + ".*)$");
 
     private final Vault vault;

@@ -17,10 +17,10 @@ import org.quorate.agent.check.CheckSettings;
 import org.quorate.model.Durations;
 import org.quorate.model.Printable;
 
-/** Asks the agents of this node whether they could run resources; starts nothing. Safe on any thread. */
+/** Validates resources with this node's agents, without starting them. Thread-safe. */
 public final class Validations {
 
-    /** No further agent is asked after this. */
+    /** No further validation starts after this time. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int AT_ONCE = 4;
     private static final int MOST_CHARACTERS = 400;

@@ -2,7 +2,7 @@ package org.quorate.history;
 
 import org.quorate.state.Work;
 
-/** Actions in words. */
+/** Formats actions as text. */
 public final class ActionWords {
 
     private ActionWords() {}
@@ -17,7 +17,7 @@ public final class ActionWords {
         };
     }
 
-    /** {@code start ip on n2}. */
+    /** Describes an action, as in {@code start ip on n2}. */
     public static String line(Work work) {
         return switch (work) {
             case Work.Run run -> verb(run) + " " + run.resource() + " on " + run.node();
@@ -31,7 +31,7 @@ public final class ActionWords {
         };
     }
 
-    /** {@code starting on n2}. */
+    /** Describes a running action, as in {@code starting on n2}. */
     public static String ongoing(Work.Run run) {
         return (run.isProbe() ? "probing on " : switch (run.task()) {
             case START -> "starting on ";

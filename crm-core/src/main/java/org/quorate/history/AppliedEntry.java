@@ -8,7 +8,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 
-/** One log entry, with the state before it and what it did. */
+/** One log entry, with the previous state and the result of applying it. */
 public record AppliedEntry(ClusterState before, Command command, Applied applied, EntryNotes notes) {
 
     public ClusterState after() {

@@ -211,7 +211,7 @@ public final class Chronicle {
                 .with(Fact.UNNOTICED, Durations.text(interval.plus(record.took()))));
     }
 
-    /** {@code exit 1 (error), address in use}. */
+    /** Formats a result, as in {@code exit 1 (error), address in use}. */
     public static String result(OpRecord record) {
         var why = record.exitReason();
         return switch (record.status()) {

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.quorate.state.ActionId;
 
 /**
- * What a log entry carries for the history alone. Notes never change the state, and older versions ignore
+ * Data that a log entry carries only for the history. Notes never change the state, and older versions ignore
  * them.
  *
  * @param dc the DC, if it proposed the entry; else empty

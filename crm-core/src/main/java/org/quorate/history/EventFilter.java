@@ -5,8 +5,8 @@ import java.util.Set;
 import org.quorate.model.Instants;
 
 /**
- * Chooses events. An empty set, and transition 0, choose all. A gap is chosen whatever the resources, nodes
- * and kinds are, because a wanted event may be missing there.
+ * Selects events. An empty set or transition 0 matches all. A gap matches any resource, node and kind,
+ * because a wanted event may be missing there.
  */
 public record EventFilter(Instant since, Instant until, Set<String> resources, Set<String> nodes,
         Set<HistoryEvent.Kind> kinds, long transition) {

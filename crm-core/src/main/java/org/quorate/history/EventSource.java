@@ -3,10 +3,10 @@ package org.quorate.history;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** Where recorded events are read from: a node's history, or a report. */
+/** A source of recorded events: a node's history, or a report. */
 @FunctionalInterface
 public interface EventSource {
 
-    /** Hands over the events in the order of the log. It may skip those before {@code since}. */
+    /** Passes the events to the reader in log order. Events before {@code since} may be skipped. */
     void read(Instant since, Consumer<HistoryEvent> reader);
 }

@@ -9,12 +9,12 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Printable;
 
 /**
- * One thing that happened in the cluster.
+ * An event in the cluster's history.
  *
  * @param index the log entry that it comes from
  * @param at by the clock of the node that reported it
  * @param node the node that it is about; empty for none
- * @param resources what it is about. For an operation: the primitive, then its group and clone
+ * @param resources the affected resources. For an operation: the primitive, then its group and clone
  * @param transition the transition that it belongs to; 0 for none
  * @param text one line without control characters
  */
@@ -26,18 +26,18 @@ public record HistoryEvent(long index, Instant at, Kind kind, String node, List<
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
     }
 
-    /** What sort of thing happened. */
+    /** The kind of event. */
     public enum Kind {
 
         /** A commit, or a request such as a move or a cleanup. */
         CONFIGURATION, REQUEST,
         /** A node joined or left, or the voters changed. */
         NODE,
-        /** A node went away without leaving. */
+        /** A node was lost without a clean shutdown. */
         NODE_LOST,
         /** The DC adopted a transition. A PLANNED event follows for each notable action. */
         TRANSITION, PLANNED,
-        /** An operation ended well, ended as degraded, or failed. */
+        /** An operation succeeded, reported degraded, or failed. */
         RESULT, DEGRADED, FAILURE,
         /** An expected result of a probe or monitor, or a change of transient attributes. */
         ROUTINE,
@@ -56,19 +56,21 @@ public record HistoryEvent(long index, Instant at, Kind kind, String node, List<
 
     /** The details that an event may have. */
     public enum Fact {
-        /** Of an operation: verb, exit code, how it ended, duration, and the agent's last lines. */
+        /** An operation's name, exit code, status and duration, and the agent's last output lines. */
         OPERATION, EXIT, STATUS, TOOK, OUTPUT,
-        /** Of a commit: its number. Of an incident's cause: a commit of the resource just before it. */
+        /**
+         * The version of a commit. On an incident's cause, the commit that changed the resource just before.
+         */
         VERSION,
         /** The fence device. */
         DEVICE,
         /** How long a failure may have gone unnoticed: the monitor interval, or failure-detection. */
         UNNOTICED,
-        /** Of a gap: when it begins. */
+        /** The start time of a gap. */
         SINCE
     }
 
-    /** An event that is about no node, resource or transition yet. */
+    /** Creates an event without node, resource or transition. */
     public static HistoryEvent of(long index, Instant at, Kind kind, String text) {
         return new HistoryEvent(index, at, kind, "", List.of(), 0, Printable.line(text), Map.of());
     }
@@ -85,7 +87,7 @@ public record HistoryEvent(long index, Instant at, Kind kind, String node, List<
         return new HistoryEvent(index, at, kind, node, resources, number, text, facts);
     }
 
-    /** An empty value adds nothing. */
+    /** A copy with the fact added, unless its value is empty. */
     public HistoryEvent with(Fact fact, String value) {
         if (value.isEmpty()) {
             return this;
@@ -95,7 +97,7 @@ public record HistoryEvent(long index, Instant at, Kind kind, String node, List<
         return new HistoryEvent(index, at, kind, node, resources, transition, text, more);
     }
 
-    /** Empty when the event does not have it. */
+    /** The value of a fact; empty if the event lacks it. */
     public String fact(Fact fact) {
         return facts.getOrDefault(fact, "");
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A failure and what followed from it.
+ * A failure and the events of its recovery.
  *
  * @param number counts from 1 among the incidents that the history holds
  * @param timeline the cause, then the events that belong to it

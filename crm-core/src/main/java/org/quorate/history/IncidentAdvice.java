@@ -14,7 +14,7 @@ import org.quorate.state.OpRecord;
 public final class IncidentAdvice {
 
     private static final int MOST_LINES = 12;
-    /** A shorter time to notice a failure is not worth a remark. */
+    /** Failures that are detected faster than this get no advice on detection time. */
     private static final Duration SLOW = Duration.ofSeconds(5);
 
     private IncidentAdvice() {}

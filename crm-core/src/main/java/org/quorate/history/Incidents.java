@@ -16,7 +16,7 @@ public final class Incidents {
 
     /** With more incidents open at once, the oldest is closed. */
     private static final int MOST_OPEN = 1000;
-    /** A commit is suspected of a failure for this long. */
+    /** A commit counts as a possible cause of failures for this long. */
     private static final Duration SUSPECT = Duration.ofMinutes(5);
 
     private final Consumer<Incident> reader;
@@ -28,7 +28,7 @@ public final class Incidents {
         this.reader = reader;
     }
 
-    /** Hands over each incident when it closes, so not in the order of their numbers. */
+    /** Passes each incident to the reader when it closes, which may be out of numerical order. */
     public static void read(EventSource source, Consumer<Incident> reader) {
         var incidents = new Incidents(reader);
         source.read(Instant.MIN, incidents::take);

@@ -14,16 +14,16 @@ import org.quorate.history.Incident.End;
 import org.quorate.history.Incident.Outage;
 
 /**
- * An incident while its events are read. It covers the resources that failed, and those that the DC acted on
- * in its answer to a failure. It stays open while one of them does not serve.
+ * Collects the events of an unfinished incident. It covers the failed resources and those that the DC acted
+ * on in response. It stays open while any of them does not serve.
  */
 final class OpenIncident {
 
-    /** The DC answers a failure within this time. A later transition has another cause. */
+    /** The DC reacts to a failure within this time. A later transition has another cause. */
     private static final Duration ANSWER = Duration.ofSeconds(10);
     /** An incident without an outage closes after this time without an event. */
     private static final Duration QUIET = Duration.ofMinutes(10);
-    /** The timeline keeps the first and the last half of so many events. */
+    /** The limit of events in a timeline. Beyond it, events are dropped from the middle. */
     private static final int MOST_EVENTS = 200;
     private static final int MOST_OUTAGES = 10_000;
 

@@ -86,7 +86,8 @@ public final class RecordedEvents {
         boolean serves = serves(entry.after(), id);
         boolean ends = operation.equals("stop") || operation.equals("demote");
         boolean begins = operation.equals("start") || operation.equals("promote");
-        // One entry can hold the stop and the start of a restart. Then it serves both before and after.
+        // One entry can hold both the stop and the start of a restart. The resource then serves before and
+        // after it.
         boolean isSingle = entry.after().configuration().cloneOf(id).isEmpty();
         if (serves && !ends && (!served || (begins && isSingle)) && event.kind() != Kind.ROUTINE) {
             note(event, Kind.UP, id, "serves");
@@ -107,7 +108,7 @@ public final class RecordedEvents {
     }
 
     private void note(HistoryEvent cause, Kind kind, ResourceId id, String text) {
-        // Service ends when a stop begins, and there is none during a start that fails.
+        // An outage begins when the stop begins, and includes the duration of a failed start.
         var at = kind == Kind.DOWN && !cause.fact(Fact.OPERATION).equals("monitor")
                 ? cause.at().minus(Durations.parse(cause.fact(Fact.TOOK)).orElse(Duration.ZERO))
                 : cause.at();

@@ -1,5 +1,5 @@
 /**
- * What happened in the cluster: the events that each log entry means, and the incidents that they form.
+ * Derives events from log entries and groups them into incidents.
  *
  * <p>Kind: pure.
  */

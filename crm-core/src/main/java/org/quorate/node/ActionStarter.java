@@ -165,7 +165,7 @@ final class ActionStarter {
                 && isGated(step, run);
     }
 
-    /** No other possible owner is left, or those that are lost can no longer be active. */
+    /** Whether no other possible owner remains, except lost ones that can no longer be active. */
     private static boolean isFree(NodeStep step, Action action, Run run) {
         var others = OtherOwner.of(step.cluster(), run).stream().map(OtherOwner::owner)
                 .filter(owner -> !hasHandedOver(owner, action, run)).toList();

@@ -36,8 +36,8 @@ public final class AskingToJoin {
     }
 
     /**
-     * Whether it is a voter and hears a majority. A voter is heard only if it has the right key and has
-     * answered a challenge from this process.
+     * Whether this node is a voter and hears a majority. A voter is heard only if it has the right key and
+     * has answered a challenge from this process.
      */
     public static boolean isHeard(NodeName self, Set<NodeName> voters, MembershipView view) {
         var heard = view.heard();

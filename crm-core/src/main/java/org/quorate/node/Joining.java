@@ -52,7 +52,7 @@ final class Joining {
         }
     }
 
-    /** The incarnation under which this node asks to become a member; NONE when it does not. */
+    /** The incarnation with which this node is trying to join; NONE if it is not joining. */
     static Incarnation tried(NodeStep step) {
         return step.state.phase() instanceof Phase.Joining(var tried, _) ? tried : Incarnation.NONE;
     }

@@ -20,7 +20,7 @@ import org.quorate.state.OpRecord;
 import org.quorate.state.Owner;
 
 /**
- * What the node controller remembers between events.
+ * The state that the node controller keeps between events.
  *
  * @param self the identity of this daemon process
  * @param phase its membership phase
@@ -80,7 +80,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
             this(mine, asOfBootNanos, untilBootNanos, untilBootNanos);
         }
 
-        /** It ends at that time, unless it had ended before. */
+        /** Ends the lease at that time, unless it ended earlier. */
         LeaseClock endedAt(long bootNanos) {
             return new LeaseClock(mine, asOfBootNanos, Math.min(saidBootNanos, bootNanos),
                     Math.min(untilBootNanos, bootNanos));
@@ -111,7 +111,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
     public sealed interface Phase {
 
         /**
-         * It asks to join, not before {@code notBefore}. {@code tried} is the incarnation of its last
+         * The node asks to join, not before {@code notBefore}. {@code tried} is the incarnation of its last
          * attempt.
          */
         record Joining(Incarnation tried, long notBefore) implements Phase {}
@@ -119,9 +119,9 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         record In(Incarnation mine, Intent intent) implements Phase {}
 
         /**
-         * It makes its resources harmless.
+         * The node is releasing its resources.
          *
-         * @param left the resources that are not harmless yet
+         * @param left the resources that are not released yet
          * @param leftover whether leftovers of an earlier daemon may remain afterwards
          */
         record Isolating(Incarnation was, SortedSet<ResourceId> left, Intent intent, Leftover leftover)
@@ -186,10 +186,10 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         }
     }
 
-    /** The last numbers given out. */
+    /** The last submission number and ticket used. */
     public record Counters(long submit, long ticket) {}
 
-    /** The incarnation under which this node is a member; NONE outside. */
+    /** The incarnation under which this node is a member; NONE if it is not a member. */
     public Incarnation mine() {
         return phase instanceof Phase.In(var mine, _) ? mine : Incarnation.NONE;
     }

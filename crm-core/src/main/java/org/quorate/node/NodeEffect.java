@@ -27,7 +27,7 @@ public sealed interface NodeEffect {
 
     record CancelMonitor(long ticket) implements NodeEffect {}
 
-    /** Offer the command to the log; answer with Answered or NotAnswered. */
+    /** Submit the command to the log; answer with Answered or NotAnswered. */
     record Submit(long number, Command command) implements NodeEffect {}
 
     record Ask(ActionId action, TakeoverQuestion question) implements NodeEffect {}
@@ -56,10 +56,9 @@ public sealed interface NodeEffect {
     }
 
     /**
-     * Make these resources harmless, without waiting for the cluster. The chains run in parallel, and the
-     * calls of each chain in order. A promoted resource is demoted first. If a stop has not succeeded by the
-     * deadline, kill the processes and remove the addresses. Answer with {@link NodeEvent.Isolated} for each
-     * resource.
+     * Release these resources, without waiting for the cluster. The chains run in parallel, and the calls of
+     * each chain in order. A promoted resource is demoted first. If a stop has not succeeded by the deadline,
+     * kill the processes and remove the addresses. Answer with {@link NodeEvent.Isolated} for each resource.
      */
     record Isolate(List<List<AgentCall>> chains, long deadlineBootNanos) implements NodeEffect {
 

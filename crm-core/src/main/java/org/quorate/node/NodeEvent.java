@@ -14,7 +14,7 @@ import org.quorate.state.Outcome;
 /** An event that the node controller reacts to. */
 public sealed interface NodeEvent {
 
-    /** An entry was applied; the state as it is now (states in between may be left out). */
+    /** A log entry was applied. The event carries the newest state and may skip intermediate ones. */
     record Applied(ClusterState state) implements NodeEvent {}
 
     /** The lease of this incarnation was taken or extended. */
@@ -48,7 +48,7 @@ public sealed interface NodeEvent {
     /** A recurring monitor had its first result, or a changed one. */
     record MonitorReported(long ticket, AgentOutcome outcome, Duration took) implements NodeEvent {}
 
-    /** The question was answered: none of the owners it asked about can be active any more. */
+    /** The voters confirmed that none of the owners in a takeover question can still be active. */
     record TakeoverCleared(ActionId action, long question) implements NodeEvent {}
 
     /** The log answered a command of this node. */
@@ -57,7 +57,7 @@ public sealed interface NodeEvent {
     /** The log did not answer a command of this node; it may be in the log or not. */
     record NotAnswered(NodeEffect.Submit submitted, String why) implements NodeEvent {}
 
-    /** One resource has been made harmless: stopped, or its processes and addresses removed. */
+    /** A resource has been released: its agent took it down, or its processes and addresses were removed. */
     record Isolated(ResourceId resource, String how) implements NodeEvent {}
 
     /** The administrator asked for a clean shutdown of this node. */

@@ -10,7 +10,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Frozen;
 
 /**
- * Commands for the log.
+ * This node's pending commands for the log.
  *
  * @param open the unfinished commands, by number
  * @param held those that wait for an earlier one and are not submitted yet

@@ -121,7 +121,7 @@ final class Reports {
         Offers.settle(step, open);
     }
 
-    /** Whether the log waits for its result. */
+    /** Whether the log still expects the action's result. */
     private static boolean isOpen(NodeStep step, ActionId id) {
         var progress = step.cluster().progress();
         return progress.ending(id).isEmpty() && progress.transition().action(id).isPresent();

@@ -3,7 +3,7 @@ package org.quorate.state;
 import java.util.List;
 
 /**
- * One node of the graph of a transition.
+ * One vertex of a transition graph.
  *
  * @param after the actions of this transition that must have succeeded before; in ascending order
  */

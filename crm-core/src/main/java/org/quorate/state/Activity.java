@@ -8,10 +8,10 @@ public sealed interface Activity {
     /** The state is unknown until a probe has run. */
     record Unknown() implements Activity {}
 
-    /** It does not run there. */
+    /** The resource is stopped on the node. */
     record Inactive() implements Activity {}
 
-    /** It runs there in this role. */
+    /** The resource runs on the node in this role. */
     record Active(Role role) implements Activity {}
 
     /**
@@ -19,6 +19,8 @@ public sealed interface Activity {
      */
     record Failing(Role role, String key) implements Activity {}
 
-    /** Its stop failed, so it may still run. Only fencing or an operator's cleanup resolves that. */
+    /**
+     * The stop failed, so the resource may still run. Only fencing or an operator's cleanup resolves that.
+     */
     record StopFailed(Role role) implements Activity {}
 }

@@ -54,7 +54,7 @@ public record ClusterState(Position position, VersionedConfiguration cib,
         return names;
     }
 
-    /** What is known of a resource; {@link ResourceStatus#NONE} when nothing is. */
+    /** The status of a resource; {@link ResourceStatus#NONE} if it has none. */
     public ResourceStatus resource(ResourceId id) {
         return resources.getOrDefault(id, ResourceStatus.NONE);
     }

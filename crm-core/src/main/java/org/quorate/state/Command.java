@@ -115,7 +115,7 @@ public sealed interface Command {
      * @param incarnation the incarnation that they belong to. The command has no effect for an earlier one,
      *     and never invalidates a transition. {@link #WHATEVER} gives the behaviour of feature level 1: it
      *     applies to any incarnation, and invalidates transitions computed before it
-     * @param delay how long no node must change them before they take effect; in [0 s, 1 h]
+     * @param delay how long the values must be stable on all nodes before they take effect; in [0 s, 1 h]
      */
     record SetAttributes(String key, NodeName node, Incarnation incarnation, SortedMap<String, String> values,
             Duration delay, Instant at) implements Asked {
@@ -146,11 +146,11 @@ public sealed interface Command {
         }
     }
 
-    /** Moves a resource, once; ends by itself at {@code until} at the latest. */
+    /** Moves a resource once. The request expires at {@code until} at the latest. */
     record MoveResource(String key, ResourceId resource, NodeName to, Instant until,
             Instant at) implements Asked {}
 
-    /** Restarts a resource where it is, once. */
+    /** Restarts a resource once, on its current node. */
     record RestartResource(String key, ResourceId resource, Instant at) implements Asked {}
 
     /** Ends the requests on a resource (a move under way, a restart). */
@@ -216,7 +216,7 @@ public sealed interface Command {
         }
     }
 
-    /** What is forgotten. */
+    /** The scope of a {@link Forget} command. */
     enum What {
         CLEANUP, REFRESH
     }

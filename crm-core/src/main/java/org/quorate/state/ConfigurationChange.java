@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import org.quorate.model.ConfigurationEdit;
 
-/** One committed change of the configuration: who, when, from where, why and what. */
+/** One committed configuration change, with its origin, time, message and edits. */
 public record ConfigurationChange(long version, Instant at, Origin origin, String message,
         List<ConfigurationEdit> edits) {
 
@@ -12,6 +12,6 @@ public record ConfigurationChange(long version, Instant at, Origin origin, Strin
         edits = List.copyOf(edits);
     }
 
-    /** Who asked: the user, the node it was typed on, and the client. */
+    /** The origin of a request: the user, the node where it was entered, and the client. */
     public record Origin(String user, String node, String client) {}
 }

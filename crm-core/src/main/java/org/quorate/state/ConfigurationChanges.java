@@ -31,7 +31,10 @@ final class ConfigurationChanges {
         };
     }
 
-    /** Older nodes ignore the layouts of an edit. While one of them counts, all nodes must do the same. */
+    /**
+     * Older nodes ignore the layouts of an edit. While the cluster has such a node, all nodes must ignore
+     * them.
+     */
     private static boolean keepsLayouts(ClusterState state) {
         return FeatureLevel.of(state) >= FeatureLevel.LAYOUTS;
     }

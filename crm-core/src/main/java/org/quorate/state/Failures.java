@@ -17,7 +17,7 @@ public record Failures(int count, OpRecord last) {
         count = Math.clamp(count, 0, INFINITY);
     }
 
-    /** When it failed last. */
+    /** The time of the last failure. */
     public Instant at() {
         return last.at();
     }

@@ -31,7 +31,7 @@ public final class FeatureLevel {
 
     /** Layouts: the order of values, comments and spellings. Below this level commits drop them. */
     public static final int LAYOUTS = 7;
-    /** What this version understands. */
+    /** The highest level that this version supports. */
     public static final int NEWEST = LAYOUTS;
 
     private FeatureLevel() {}

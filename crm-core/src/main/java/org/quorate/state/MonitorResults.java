@@ -43,7 +43,10 @@ final class MonitorResults {
                 .relevant(keyed(state, changed).with(changed.resource(), owned.with(changed.node(), next)));
     }
 
-    /** Whether it was promoted outside the cluster. Its node is then an owner, and it must be recovered. */
+    /**
+     * Whether the resource was promoted outside the cluster's control. Its node is then an owner, and it must
+     * be recovered.
+     */
     private static boolean isUnexpectedlyPromoted(ClusterState state, ResourceOnNode known,
             Command.MonitorChanged changed) {
         return Claims.isOwnedWherePromoted(state, changed.resource()) && Results.isPromoted(changed.result())

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import org.quorate.membership.Incarnation;
 
 /**
- * What the cluster knows of a node.
+ * The status of a node in the cluster state.
  *
  * <p>The legal changes of presence are:
  * <ul>
@@ -64,9 +64,9 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
     }
 
     /**
-     * What a node reports when it joins.
+     * The properties that a node reports when it joins.
      *
-     * @param isolation what makes its resources harmless when the daemon cannot act
+     * @param isolation the mechanism that ends its resources when the daemon cannot act
      * @param featureLevel the level of its version; the cluster works at the lowest
      * @param boot the boot of its machine in which this daemon runs
      * @param resetTakes the longest time from the last feeding of its watchdog to the reset; zero without a
@@ -84,7 +84,7 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
         }
     }
 
-    /** What a node is for. */
+    /** The kind of node. */
     public enum Kind {
         /** Runs resources and votes. */
         NODE,
@@ -92,7 +92,7 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
         ARBITER
     }
 
-    /** What makes the resources of a node harmless when its daemon cannot act. */
+    /** The mechanism that ends a node's resources when its daemon cannot act. */
     public enum Isolation {
         NONE, GUARDIAN, WATCHDOG,
         /**

@@ -26,7 +26,7 @@ public record OpRecord(ActionId action, int exit, Status status, Instant at, Dur
         return new OpRecord(action, exit, status, at, took, exitReason, newDigest, newReloadable);
     }
 
-    /** Whether the resource runs, and {@code exitReason} says why an operator should look. */
+    /** Whether the resource runs degraded. {@code exitReason} then describes the problem. */
     public boolean isDegraded() {
         return ExitCode.of(exit).isDegraded();
     }

@@ -6,13 +6,13 @@ import org.quorate.model.Problem;
 /** The result of applying a command. */
 public sealed interface Outcome {
 
-    /** It took effect at this index. */
+    /** The command took effect at this index. */
     record Accepted(long index) implements Outcome {}
 
-    /** It had taken effect before; nothing changed. */
+    /** The command had already taken effect, so nothing changed. */
     record Duplicate() implements Outcome {}
 
-    /** It took no effect, for these reasons. */
+    /** The command was refused for these reasons. */
     record Refused(List<Problem> problems) implements Outcome {
 
         public Refused {

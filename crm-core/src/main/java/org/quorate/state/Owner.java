@@ -16,8 +16,8 @@ import org.quorate.membership.NodeName;
  * @param takeoverWait lease plus isolation budget plus drift margin, as in force at the adoption. It is
  *     {@link #FOR_EVER} if the node keeps the resource without quorum, or may believe that it should
  * @param lostAt the log index of its NodeLost; 0 while it is not lost
- * @param isolation what makes it harmless when its daemon cannot act, as this incarnation reported when it
- *     joined; a later incarnation may differ
+ * @param isolation the mechanism that ends the resource when the daemon cannot act, as this incarnation
+ *     reported when it joined; a later incarnation may differ
  * @param promotion for a globally unique clone with one promotion, the last action that may have promoted the
  *     instance or found it promoted; empty once it is proven unpromoted
  */
@@ -31,7 +31,7 @@ public record Owner(NodeName node, Incarnation incarnation, ActionId grantedBy, 
      */
     public record Promotion(ActionId by, long at) {}
 
-    /** As good as for ever: a hundred years. */
+    /** Stands for an endless wait: a hundred years. */
     public static final Duration FOR_EVER = Duration.ofDays(36_500);
 
     /** An owner without a separate promotion: its grant is its only claim. */
@@ -40,7 +40,7 @@ public record Owner(NodeName node, Incarnation incarnation, ActionId grantedBy, 
         this(node, incarnation, grantedBy, grantedAt, takeoverWait, lostAt, isolation, Optional.empty());
     }
 
-    /** Whether waiting can never make it harmless. */
+    /** Whether a takeover needs fencing, because no wait is long enough. */
     public boolean isEndedByFencingAlone() {
         return takeoverWait.compareTo(FOR_EVER) >= 0;
     }
@@ -62,7 +62,7 @@ public record Owner(NodeName node, Incarnation incarnation, ActionId grantedBy, 
                 .max(Comparator.comparing(Promotion::by)));
     }
 
-    /** Whether it was started, or promoted, by a later action than that. */
+    /** Whether this owner's start or promotion was granted after the given action. */
     boolean isGrantedAfter(ActionId action) {
         return grantedBy.compareTo(action) > 0
                 || promotion.filter(promoted -> promoted.by().compareTo(action) > 0).isPresent();

@@ -209,20 +209,23 @@ public final class Owners {
                 new Incarnation(incarnation.value() + 1)));
     }
 
-    /** The node is off: none of its incarnations owns anything. */
+    /** Removes all incarnations of a node that is known to be off. */
     static ClusterState without(ClusterState state, NodeName node) {
         return everywhere(state, status -> status
                 .withOwners(status.owners().stream().filter(owner -> !owner.node().equals(node)).toList()));
     }
 
-    /** The machine has rebooted. It can only have what a live migration has brought since. */
+    /**
+     * Removes the ownerships of a rebooted node, except those of incoming live migrations, which may have
+     * arrived since.
+     */
     static ClusterState rebooted(ClusterState state, NodeName node) {
         return everywhere(state, status -> status.withOwners(status.owners().stream()
                 .filter(owner -> !owner.node().equals(node) || owner.isolation() == Isolation.ARRIVING)
                 .toList()));
     }
 
-    /** Nothing of that incarnation runs any more. */
+    /** Removes the ownerships of an incarnation that no longer runs any resource. */
     static ClusterState without(ClusterState state, NodeName node, Incarnation incarnation) {
         return everywhere(state, status -> status.withOwners(
                 status.owners().stream().filter(owner -> !owner.is(node, incarnation)).toList()));
@@ -233,7 +236,7 @@ public final class Owners {
                 .anyMatch(status -> status.owners().stream().anyMatch(owner -> owner.node().equals(node)));
     }
 
-    /** The incarnation is lost, as of {@code index}. */
+    /** Marks the ownerships of an incarnation as lost at {@code index}. */
     static ClusterState lost(ClusterState state, NodeName node, Incarnation incarnation, long index) {
         return everywhere(state, status -> status.withOwners(status.owners().stream()
                 .map(owner -> owner.is(node, incarnation) && !owner.isLost() ? owner.lost(index) : owner)

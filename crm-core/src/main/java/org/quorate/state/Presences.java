@@ -10,7 +10,7 @@ import org.quorate.model.DataPosition;
 import org.quorate.model.Suggestion;
 import org.quorate.state.NodeStatus.Presence;
 
-/** Nodes that join, leave, are lost, fenced or confirmed dead. */
+/** Applies membership changes: a node joins, leaves, or is lost, fenced or confirmed dead. */
 final class Presences {
 
     private Presences() {}

@@ -4,8 +4,8 @@ import java.util.Map;
 import org.quorate.model.TextMap;
 
 /**
- * Why something was decided: a kind and the facts it rests on, such as {@code node}, {@code resource},
- * {@code constraint}, {@code failure}. The text is made from these alone.
+ * The reason for a decision: a kind and its facts, such as {@code node}, {@code resource}, {@code constraint}
+ * or {@code failure}. Explanations are generated only from these.
  */
 public record Reason(Kind kind, Map<String, String> facts) {
 
@@ -25,47 +25,49 @@ public record Reason(Kind kind, Map<String, String> facts) {
         NOT_RUNNING,
         /** An operation failed: facts {@code operation}, {@code exit}, {@code why}. */
         FAILED,
-        /** The node that ran it is lost. */
+        /** The resource's node is lost. */
         NODE_LOST,
         /** The node is in standby or shutting down. */
         NODE_STANDBY, NODE_LEAVING,
-        /** The administrator wants it stopped (target-role). */
+        /** The administrator wants the resource stopped (target-role). */
         TARGET_ROLE,
-        /** The administrator moved it; fact {@code to}. */
+        /** The administrator moved the resource; fact {@code to}. */
         MOVE,
         /** A location, colocation or order constraint; fact {@code constraint}. */
         LOCATION, COLOCATION, ORDER,
-        /** The group it belongs to. */
+        /** The resource follows its group. */
         GROUP,
         /** Another node scores higher, despite stickiness. */
         BETTER_NODE,
-        /** No node may run it. */
+        /** No node may run the resource. */
         NO_NODE,
-        /** Its state on this node is not known yet. */
+        /** The resource's state on this node is not known yet. */
         UNKNOWN_STATE,
-        /** It runs on more nodes than it may. */
+        /** The resource runs on more nodes than it may. */
         TOO_MANY,
-        /** It, or an operation of it, is no longer in the configuration. */
+        /** The resource or one of its operations is no longer configured. */
         REMOVED,
-        /** It runs and needs a recurring monitor. */
+        /** The resource runs and needs a recurring monitor. */
         WATCH,
-        /** Stickiness keeps it on its node. */
+        /** Stickiness keeps the resource on its node. */
         STICKINESS,
-        /** The definition changed; it must restart. */
+        /** The definition changed, so the resource must restart. */
         CHANGED,
         /** The administrator asked for a restart. */
         RESTART,
-        /** Failed too often on this node (migration-threshold). */
+        /** The resource failed too often on this node (migration-threshold). */
         THRESHOLD,
         /** Fencing must come first, or there is no device for it. */
         FENCING,
         /** The cluster or the resource is in maintenance or unmanaged. */
         UNMANAGED,
-        /** A failed stop blocks it. */
+        /** A failed stop blocks the resource. */
         BLOCKED,
-        /** A possible owner could still run it. */
+        /** A possible owner may still run the resource. */
         POSSIBLE_OWNER,
-        /** NODE_FREE: the node can take it. NODE_ABSENT: the node left, was fenced or never joined. */
+        /**
+         * NODE_FREE: the node can run the resource. NODE_ABSENT: the node left, was fenced or never joined.
+         */
         NODE_FREE, NODE_ABSENT,
         /** Resources run only where a location allows it (symmetric-cluster=false). */
         ASYMMETRIC,
@@ -75,19 +77,19 @@ public record Reason(Kind kind, Map<String, String> facts) {
         TICKET,
         /** The node lacks capacity (utilization); fact {@code attribute}. */
         CAPACITY,
-        /** It is locked to a node that was shut down (shutdown-lock); fact {@code to}. */
+        /** The resource is locked to a node that was shut down (shutdown-lock); fact {@code to}. */
         SHUTDOWN_LOCK,
-        /** It is limited to the nodes with resource-discovery=exclusive. */
+        /** The resource is limited to the nodes with resource-discovery=exclusive. */
         DISCOVERY,
         /** Enough instances of the clone or bundle run there, or in the cluster; fact {@code limit}. */
         INSTANCE_LIMIT,
         /** The promotion score that its agent set on the node. */
         PROMOTION_SCORE,
-        /** It lives in a guest or a container; fact {@code container}. */
+        /** The resource runs in a guest or a container; fact {@code container}. */
         CONTAINER,
         /** The {@code node} {@code lacks} transactions of a {@code holder}, or a position is unknown. */
         DATA_LOSS,
-        /** Its role must change. */
+        /** The resource's role must change. */
         ROLE
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 /** The idempotence keys of the last requests, oldest first, at most {@link #LIMIT}. */
 public record RecentKeys(List<String> keys) {
 
-    /** How many are kept; a retry that comes later than this many requests would count twice. */
+    /** How many keys are kept. A retry after more requests than this would take effect twice. */
     public static final int LIMIT = 500;
 
     public static final RecentKeys NONE = new RecentKeys(List.of());

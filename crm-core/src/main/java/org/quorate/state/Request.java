@@ -3,7 +3,7 @@ package org.quorate.state;
 import java.time.Instant;
 import org.quorate.membership.NodeName;
 
-/** What an operator asked of a resource, in force until it is done. */
+/** An operator's request on a resource. It stays in force until it is carried out. */
 public sealed interface Request {
 
     /**
@@ -24,9 +24,15 @@ public sealed interface Request {
      */
     record Stay(NodeName on, long asked) implements Request {}
 
-    /** It ran on a node that was shut down and waits for it ({@link Locks}); ends when it runs again. */
+    /**
+     * The resource waits for its node, which was shut down ({@link Locks}). The lock ends when the resource
+     * runs again.
+     */
     record Lock(NodeName to, long asked, Instant since) implements Request {}
 
-    /** Stop and start once where it is; ends when a transition after {@code asked} has started it. */
+    /**
+     * Restart the resource once, in place. The request ends when a transition after {@code asked} has started
+     * it.
+     */
     record Restart(long asked) implements Request {}
 }

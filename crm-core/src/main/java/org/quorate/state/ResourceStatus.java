@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 
 /**
- * What the cluster knows of a resource. A resource that left the configuration keeps its status until it is
- * known to run nowhere.
+ * The status of a resource in the cluster state. A removed resource keeps its status until it is known to run
+ * nowhere.
  *
- * @param nodes what is known on each node that has probed it
+ * @param nodes its history on each node that has probed it
  * @param owners possible owners, in the order in which they were granted
  * @param requests at most one of a kind
  */
@@ -24,7 +24,7 @@ public record ResourceStatus(SortedMap<NodeName, ResourceOnNode> nodes, List<Own
         requests = List.copyOf(requests);
     }
 
-    /** What is known on that node; {@link ResourceOnNode#UNKNOWN} when nothing is. */
+    /** The resource's history on a node; {@link ResourceOnNode#UNKNOWN} if it has none. */
     public ResourceOnNode on(NodeName node) {
         return nodes.getOrDefault(node, ResourceOnNode.UNKNOWN);
     }

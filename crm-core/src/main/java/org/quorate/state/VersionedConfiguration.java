@@ -5,7 +5,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Resource;
 
 /**
- * The configuration, its version and how it came to be.
+ * The configuration with its version and recent changes.
  *
  * @param version grows by one with each accepted change
  * @param history the last changes, oldest first, at most {@link #HISTORY}

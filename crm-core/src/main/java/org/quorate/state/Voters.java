@@ -53,14 +53,14 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         retired = Frozen.of(retired);
     }
 
-    /** The list of the set-up, as the settings have it. */
+    /** The initial voter list, from the settings. */
     static Voters atSetUp(Collection<Voter> voters, Instant at) {
         var listed = new TreeMap<NodeName, Listed>();
         voters.forEach(voter -> listed.put(voter.name(), new Listed(voter, 0)));
         return new Voters(AT_SET_UP, listed, new TreeSet<>(), List.of(), new TreeMap<>(), at);
     }
 
-    /** Whether the log says who votes. */
+    /** Whether the log has a voter list. */
     public boolean areKnown() {
         return version > 0;
     }

@@ -11,7 +11,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.TextMap;
 
-/** What an action does. */
+/** The work of an action: a resource operation, a cancellation or a fencing. */
 public sealed interface Work {
 
     /** The resource of the action; empty for fencing. */
@@ -99,7 +99,7 @@ public sealed interface Work {
     /** Ends a recurring monitor on a node. */
     record Cancel(NodeName node, Incarnation incarnation, ResourceId resource, String key) implements Work {}
 
-    /** Makes sure that a node is off, by a fence device; run by the node {@code by}. */
+    /** Fences a node with a fence device. The node {@code by} runs the agent. */
     record Fence(NodeName target, Incarnation incarnation, NodeName by, ResourceId device, Duration timeout,
             FenceKind kind) implements Work {
 
@@ -112,9 +112,9 @@ public sealed interface Work {
 
     /** What a fence device does to a node: option {@code fencing-action}. */
     enum FenceKind {
-        /** It comes back by itself. */
+        /** The node is turned off and on again. */
         REBOOT,
-        /** It stays off until somebody turns it on. */
+        /** The node stays off until an operator turns it on. */
         OFF
     }
 

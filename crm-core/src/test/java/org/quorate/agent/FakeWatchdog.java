@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /** A watchdog that only records its calls. */
 public final class FakeWatchdog implements Watchdog {
 
-    /** What {@link #arm} answers, at once. */
+    /** The result that {@link #arm} reports immediately. */
     public Arming answer = new Arming.Armed();
     /** The last deadline set, or 0. */
     public long resetBy;

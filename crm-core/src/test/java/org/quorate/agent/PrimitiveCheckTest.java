@@ -36,7 +36,7 @@ class PrimitiveCheckTest {
         assertThat(findings).isEqualTo(new PrimitiveCheck.Findings(List.of(), List.of()));
     }
 
-    /** As {@code crm resource trace} writes it. */
+    /** Uses the parameters that {@code crm resource trace} sets. */
     @Test
     void everyAgentMayBeTraced() {
         var traced = new Operation("start", new TreeMap<>(), NvSet.of(Map.of("trace_ra", "1")));

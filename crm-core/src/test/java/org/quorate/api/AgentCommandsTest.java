@@ -23,7 +23,7 @@ import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Owner;
 
-/** The commands that agents call, as they spell them, against a daemon on a socket of the test. */
+/** Runs the commands that agents call against a fake daemon on a private socket. */
 class AgentCommandsTest {
 
     @TempDir
@@ -118,7 +118,7 @@ class AgentCommandsTest {
         assertThat(shell.out("crm_ticket -l")).isEmpty();
     }
 
-    /** So DRBD's handler waits for the fencing of a lost peer that may go on, and for nothing else. */
+    /** DRBD's handler then waits for fencing only if the lost peer may still be active. */
     @ParameterizedTest
     @CsvSource({"WATCHDOG,down", "GUARDIAN,member", "NONE,member"})
     void whoIsLostIsUncleanWhileOnlyFencingEndsWhatItHas(NodeStatus.Isolation isolation, String expected) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the commands as an agent does, by name through PATH, against a daemon of one process. */
+/** Runs commands as an agent does, by name through PATH, against an in-process daemon. */
 final class AgentShell implements AutoCloseable {
 
     private static final long LIMIT_SECONDS = 60;
@@ -21,7 +21,7 @@ final class AgentShell implements AutoCloseable {
     private final Path folder;
     private final ApiServer server;
 
-    /** What a command did. */
+    /** The exit status and output of a command. */
     record Ended(int exit, String out, String error) {}
 
     AgentShell(Path folder, FakeControl control) throws IOException {
@@ -42,7 +42,7 @@ final class AgentShell implements AutoCloseable {
         return Path.of(String.valueOf(here)).resolve("resource-agents/helpers");
     }
 
-    /** One line of an agent. */
+    /** Runs one shell line as an agent would. */
     Ended sh(String line) {
         var builder = new ProcessBuilder(List.of("/bin/bash", "-c", line)).directory(folder.toFile())
                 .redirectOutput(folder.resolve("out").toFile()).redirectError(folder.resolve("err").toFile());
@@ -64,7 +64,7 @@ final class AgentShell implements AutoCloseable {
         }
     }
 
-    /** What it prints, which must be all it does. */
+    /** Runs a line that must succeed without errors, and returns its output. */
     String out(String line) {
         var ended = sh(line);
         if (ended.exit() != 0 || !ended.error().isEmpty()) {

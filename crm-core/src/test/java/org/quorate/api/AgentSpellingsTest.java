@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.model.Role;
 import org.quorate.state.Activity;
 
-/** Every way in which packaged agents spell a call, each on what those before it have left. */
+/** Runs every form of call that packaged agents use. Each call sees the state left by the previous ones. */
 class AgentSpellingsTest {
 
     private static final Path CALLS = Path.of("src/test/resources/agents/calls.txt");

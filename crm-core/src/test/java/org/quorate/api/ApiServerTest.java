@@ -72,7 +72,7 @@ class ApiServerTest {
         assertThat(PosixFilePermissions.toString(rights)).isEqualTo("rw-rw----");
     }
 
-    /** Another user's process, let in by the rights of the socket; only root can start one. */
+    /** The socket's permissions admit another user's process. Only root can start such a process. */
     @Test
     void refusesAnotherUserWhoseConnectionTheSocketLetIn() throws Exception {
         Assumptions.assumeTrue(System.getProperty("user.name").equals("root"),
@@ -205,7 +205,7 @@ class ApiServerTest {
         try (var oneMore = new RawClient(socket)) {
             assertThat(oneMore.hear().status()).isEqualTo(503);
             assertThat(oneMore.isAtEnd()).isTrue();
-            // A request that was on its way when it was refused: its sender must get as far as the answer.
+            // A client that is still sending when it is refused must be able to read the reply.
             assertThatCode(() -> oneMore.send("GET /v1/log HTTP/1.1\r\n\r\n")).doesNotThrowAnyException();
         }
         for (var client : clients) {

@@ -43,7 +43,7 @@ import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Voter;
 
-/** A daemon of one process: the real apply, and no log. */
+/** An in-process daemon that applies commands with the real code, without a log. */
 final class FakeControl implements ClusterControl {
 
     ClusterHistory history = HistoryStore.open(Path.of("no-history"), InstantSource.system());
@@ -73,7 +73,7 @@ final class FakeControl implements ClusterControl {
         }
     }
 
-    /** From now on it is cut off. */
+    /** Simulates a loss of quorum. */
     synchronized void loseQuorum() {
         lease = Duration.ZERO;
         disagree();
@@ -95,7 +95,7 @@ final class FakeControl implements ClusterControl {
                 ResourceOnNode.UNKNOWN.withActivity(activity))));
     }
 
-    /** What the cluster does when a request is fulfilled. */
+    /** Ends a resource's requests, as the cluster does when they are fulfilled. */
     void endRequests(String resource) {
         change(now -> now.with(new ResourceId(resource),
                 now.resource(new ResourceId(resource)).withRequests(List.of())));
@@ -124,7 +124,7 @@ final class FakeControl implements ClusterControl {
         return waiting.size();
     }
 
-    /** What would keep every resource from every node. */
+    /** The reasons reported against any move. */
     List<String> obstacles = List.of();
 
     @Override

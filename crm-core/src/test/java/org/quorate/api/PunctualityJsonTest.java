@@ -44,7 +44,7 @@ class PunctualityJsonTest {
         assertThat(advice(Urgency.REAL_TIME, slow, slow)).isEmpty();
     }
 
-    /** From 2.5 s on Raft's times are the longest there are. */
+    /** Raft's timeouts reach their maximum at a failure-detection of 2.5 s. */
     @Test
     void timesThatAreTheSameForRaftWantNone() {
         assertThat(advice(Urgency.REAL_TIME, Timings.from(Duration.ofSeconds(5)),

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 
-/** Speaks HTTP as a client could, right or wrong. */
+/** An HTTP client that can send both valid and malformed requests. */
 final class RawClient implements AutoCloseable {
 
     private final SocketChannel channel;

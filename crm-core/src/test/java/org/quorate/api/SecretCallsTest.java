@@ -21,7 +21,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 
-/** Secrets of resources: sealed in the configuration, and shown to nobody who does not ask for them. */
+/** Resource secrets are sealed in the configuration and shown only on request. */
 class SecretCallsTest {
 
     private static final String SEALED = new PlainVault().seal("geheim");

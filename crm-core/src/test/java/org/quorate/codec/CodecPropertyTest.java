@@ -7,7 +7,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written is read as the same value, for values of every shape. */
+/** Random states and commands survive a round trip through the codecs. */
 class CodecPropertyTest {
 
     private static final int TRIES = 100;
@@ -54,7 +54,7 @@ class CodecPropertyTest {
             flipped[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
 
             assertThat(isRefused(cut)).as("seed %d, try %d", seed, i).isTrue();
-            isRefused(flipped); // may be another state, but throws nothing but CodecException
+            isRefused(flipped); // Damaged bytes may decode to another state, but may throw only CodecException.
         }
     }
 

@@ -8,7 +8,10 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written can be read, and what is damaged is refused or is something else, and never a crash. */
+/**
+ * Random JSON survives a round trip. Damaged JSON is refused or read as another value, and never crashes the
+ * reader.
+ */
 class JsonPropertyTest {
 
     private static final int TRIES = 200;

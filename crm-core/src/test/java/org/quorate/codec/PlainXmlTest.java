@@ -54,7 +54,7 @@ class PlainXmlTest {
         assertThat(PlainXml.read(text.getBytes(UTF_8))).isEmpty();
     }
 
-    /** The other parser may take for good what this one leaves to it, never the other way round. */
+    /** The fast reader must never accept input that the full parser rejects. The reverse is allowed. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void takesNothingForGoodThatIsNot(long seed) {

@@ -26,7 +26,7 @@ import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
-/** Configurations of every shape, from a random generator; few names, so that they meet. */
+/** Generates random configurations. They use few names, so that references often match. */
 final class RandomConfigurations {
 
     private static final List<String> TEXTS = List.of("", "a", "10.0.0.1/24", "Grüße \"x\"\\\n\t",

@@ -47,7 +47,7 @@ import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
 import org.quorate.state.Work;
 
-/** Values of every shape, from a seed; few names, so that they meet. */
+/** Generates random values from a seed. They use few names, so that references often match. */
 final class RandomValues {
 
     private static final List<String> TEXTS = List.of("", "a", "10.0.0.1/24", "Grüße \"x\"\\\n\t",

@@ -65,7 +65,7 @@ class StateCodecTest {
                 .isInstanceOf(CodecException.class).hasMessage("do: this version knows no command 'dance'");
     }
 
-    /** A log is read again by the version that comes next, and must lead to the same state. */
+    /** A newer version replays an older log, and must reach the same state. */
     @Test
     void readsAConfirmationThatNamesNoIncarnation() {
         var command = CommandCodec.decode("""

@@ -20,7 +20,7 @@ import org.quorate.state.Command;
 import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 
-/** What is said of a node comes into the agreed state, whatever becomes of the node and the log. */
+/** A node's attributes reach the agreed state despite new incarnations and failed submissions. */
 class AttributeKeeperTest {
 
     private static final NodeName N1 = new NodeName("n1");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.state.Boot;
 
-/** What Linux calls a machine and its start. */
+/** Tests reading the machine id and the boot id. */
 class BootNamesTest {
 
     @TempDir

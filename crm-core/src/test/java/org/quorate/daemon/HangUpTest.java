@@ -19,7 +19,7 @@ class HangUpTest {
         var told = new CountDownLatch(2);
         HangUp.handle(told::countDown);
 
-        // A second one that arrives before the first was taken would be lost.
+        // Send the signals one at a time: a second one would be lost while the first is pending.
         for (int i = 0; i < 2; i++) {
             long before = told.getCount();
             new ProcessBuilder("kill", "-HUP", Long.toString(ProcessHandle.current().pid())).start()
@@ -32,7 +32,7 @@ class HangUpTest {
         assertThat(told.getCount()).isZero();
     }
 
-    /** The virtual machine leaves a signal alone that was ignored when it began. */
+    /** The JVM does not handle a signal that was ignored when it started. */
     private static boolean isIgnored() throws IOException {
         var ignored = Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .filter(line -> line.startsWith("SigIgn:")).findFirst().orElseThrow();

@@ -103,7 +103,7 @@ class JoinGateTest {
         return verdict;
     }
 
-    /** A membership of which only what it hears matters. */
+    /** A fake membership in which the test controls which voters are heard. */
     private static final class Heard implements Membership {
 
         private final SortedMap<NodeName, Duration> ages = new ConcurrentSkipListMap<>();

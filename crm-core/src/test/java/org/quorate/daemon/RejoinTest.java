@@ -19,7 +19,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.VoterMarker;
 
-/** What is done on the machines themselves when a voter comes or returns. */
+/** Tests the local set-up steps for a new or returning voter. */
 class RejoinTest {
 
     private static final NodeName N1 = new NodeName("n1");
@@ -77,7 +77,7 @@ class RejoinTest {
         assertThat(VoterMarker.read(data("n1")).start()).isEqualTo(VoterMarker.Start.JOINS);
     }
 
-    /** The folder is a disk of its own: it cannot be moved. */
+    /** A data folder that is a mount point cannot be moved. */
     @Test
     void whatCannotBePutAsideIsKeptInside() throws IOException, LogStartFailed {
         Files.writeString(data("n1").resolve("left"), "over");
@@ -91,7 +91,7 @@ class RejoinTest {
         assertThat(VoterMarker.read(data("n1")).number()).isEqualTo(2);
     }
 
-    /** As right after 'crm cluster stop'. */
+    /** This happens right after 'crm cluster stop'. */
     @Test
     void aDaemonThatIsJustEndingIsWaitedFor() throws IOException {
         var lock = Files.createDirectories(folder.resolve("n1/run")).resolve("quorated.lock");

@@ -21,7 +21,7 @@ import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.ConfigurationChange.Origin;
 
-/** The state stays within its size: its history by itself, the rest by refusing what would be too much. */
+/** The state stays within its size limit: old changes are dropped, and oversized commands are refused. */
 class StateLimitTest {
 
     private static final int LARGE = 1_000_000;

@@ -40,9 +40,9 @@ import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 
 /**
- * What a released version stored opens whole, and leads to what that version held. Its data folders are in
- * {@code stored/}; more, from running clusters, are beside the checkout in {@code shared/releases} or where
- * the environment variable {@code QUORATE_RELEASES} says.
+ * The data of each released version opens completely and yields the state that this version had. The data
+ * folders are in {@code stored/}. More, from running clusters, are in {@code shared/releases} next to the
+ * checkout, or in the folder named by the environment variable {@code QUORATE_RELEASES}.
  */
 class StoredDataTest {
 
@@ -52,7 +52,7 @@ class StoredDataTest {
     @TempDir
     Path folder;
 
-    /** A command of the log, and where it stands. */
+    /** A command with its log index. */
     private record Entry(long index, ByteString command) {}
 
     static Stream<Path> releases() throws IOException {
@@ -89,7 +89,7 @@ class StoredDataTest {
         compare(states.getFirst());
     }
 
-    /** From each snapshot, and from the beginning where the log still has it. */
+    /** Replays the log from each snapshot, and from the first entry if that still exists. */
     private static List<ClusterState> replayed(Path data) throws IOException, LogStartFailed {
         var marker = VoterMarker.read(data);
         var peers = new TreeMap<>(java.util.Map.of(marker.node(), new HostPort("127.0.0.1", 1)));
@@ -139,7 +139,7 @@ class StoredDataTest {
         return entries;
     }
 
-    /** A kind byte stands before each command; entries of another kind are the log's own. */
+    /** Each command has a kind byte as prefix. Entries of other kinds are internal to the log. */
     private static Optional<Entry> command(LogEntryProto entry) {
         var bytes = entry.getStateMachineLogEntry().getLogData();
         return bytes.isEmpty() || bytes.byteAt(0) != COMMAND

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** A fence agent {@code fence_test} that fences nobody and writes down what it was asked. */
+/** A fence agent {@code fence_test} that only records its requests. */
 final class FakeFenceAgent {
 
     private static final String SCRIPT = """

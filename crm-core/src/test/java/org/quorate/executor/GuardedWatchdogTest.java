@@ -20,7 +20,7 @@ class GuardedWatchdogTest {
 
     private static final Path SCRIPT = Workshop.REPOSITORY
             .resolve("resource-agents/guardian/quorate-guardian");
-    /** Twice a timeout of 1 s, and the reset. */
+    /** Twice the driver timeout of 1 s, plus the time that the reset takes. */
     private static final Duration NOTICE = Duration.ofMillis(2500);
 
     private Workshop shop;

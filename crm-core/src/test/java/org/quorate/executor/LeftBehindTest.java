@@ -17,7 +17,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.model.AgentName;
 
-/** What an earlier life of the daemon, or a stop that did not finish, leaves behind. */
+/** Tests killing the processes left by an earlier daemon or an unfinished stop. */
 class LeftBehindTest {
 
     private static final String SERVICE = """

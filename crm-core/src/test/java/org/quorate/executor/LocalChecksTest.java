@@ -22,7 +22,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.check.CheckSettings;
 
-/** Checks as resources: what the cluster and the readers of their attributes see of them. */
+/** Tests checks as resources: their monitor results and their node attributes. */
 class LocalChecksTest {
 
     private static final Duration INTERVAL = Duration.ofMillis(100);

@@ -27,7 +27,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.AgentName;
 
-/** Plugins of Nagios as resources: how they are called, and what their answers mean. */
+/** Tests Nagios plugins as resources: their arguments and exit codes. */
 class PluginsTest {
 
     private static final AgentName WEB = AgentName.parse("nagios:check_web").orElseThrow();

@@ -157,7 +157,7 @@ class ProcessAgentRunnerTest {
         assertThat(exited.exitReason()).isEqualTo(reason);
     }
 
-    /** Everybody can read arguments. */
+    /** Any local user can read the arguments of a process. */
     @Test
     void noParameterIsEverAnArgument() throws IOException {
         var agent = shop.agent("secret", "for each in /proc/[0-9]*/cmdline; do tr '\\0' ' ' <\"$each\"; done"

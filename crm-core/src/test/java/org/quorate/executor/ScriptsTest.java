@@ -22,7 +22,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.AgentName;
 
-/** Init scripts and those of Heartbeat 1: how they are called, and what their answers mean. */
+/** Tests init scripts and Heartbeat 1 scripts: their arguments and results. */
 class ScriptsTest {
 
     @TempDir
@@ -62,7 +62,7 @@ class ScriptsTest {
         assertThat(run("service:web", action, Map.of()).code()).isEqualTo(meaning);
     }
 
-    /** The exit code of such a status means nothing. */
+    /** The exit code of a Heartbeat script's status action is ignored. */
     @ParameterizedTest
     @CsvSource({"running, 3, OK", "endpoint OK, 1, OK", "'web is running (pid 12)', 0, OK",
             "stopped, 0, NOT_RUNNING", "web is not running, 0, NOT_RUNNING", "'', 0, NOT_RUNNING",

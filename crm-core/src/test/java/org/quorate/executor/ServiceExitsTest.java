@@ -16,7 +16,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.AgentName;
 
-/** The monitors of these resources are due once in ten minutes. */
+/** A process exit triggers a monitor at once. The regular monitor interval in these tests is ten minutes. */
 class ServiceExitsTest {
 
     private static final Duration INTERVAL = Duration.ofMinutes(10);

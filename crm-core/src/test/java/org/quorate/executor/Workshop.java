@@ -98,7 +98,7 @@ final class Workshop implements AutoCloseable {
         return describedAgent(name, "[ \"$1\" = meta-data ] && exit 3\n" + script);
     }
 
-    /** The same for one that answers {@code meta-data}. */
+    /** Writes an agent that also answers {@code meta-data}. */
     AgentName describedAgent(String name, String script) throws IOException {
         var file = settings.folders().ourAgents().resolve("quorate").resolve(name);
         Files.writeString(file, "#!/bin/sh\n" + script + "\n");

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.model.planted.ImpureModel;
 import org.quorate.rules.planted.CuriousRule;
 
-/** The arrows of the house, and proof that the rules see a breach. */
+/** Checks the package dependency rules, and that the rules detect planted violations. */
 class ArchitectureTest {
 
     private static final JavaClasses HOUSE = new ClassFileImporter()

@@ -23,7 +23,8 @@ final class HouseRules {
     static final String ROOT = "org.quorate.";
 
     /**
-     * Each pure package with what it may see of the house; {@code org.quorate.membership}'s values always.
+     * The packages that each pure package may use. The value types of {@code org.quorate.membership} are
+     * always allowed.
      */
     private static final Map<String, Set<String>> PURE = new TreeMap<>(Map.ofEntries(
             Map.entry("model", Set.of()),
@@ -40,7 +41,7 @@ final class HouseRules {
             Map.entry("pacemaker",
                     Set.of("model", "rules", "agent", "state", "transition", "cib", "policy"))));
 
-    /** Each edge with the other edges it may use. */
+    /** The other edge packages that each edge package may use. */
     private static final Map<String, Set<String>> EDGES = new TreeMap<>(
             Map.of("codec", Set.of(), "executor", Set.of(), "api", Set.of("codec")));
 

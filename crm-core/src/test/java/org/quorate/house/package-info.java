@@ -1,4 +1,4 @@
-/** Holds the house together: which package of crm-core may know which. */
+/** Tests the dependencies between the packages of crm-core. */
 @NullMarked
 package org.quorate.house;
 

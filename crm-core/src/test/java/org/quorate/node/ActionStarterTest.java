@@ -24,7 +24,7 @@ import org.quorate.node.LocalState.Leftover;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 
-/** What a node begins, and what it waits for. */
+/** Tests when a node starts an action and when it waits. */
 class ActionStarterTest {
 
     private final OneNode node = OneNode.member();

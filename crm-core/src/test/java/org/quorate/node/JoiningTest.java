@@ -12,7 +12,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
 
-/** Becoming a member, and leaving. */
+/** Tests how a node joins, leaves and restarts. */
 class JoiningTest {
 
     @Test

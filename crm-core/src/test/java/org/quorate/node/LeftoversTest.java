@@ -30,7 +30,7 @@ class LeftoversTest {
     private static final long STEP = Duration.ofMillis(100).toNanos();
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
-    /** {@code db} runs on it, and {@code slow} is not probed yet. */
+    /** A restarted node on which {@code db} runs and {@code slow} is not probed yet. */
     private static OneNode withLeftovers(long guardedUntil) {
         var restarted = OneNode.restarted(guardedUntil);
         restarted.story.configure(primitive("slow"));

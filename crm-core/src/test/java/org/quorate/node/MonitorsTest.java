@@ -93,7 +93,7 @@ class MonitorsTest {
         assertThat(node.commands()).singleElement().isInstanceOf(Command.MonitorChanged.class);
     }
 
-    /** As when its definition has changed: the log still has the last result of the monitor before. */
+    /** This happens after a definition change: the log still has the previous monitor's last result. */
     @Test
     void aChangeOfAMonitorThatReplacesAnotherWaitsForItsOwnFirstResult() {
         watched();

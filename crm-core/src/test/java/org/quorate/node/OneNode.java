@@ -82,7 +82,7 @@ final class OneNode {
         return effects;
     }
 
-    /** Sees the state as it is. */
+    /** Passes the story's current state to the controller. */
     List<NodeEffect> look() {
         return tell(new NodeEvent.Applied(story.state()));
     }
@@ -96,14 +96,14 @@ final class OneNode {
         return tell(new NodeEvent.Woken());
     }
 
-    /** The action of that number ends here. */
+    /** Reports the result of the action with that number. */
     List<NodeEffect> ended(int number, ExitCode exit) {
         return tell(
                 new NodeEvent.ActionEnded(story.action(number).id(), new AgentOutcome.Exited(exit, "", ""),
                         Duration.ofMillis(5)));
     }
 
-    /** The only submitted command takes effect and is seen. */
+    /** Applies the only submitted command and passes the new state to the controller. */
     void commit() {
         var submit = submitted().getLast();
         var outcome = story.apply(submit.command());
@@ -132,7 +132,7 @@ final class OneNode {
         return submitted().stream().map(NodeEffect.Submit::command).toList();
     }
 
-    /** {@code start db, stop web}. */
+    /** The started actions, as in {@code start db, stop web}. */
     String begun() {
         return all(NodeEffect.RunAction.class).stream()
                 .map(run -> run.call().action().name().toLowerCase(java.util.Locale.ROOT) + " "

@@ -39,7 +39,7 @@ class PromotedInstancesOnNodeTest {
         return run(node, resource, Task.PROMOTE, Role.PROMOTED);
     }
 
-    /** {@code demote db:0, stop db:0}. */
+    /** The calls of the isolation, as in {@code demote db:0, stop db:0}. */
     private static String letGo(OneNode node) {
         return node.all(NodeEffect.Isolate.class).stream().flatMap(isolate -> isolate.chains().stream())
                 .flatMap(chain -> chain.stream().map(call -> call.action().word() + " " + call.resource()))
@@ -106,7 +106,7 @@ class PromotedInstancesOnNodeTest {
         assertThat(node.begun()).isEqualTo("start db:0");
     }
 
-    /** Another node has waited for that deadline, and no longer. */
+    /** Another node waits only until the inherited deadline. */
     @Test
     void whatAnEarlierLifeLeftPromotedKeepsItsDeadlineWhereAnotherIsPromoted() {
         var restarted = with(OneNode.restarted(MINUTE));

@@ -92,7 +92,7 @@ final class TinyCluster {
         at(now + delay.toNanos(), what);
     }
 
-    /** Lets time pass until it holds, for at most ten seconds. */
+    /** Advances time until the condition holds, for at most ten seconds. */
     void until(String what, BooleanSupplier holds) {
         var limit = now + Duration.ofSeconds(10).toNanos();
         while (!holds.getAsBoolean()) {
@@ -129,7 +129,7 @@ final class TinyCluster {
         }
     }
 
-    /** What an operator asks; takes effect at once. */
+    /** Applies an operator's command at once. */
     Outcome ask(Command command) {
         return commit(command);
     }
@@ -182,7 +182,7 @@ final class TinyCluster {
         nodes.values().stream().filter(TinyNode::isConnected).forEach(TinyNode::catchUp);
     }
 
-    /** Membership, much simplified: everybody hears everybody who is not cut off. */
+    /** Simulates heartbeats: all nodes that are not cut off hear each other. */
     private void beat() {
         for (var node : nodes.values()) {
             answer(node);
@@ -219,7 +219,7 @@ final class TinyCluster {
                 other -> now - lastAnswer.getOrDefault(other, now) >= question.leastAge().toNanos()));
     }
 
-    /** Where the resource is active in the world. */
+    /** The nodes on which the resource is really active. */
     String where(String resource) {
         return nodes.values().stream().filter(node -> node.active().contains(Story.r(resource)))
                 .map(node -> node.name().value()).collect(Collectors.joining(" "));

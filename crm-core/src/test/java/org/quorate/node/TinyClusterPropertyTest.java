@@ -16,9 +16,8 @@ import org.quorate.state.Command;
 import org.quorate.state.Story;
 
 /**
- * Faults at random: nothing at-most-one is ever active twice (checked by the cluster after each
- * event), and when
- * they are over everything runs again.
+ * Injects random faults. No at-most-one resource may be active twice, which the cluster checks after each
+ * event. All resources must run again after the faults end.
  */
 class TinyClusterPropertyTest {
 

@@ -33,7 +33,7 @@ class TinyClusterTest {
         cluster.pass(Duration.ofSeconds(1));
     }
 
-    /** Where the whole group is active; empty where it is not whole. */
+    /** The node that runs the whole group; empty if there is none. */
     private String owner() {
         return cluster.where("web").equals(cluster.where("ip")) ? cluster.where("web") : "";
     }

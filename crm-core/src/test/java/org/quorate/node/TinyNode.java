@@ -29,7 +29,7 @@ import org.quorate.state.ActionId;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
 
-/** One machine of a {@link TinyCluster}: a daemon, what its agents have made active, and a guardian. */
+/** One machine of a {@link TinyCluster}, with its daemon, active resources and guardian. */
 final class TinyNode {
 
     private static final Duration AGENT = Duration.ofMillis(10);
@@ -104,7 +104,7 @@ final class TinyNode {
         life++;
     }
 
-    /** The daemon dies; what it runs goes on, and the guardian counts down. */
+    /** Kills the daemon. Its resources keep running until the guardian's deadline. */
     void killDaemon() {
         isUp = false;
         life++;
@@ -138,12 +138,12 @@ final class TinyNode {
         catchUp();
     }
 
-    /** That action of that resource fails from now on: {@code start web}. */
+    /** Makes an action fail from now on, such as {@code start web}. */
     void fail(String what) {
         failing.add(what);
     }
 
-    /** The service dies by itself. */
+    /** Simulates a crash of the service. */
     void kill(String resource) {
         active.remove(Story.r(resource));
     }
@@ -274,7 +274,7 @@ final class TinyNode {
         }
     }
 
-    /** The guardian: the daemon first, then what it has left active. */
+    /** Simulates the guardian, which kills the daemon first and then its resources. */
     private void guard() {
         if (guard == NodeEffect.GuardUntil.NOTHING || cluster.now() < guard) {
             return;
@@ -286,7 +286,7 @@ final class TinyNode {
         active.clear();
     }
 
-    /** The recurring monitors. */
+    /** Runs the recurring monitors. */
     private void look(int mine) {
         alive(mine, () -> {
             List.copyOf(watches.keySet()).forEach(this::watch);
@@ -315,7 +315,6 @@ final class TinyNode {
         }
     }
 
-    /** The agents' runs that have been ordered and not killed: nothing of them may be forgotten. */
     @Override
     public String toString() {
         return name + " " + (isUp ? isCut ? "cut" : "up" : "down") + " active=" + active + " " + local.phase()

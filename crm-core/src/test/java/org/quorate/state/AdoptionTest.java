@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.quorate.state.Progress.Ending;
 
-/** Which transitions are adopted, and whom they make an owner. */
+/** Tests which transitions are adopted, and which possible owners they add. */
 class AdoptionTest {
 
     private final Story story = Story.ofMembers(3);

@@ -118,7 +118,7 @@ class ApplyPropertyTest {
         assertThat(adopted).isGreaterThan(20);
     }
 
-    /** How many starts of at-most-one resources there are, each found safe. */
+    /** Checks that each start of an at-most-one resource is safe, and returns their number. */
     private static int starts(ClusterState state, Transition transition, String where) {
         var found = 0;
         for (var action : transition.actions()) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Attributes that agents write: dampened, private, and what of them decisions see. */
+/** Tests dampened and private attributes, and their visibility to decisions. */
 class AttributesTest {
 
     private final Story story = Story.ofMembers(2);

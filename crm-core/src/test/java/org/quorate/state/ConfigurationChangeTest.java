@@ -17,7 +17,7 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdit.PutResource;
 import org.quorate.model.Parameter;
 
-/** Changes of the configuration: whole, valid, or not at all. */
+/** A configuration change is applied completely if it is valid, and otherwise not at all. */
 class ConfigurationChangeTest {
 
     private final Story story = Story.ofMembers(2);

@@ -19,7 +19,7 @@ import org.quorate.state.OpRecord.Status;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
-/** A service is handed over live from n1 to n2. */
+/** Tests the live migration of a resource from n1 to n2. */
 class MigrationTest {
 
     private final Story story = Story.ofMembers(3).started("n1", 1, "db");
@@ -104,7 +104,7 @@ class MigrationTest {
         assertThat(story.state().progress().ending(action)).contains(Progress.Ending.FAILED);
     }
 
-    /** The source may have reached the machine after it booted. */
+    /** The migration may have reached the target after its reboot. */
     @Test
     void aTargetThatRebootedStaysAPossibleOwnerUntilItIsProbed() {
         var first = Story.ofMembers(1).started("n1", 1, "db");

@@ -135,7 +135,7 @@ class OwnerTermsTest {
         assertThat(owner(story).takeoverWait()).isEqualTo(USUAL);
     }
 
-    /** It leaves before its probes, so it does not know what the previous incarnation left running. */
+    /** The node leaves before its probes, so it does not know what the previous incarnation left running. */
     @Test
     void aLifeThatLeavesSpeaksForItselfAlone() {
         var story = Story.ofMembers(2).started("n1", 1, "db");

@@ -59,7 +59,7 @@ class PromotedInstancesTest {
         story.ended(1, 0);
     }
 
-    /** {@code db:0@n1 db:1@n2(lost)}: what may be promoted, and where. */
+    /** The instances that may be promoted, with their nodes, as in {@code db:0@n1 db:1@n2(lost)}. */
     private String promoted() {
         return story.state().resources().entrySet().stream()
                 .flatMap(entry -> entry.getValue().owners().stream()

@@ -84,7 +84,7 @@ final class RandomCommands {
         return new Command.AdoptTransition(Scheduler.schedule(state, NOON).transition(), NOON);
     }
 
-    /** What no DC should decide: a transition with actions left out, or prerequisites. */
+    /** A faulty decision: a transition with missing actions or prerequisites. */
     private Command careless() {
         var good = Scheduler.schedule(story.state(), NOON).transition();
         var actions = new ArrayList<Action>();

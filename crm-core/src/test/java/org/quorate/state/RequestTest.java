@@ -21,7 +21,7 @@ import org.quorate.model.Role;
 import org.quorate.state.Command.What;
 import org.quorate.state.NodeStatus.Kind;
 
-/** What operators ask of resources, and when it is done. */
+/** Tests operators' requests on resources, and when they end. */
 class RequestTest {
 
     private final Story story = Story.ofMembers(3);

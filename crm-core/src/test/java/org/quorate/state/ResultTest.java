@@ -26,7 +26,7 @@ import org.quorate.model.Role;
 import org.quorate.state.Progress.Ending;
 import org.quorate.state.Work.Task;
 
-/** What results of actions mean, and which of them count. */
+/** Tests how action results change the state, and which results are accepted. */
 class ResultTest {
 
     private static final Activity RUNS = new Activity.Active(Role.STARTED);
@@ -453,7 +453,9 @@ class ResultTest {
         assertThat(story.owners("db")).isEqualTo("n2#1");
     }
 
-    /** Its node may have begun the start before that, and asked about others. */
+    /**
+     * The node may have begun the start before that loss, so its takeover question did not cover the owner.
+     */
     @Test
     void aStartThatWasCarriedOnDoesNotClearWhoWasLostAfterItWasAdopted() {
         story.started("n1", 1, "db");

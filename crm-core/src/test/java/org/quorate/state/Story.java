@@ -51,7 +51,7 @@ public final class Story {
         return story.configure(primitive("db"));
     }
 
-    /** The same, of nodes that have this version. */
+    /** Like {@link #ofMembers}, with all nodes at the newest feature level. */
     public static Story ofUpgraded(int count) {
         var story = new Story();
         for (var i = 1; i <= count; i++) {
@@ -91,7 +91,8 @@ public final class Story {
     }
 
     /**
-     * The next transition, with these actions numbered from 1, each after those of the numbers given with it.
+     * Adopts the next transition. Its actions are numbered from 1, and each draft lists its prerequisites by
+     * number.
      */
     public Outcome adopt(Draft... drafts) {
         return apply(next(drafts));
@@ -146,19 +147,19 @@ public final class Story {
         return new OpRecord(action, exit, OpRecord.Status.DONE, NOON, Duration.ofMillis(5), "", "");
     }
 
-    /** {@code db} is started on that node by a transition of its own. */
+    /** Starts the resource on the node in a separate transition. */
     public Story started(String node, long incarnation, String resource) {
         adopt(fresh(start(node, incarnation, resource)));
         ended(1, 0);
         return this;
     }
 
-    /** What is known of a node that has joined. */
+    /** The status of a node that has joined. */
     public NodeStatus node(String name) {
         return Optional.ofNullable(state.nodes().get(n(name))).orElseThrow();
     }
 
-    /** The same node, on a machine that says when it was started. */
+    /** A copy of the node's status with that boot. */
     public static NodeStatus onMachine(NodeStatus node, Boot boot) {
         var traits = node.traits();
         return new NodeStatus(node.incarnation(), node.life(), node.presence(),
@@ -174,7 +175,7 @@ public final class Story {
         return resource(id).on(n(node)).activity();
     }
 
-    /** {@code n1#1 n2#1(lost)}. */
+    /** The possible owners of a resource, as in {@code n1#1 n2#1(lost)}. */
     public String owners(String id) {
         return String.join(" ", resource(id).owners().stream().map(
                 owner -> owner.node() + "#" + owner.incarnation().value() + (owner.isLost() ? "(lost)" : ""))

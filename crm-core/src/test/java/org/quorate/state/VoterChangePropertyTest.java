@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.membership.NodeName;
 import org.quorate.state.NodeStatus.Kind;
 
-/** Whatever is asked in whatever order, majorities of lists that may be in force have a voter in common. */
+/** For any sequence of changes, the majorities of all voter lists that may be in force share a voter. */
 class VoterChangePropertyTest {
 
     private static final int COMMANDS = 400;

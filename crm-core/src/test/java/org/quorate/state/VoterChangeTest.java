@@ -212,7 +212,7 @@ class VoterChangeTest {
         assertThat(why(ask(replace("n2")))).contains("none of 2 voters can go");
     }
 
-    /** In one step {1,2,3} and {1,2,3'} have majorities, {2,3} and {1,3'}, that share no voter. */
+    /** A direct change from {1,2,3} to {1,2,3'} would allow the disjoint majorities {2,3} and {1,3'}. */
     @Test
     void oneThatReturnsGoesFirstAndComesUnderTheNextNumberAfterThat() {
         lose("n3");
@@ -293,7 +293,7 @@ class VoterChangeTest {
         assertThat(story.apply(command)).isInstanceOf(Outcome.Duplicate.class);
     }
 
-    /** A planned restart lets its node hold what it has for longer, so the lists wait longer too. */
+    /** A planned restart lets a node keep its resources longer, so a voter change settles later too. */
     @Test
     void aChangeSettlesOnlyAfterTheLongestThatSomebodyMayHoldSomething() {
         story.started("n1", 1, "db");

@@ -156,7 +156,11 @@ final class CheckReader {
         return new Subject.Ping(target);
     }
 
-    /** @param usual the default port; 0 if a port is required */
+    /**
+     * Parses a server address.
+     *
+     * @param usual the default port; 0 if a port is required
+     */
     private HostPort server(String target, int usual) {
         boolean hasPort = target.matches("(\\[[^\\]]*]|[^:]*):[^:]*");
         var whole = hasPort || usual == 0

@@ -29,7 +29,7 @@ public sealed interface Subject {
         PLAIN, TLS
     }
 
-    /** Numbers from first to last, both included. */
+    /** An inclusive range of numbers. */
     record Range(int first, int last) {
 
         boolean contains(int number) {
@@ -43,7 +43,7 @@ public sealed interface Subject {
     /** Passes when a name server answers that there is such a name. */
     record Dns(HostPort server, String name, RecordType type) implements Subject {}
 
-    /** What a name server is asked for (RFC 1035, section 3.2.2; RFC 3596; RFC 2782). */
+    /** The DNS record type to query (RFC 1035, section 3.2.2; RFC 3596; RFC 2782). */
     enum RecordType {
 
         A(1), NS(2), CNAME(5), SOA(6), PTR(12), MX(15), TXT(16), AAAA(28), SRV(33);
@@ -80,13 +80,13 @@ public sealed interface Subject {
     /** Passes while at least {@code least} processes run the program. A name with a slash is a path. */
     record Program(String name, int least) implements Subject {}
 
-    /** Gives the number in a file; 0 where there is no file. */
+    /** Reads a number from a file. A missing file counts as 0. */
     record File(String path) implements Subject {}
 
     /** Passes while the network interface is up and has a link. */
     record Interface(String name) implements Subject {}
 
-    /** Whether a status is one of those that are expected. */
+    /** Whether an HTTP status is in one of the expected ranges. */
     static boolean isExpected(List<Range> ranges, int status) {
         return ranges.stream().anyMatch(range -> range.contains(status));
     }

@@ -29,7 +29,7 @@ public record DrbdFacts(String node, String resource, String name, String defini
                 definition, kernel);
     }
 
-    /** The other machines that the definition names. */
+    /** The peers in the DRBD resource's definition. */
     List<String> others() {
         return ON.matcher(definition).results().map(found -> found.group(1))
                 .filter(other -> !other.equals(node)).distinct().toList();

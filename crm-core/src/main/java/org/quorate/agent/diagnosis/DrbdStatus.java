@@ -31,7 +31,7 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
     /** @param minor the number of the device {@code /dev/drbdN} */
     record Disk(String minor, String state) {
 
-        /** DRBD cannot use it. */
+        /** Whether DRBD cannot use this disk. */
         boolean isGone() {
             return GONE.contains(state);
         }
@@ -63,7 +63,7 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
         }
     }
 
-    /** Reads the output; what is not understood is left out. */
+    /** Parses the output and skips unknown parts. */
     public static DrbdStatus of(String output) {
         var role = "";
         var disks = new ArrayList<Disk>();
@@ -109,7 +109,7 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
         return disks.stream().filter(Disk::isBad).findFirst();
     }
 
-    /** Whether the disks have the data, or are getting them, and the other machines are connected. */
+    /** Whether the disks are up to date or resyncing, and all peers are connected. */
     public boolean isSound() {
         return role.isEmpty() || (bad().isEmpty() && !links.isEmpty() && links.stream().allMatch(Link::isUp));
     }

@@ -3,7 +3,7 @@ package org.quorate.agent.diagnosis;
 import java.util.Optional;
 import org.quorate.agent.AgentCall;
 
-/** Why an operation of {@code ocf:heartbeat:Filesystem} failed, from what the agent and mount wrote. */
+/** Explains a failed operation of {@code ocf:heartbeat:Filesystem} from the output of the agent and mount. */
 public final class FilesystemFailures {
 
     private FilesystemFailures() {}

@@ -11,7 +11,7 @@ public record TrialFinding(String step, Mark mark, String says) {
     /** The severity. */
     public enum Mark {
         RIGHT,
-        /** Not as it should be, but the cluster can work with it. */
+        /** The agent deviates from its contract, but the cluster can work with it. */
         ODD, WRONG
     }
 

@@ -8,10 +8,10 @@ public interface TriedAgent {
 
     Answer ask(AgentAction action);
 
-    /** Kills the processes that it started and that still run; returns how many there were. */
+    /** Kills the running processes that the agent started, and returns their number. */
     int kill();
 
-    /** The processes that it started and that still run, in the form {@code 12 (nginx)}. */
+    /** The running processes that the agent started, in the form {@code 12 (nginx)}. */
     List<String> running();
 
     /** How a run ended. */

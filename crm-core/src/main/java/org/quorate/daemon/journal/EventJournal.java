@@ -10,11 +10,14 @@ import org.quorate.history.AppliedEntry;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.RecordedEvents;
 
-/** The events. A frame holds those of one log entry, a line each, and has the entry's index as its number. */
+/**
+ * Stores the events. A frame holds the events of one log entry, one per line, and has the entry's index as
+ * its number.
+ */
 record EventJournal(Journal journal, LastDurations durations) {
 
     private static final String DAMAGED = "a file of the history is damaged";
-    /** So much of the newest events is read at the start, for the durations of operations. */
+    /** How many bytes of the newest events are read at startup, to learn the durations of operations. */
     private static final long RECALLED_BYTES = 256 << 10;
 
     void recallDurations() throws IOException {

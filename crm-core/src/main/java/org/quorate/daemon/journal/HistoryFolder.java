@@ -34,7 +34,7 @@ final class HistoryFolder {
         return List.of(versions.journal(), states.journal(), events.journal());
     }
 
-    /** Whether all three journals have this entry. For any thread. */
+    /** Whether all three journals have this entry. Thread-safe. */
     boolean has(AppliedEntry entry) {
         return entry.index() <= Math.min(events.journal().lastNumber(), states.journal().lastNumber())
                 && entry.after().cib().version() <= versions.journal().lastNumber();
@@ -93,7 +93,10 @@ final class HistoryFolder {
         }
     }
 
-    /** Scrubs first. After a crash in between, the version is still missing and both are done again. */
+    /**
+     * Scrubs secrets before it records the version. After a crash in between, the version is still missing,
+     * so both steps are repeated.
+     */
     private void recordVersions(VersionedConfiguration cib, @Nullable Configuration previous)
             throws IOException {
         var scrub = new SecretScrub(previous == null ? Configuration.EMPTY : previous, cib.current());

@@ -64,7 +64,7 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
         submit(0, () -> write(folder.events::recallDurations));
     }
 
-    /** Never fails. The folder is made with the first entry. */
+    /** Opens the store and never fails. The folder is created with the first entry. */
     public static HistoryStore open(Path folder, InstantSource clock) {
         return new HistoryStore(folder, HistoryLimits.USUAL, clock, Executors
                 .newSingleThreadExecutor(Thread.ofPlatform().name("quorate-history").daemon().factory()));
@@ -82,7 +82,7 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
         newest = entry;
     }
 
-    /** Queues an entry that is certainly no replay: the one with which this run of the daemon joins. */
+    /** Queues this daemon's own join entry, which cannot be a replay. */
     public void recordNew(AppliedEntry entry) {
         queue(0, () -> {
             folder.clearIfAt(entry.index());
@@ -91,7 +91,7 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
         newest = entry;
     }
 
-    /** Queues an event that only this node knows. For any thread. */
+    /** Queues an event that only this node knows. Thread-safe. */
     public void recordLocal(HistoryEvent event) {
         queue(0, () -> folder.events.recordLocal(event));
     }
@@ -113,7 +113,7 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
         }
     }
 
-    /** No fault in the history may end the daemon, because that would move resources. */
+    /** Catches write failures. A history fault must not end the daemon, because that would move resources. */
     private void write(Writing writing) {
         try {
             if (!trouble.isEmpty()) {

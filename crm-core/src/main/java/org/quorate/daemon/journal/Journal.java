@@ -49,7 +49,7 @@ final class Journal {
     /** One file. Its name holds its place in the series, and the number and time of its first frame. */
     record Segment(Path file, long sequence, long number, Instant at) {
 
-        /** None if the file has been deleted meanwhile. */
+        /** Reads the frames; empty if the file has been deleted meanwhile. */
         List<JournalFrame> frames() throws IOException {
             try {
                 return JournalFrame.parse(Files.readAllBytes(file));
@@ -118,12 +118,12 @@ final class Journal {
         return found;
     }
 
-    /** Oldest first. */
+    /** The segments, oldest first. */
     List<Segment> segments() {
         return List.copyOf(segments);
     }
 
-    /** 0 for an empty journal. */
+    /** The number of the last frame; 0 for an empty journal. */
     long lastNumber() {
         return lastNumber;
     }
@@ -191,7 +191,7 @@ final class Journal {
         }
     }
 
-    /** Deletes the oldest segment for as long as the journal may begin with the next one. */
+    /** Deletes the oldest segments while the predicate accepts their successor as the first. */
     void dropBefore(Predicate<Segment> mayBeFirst) throws IOException {
         while (segments.size() > 1 && mayBeFirst.test(segments.get(1))) {
             var oldest = segments.removeFirst();

@@ -9,10 +9,10 @@ import org.quorate.history.HistoryEvent;
 import org.quorate.model.Durations;
 import org.quorate.state.Work;
 
-/** How long each operation of each resource took when it last succeeded. For any thread. */
+/** How long each operation of each resource took when it last succeeded. Thread-safe. */
 final class LastDurations {
 
-    /** With more, most are of resources that no longer exist, and all are forgotten. */
+    /** Above this size all durations are dropped, because most then belong to deleted resources. */
     private static final int MOST_OPERATIONS = 50_000;
 
     private final Map<String, Duration> durations = new ConcurrentHashMap<>();

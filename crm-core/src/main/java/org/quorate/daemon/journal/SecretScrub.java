@@ -40,7 +40,7 @@ final class SecretScrub implements Journal.Rewrite {
     @Override
     public JournalFrame of(JournalFrame frame) throws IOException {
         var before = frame.lines(Integer.MAX_VALUE).stream().map(JsonAt::value).toList();
-        // The last line first: a version's configuration has the values that its message may repeat.
+        // Scrub the last line first: a version's configuration has the values that its message may repeat.
         var after = before.reversed().stream().map(line -> scrubbed("", line, "")).toList().reversed();
         return after.equals(before) ? frame : JournalFrame.ofLines(frame.number(), frame.at(), after);
     }

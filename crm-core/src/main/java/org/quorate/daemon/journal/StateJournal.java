@@ -19,16 +19,16 @@ import org.quorate.state.Outcome;
 import org.quorate.state.VersionedConfiguration;
 
 /**
- * The earlier states. A segment begins with a whole state and goes on with the accepted commands, so any
- * state is found by applying them again. Frames have the log index as their number.
+ * Stores earlier states. A segment holds a whole state followed by the accepted commands, so a replay
+ * rebuilds any state. Frames have the log index as their number.
  */
 final class StateJournal {
 
-    /** A query applies at most so many commands. */
+    /** The limit of commands per segment, which bounds the replay for a query. */
     private static final int COMMANDS_IN_SEGMENT = 2000;
 
     private final Journal journal;
-    /** Full at first, so that each run of the daemon begins a segment. */
+    /** Starts at the limit, so that each daemon process begins a new segment. */
     private int commands = COMMANDS_IN_SEGMENT;
     private String dc = "";
 
@@ -52,7 +52,7 @@ final class StateJournal {
             checkpoint(entry.before(), at);
         }
         if (entry.isAccepted()) {
-            // An inquiry changes no state, and holds the parameters of agents.
+            // Do not store an inquiry: it changes no state and contains agent parameters.
             journal.append(entry.command() instanceof Command.Inquiry
                     ? JournalFrame.mark(entry.index(), at)
                     : JournalFrame.of(entry.index(), at, out -> out
@@ -107,7 +107,10 @@ final class StateJournal {
         return Optional.empty();
     }
 
-    /** Empty if a command is not accepted again: the result would be a state that never was. */
+    /**
+     * Replays the frames. Empty if a command is not accepted again, because the resulting state never
+     * existed.
+     */
     private static Optional<PastState> replayed(List<JournalFrame> frames) throws IOException {
         PastState past;
         try (var in = frames.getFirst().payload()) {

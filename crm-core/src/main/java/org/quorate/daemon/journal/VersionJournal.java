@@ -58,7 +58,7 @@ record VersionJournal(Journal journal, int mostVersions) {
         return journal.lastNumber() - mostVersions + 1;
     }
 
-    /** Oldest first. */
+    /** The recorded versions, oldest first. */
     List<ConfigurationVersion> versions() throws IOException {
         var versions = new ArrayList<ConfigurationVersion>();
         for (var segment : journal.segments()) {

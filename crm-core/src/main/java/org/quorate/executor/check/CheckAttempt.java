@@ -75,7 +75,7 @@ final class CheckAttempt implements Closeable {
             try {
                 one.close();
             } catch (IOException e) {
-                // It is no longer needed.
+                // Ignore the failure: the socket or file is no longer needed.
             }
         }
         open.clear();

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.quorate.agent.check.Finding;
 
-/** Files and network interfaces of this node. */
+/** The file and network interface checks. */
 final class LocalTargets {
 
     private static final int LONGEST = 64;

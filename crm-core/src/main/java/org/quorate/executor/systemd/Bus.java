@@ -26,7 +26,7 @@ final class Bus implements AutoCloseable {
 
     private final DBusConnection connection;
     private final Manager manager;
-    /** By job, the oldest first; guarded by itself. */
+    /** The results by job, oldest first. The map is its own lock. */
     private final Map<String, String> results = new LinkedHashMap<>();
 
     private Bus(DBusConnection connection) throws DBusException {

@@ -8,7 +8,7 @@ import org.freedesktop.dbus.interfaces.DBusInterface;
 import org.freedesktop.dbus.messages.DBusSignal;
 import org.freedesktop.dbus.types.UInt32;
 
-/** What is used of systemd's manager (org.freedesktop.systemd1(5)). */
+/** The parts of systemd's manager interface that Quorate uses (org.freedesktop.systemd1(5)). */
 @DBusInterfaceName("org.freedesktop.systemd1.Manager")
 public interface Manager extends DBusInterface {
 
@@ -16,7 +16,7 @@ public interface Manager extends DBusInterface {
     @DBusMemberName("Subscribe")
     void subscribe();
 
-    /** The object of a unit, which need not exist. */
+    /** Returns the D-Bus object of a unit, even if the unit does not exist. */
     @DBusMemberName("LoadUnit")
     DBusPath loadUnit(String name);
 

@@ -207,10 +207,10 @@ public final class SystemdUnits implements AutoCloseable {
         String ask() throws DBusException;
     }
 
-    /** Asks until a deadline. */
+    /** Retries requests until a deadline. */
     private record Wait(long until, BooleanSupplier cancelled) {
 
-        /** Asks again while systemd is busy, as when it reads its files. */
+        /** Retries while systemd is busy, as during a reload. */
         String ask(Question question) throws DBusException, Late {
             while (true) {
                 try {

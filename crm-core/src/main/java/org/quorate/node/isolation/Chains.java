@@ -21,10 +21,7 @@ public final class Chains {
 
     private Chains() {}
 
-    /**
-     * The resources, in lists that do not depend on each other; within each list the last to start comes
-     * first.
-     */
+    /** Splits the resources into independent chains, each in reverse start order. */
     public static List<List<ResourceId>> backwards(Configuration configuration,
             SortedSet<ResourceId> resources) {
         var before = before(configuration);

@@ -78,7 +78,7 @@ public record Holdings(ClusterState cluster, NodeName node, Incarnation incarnat
         return arriving;
     }
 
-    /** The at-most-one resources that it owns. */
+    /** The at-most-one resources that the node owns. */
     private SortedSet<ResourceId> owned() {
         var held = new TreeSet<>(here());
         held.removeIf(id -> !isOwned(id));
@@ -148,7 +148,7 @@ public record Holdings(ClusterState cluster, NodeName node, Incarnation incarnat
                 .anyMatch(owner -> owner.node().equals(node));
     }
 
-    /** The highest role that it may have. */
+    /** The highest role that a resource in this state may have. */
     private static Role roleOf(Activity activity) {
         return switch (activity) {
             case Activity.Active(var role) -> role;

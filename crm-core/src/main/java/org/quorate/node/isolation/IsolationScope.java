@@ -4,7 +4,10 @@ package org.quorate.node.isolation;
 public enum IsolationScope {
     /** The at-most-one resources. The others keep running. */
     OWNED,
-    /** Those, and the unprobed ones that an earlier daemon may have left. No leftovers remain afterwards. */
+    /**
+     * The at-most-one resources, including unprobed ones that an earlier daemon may have left. No leftovers
+     * remain afterwards.
+     */
     OWNED_BY_ANY_LIFE,
     /** All resources that may run on the node. */
     EVERYTHING

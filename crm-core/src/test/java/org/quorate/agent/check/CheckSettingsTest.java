@@ -16,7 +16,7 @@ import org.quorate.agent.check.Subject.Transport;
 import org.quorate.membership.HostPort;
 import org.quorate.model.Problem;
 
-/** What the parameters of a check mean. */
+/** Tests the parsing of check parameters. */
 class CheckSettingsTest {
 
     private static CheckSettings settings(Map<String, String> parameters) {

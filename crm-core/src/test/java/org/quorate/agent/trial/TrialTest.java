@@ -16,7 +16,7 @@ import org.quorate.agent.trial.Trial.Roles;
 
 class TrialTest {
 
-    /** What an agent may get wrong. */
+    /** The mistakes that an agent can make. */
     enum Flaw {
         STATUS_LIES, STARTS_ONCE, STOPS_ONCE, MISSES_DEATH, STOP_LEAVES_ALL, ODD_STATUS, NEVER_STARTS
     }

@@ -34,7 +34,7 @@ class HistoryStoreTest {
         folder = data.resolve("history");
     }
 
-    /** A new run of the daemon, to which the log gives its entries from this one on. */
+    /** Simulates a daemon restart, with the log replayed from this entry. */
     private HistoryStore run(int from) {
         var store = new HistoryStore(folder, limits, () -> past.now, Runnable::run);
         past.entries.stream().skip(from).forEach(entry -> store.record(entry, 0));

@@ -42,7 +42,7 @@ class CheckRunnerTest {
 
     private static final Finding PASSED = new Finding.Passed();
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
-    /** Enough for a busy machine. */
+    /** A timeout that is long enough on a busy machine. */
     private static final String PATIENT = "20s";
 
     private final CheckRunner checkRunner = new CheckRunner();

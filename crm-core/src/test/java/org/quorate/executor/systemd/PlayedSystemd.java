@@ -25,7 +25,7 @@ final class PlayedSystemd implements Manager, Properties, AutoCloseable {
 
     /** The ActiveState of each existing unit. The empty name holds the system state. */
     final Map<String, String> states = new ConcurrentHashMap<>();
-    /** How jobs of a unit end where that is not {@code done}. */
+    /** The job result for each unit whose jobs do not end as {@code done}. */
     final Map<String, String> results = new ConcurrentHashMap<>();
     final AtomicInteger reloads = new AtomicInteger();
     private final AtomicInteger jobs = new AtomicInteger();
