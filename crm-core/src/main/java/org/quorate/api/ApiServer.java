@@ -27,7 +27,7 @@ public final class ApiServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
     /** The grace period for running calls when the server closes. */
-    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+    private static final Duration CLOSE_GRACE = Duration.ofSeconds(1);
 
     /** The pause after a failed accept, as with too many open files. */
     private static final Duration ACCEPT_AGAIN = Duration.ofMillis(100);
@@ -155,7 +155,7 @@ public final class ApiServer implements AutoCloseable {
             ApiSocket.unbind(listening, settings.socket());
         }
         refused.forEach(HttpConnection::close);
-        long until = System.nanoTime() + LAST_WORDS.toNanos();
+        long until = System.nanoTime() + CLOSE_GRACE.toNanos();
         for (var connection : open) {
             connection.endAfterReply(Duration.ofNanos(Math.max(0, until - System.nanoTime())));
         }

@@ -22,7 +22,7 @@ final class ControlCharacters {
     /** Finds each value and name with a control character, and its location. */
     static List<Problem> problems(Configuration configuration) {
         var found = new ControlCharacters();
-        found.look(ConfigurationJson.json(configuration), "", "");
+        found.scan(ConfigurationJson.json(configuration), "", "");
         return found.problems;
     }
 
@@ -40,7 +40,7 @@ final class ControlCharacters {
     }
 
     /** @param object the nearest object that has a name, such as {@code primitive web} */
-    private void look(Json json, String object, String name) {
+    private void scan(Json json, String object, String name) {
         switch (json) {
             case Json.Obj(var fields) -> {
                 var first = fields.firstEntry();
@@ -50,16 +50,16 @@ final class ControlCharacters {
                     if (!isPlain(key)) {
                         found(here, "the name", key);
                     }
-                    look(value, here, key);
+                    scan(value, here, key);
                 });
             }
-            case Json.Arr(var items) -> items.forEach(item -> look(item, object, name));
+            case Json.Arr(var items) -> items.forEach(item -> scan(item, object, name));
             case Json.Text(var text) -> {
                 if (!Printable.isText(text)) {
                     found(object + " " + name, "the value", text);
                 }
             }
-            case Json.Later(var later) -> look(later.get(), object, name);
+            case Json.Later(var later) -> scan(later.get(), object, name);
             case Json.Whole _,Json.Fraction _,Json.Word _ -> {
                 // Numbers and literals contain no control characters.
             }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Function;
-import org.quorate.api.Examination.Risks;
+import org.quorate.api.EditValidation.Risks;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Configuration;
@@ -32,14 +32,14 @@ final class EditCalls {
 
     private final ClusterControl control;
     private final InstantSource clock;
-    private final Submitting submitting;
-    private final Examination examination;
+    private final CommandSubmitter submitting;
+    private final EditValidation examination;
 
-    EditCalls(ClusterControl control, InstantSource clock, Submitting submitting) {
+    EditCalls(ClusterControl control, InstantSource clock, CommandSubmitter submitting) {
         this.control = control;
         this.clock = clock;
         this.submitting = submitting;
-        examination = new Examination(control);
+        examination = new EditValidation(control);
     }
 
     Reply edit(Call call) throws InterruptedException {
@@ -121,7 +121,7 @@ final class EditCalls {
         return new Watch(control).until(() -> control.state().cib().version() != version, CATCH_UP);
     }
 
-    private Examination.Findings examine(VersionedConfiguration cib, long base,
+    private EditValidation.Findings examine(VersionedConfiguration cib, long base,
             List<ConfigurationEdit> edits, Risks risks) {
         if (base != ANY_VERSION && base != cib.version()) {
             throw new Refusal(Reply.CONFLICT, "configuration", "the edits were made for version " + base
@@ -134,10 +134,10 @@ final class EditCalls {
         return judged;
     }
 
-    private static Examination.Findings judge(Configuration before, List<ConfigurationEdit> edits,
-            Function<Configuration, Examination.Findings> examine) {
+    private static EditValidation.Findings judge(Configuration before, List<ConfigurationEdit> edits,
+            Function<Configuration, EditValidation.Findings> examine) {
         return switch (ConfigurationEdits.apply(before, edits)) {
-            case EditResult.Impossible(var problems) -> new Examination.Findings(problems, List.of());
+            case EditResult.Impossible(var problems) -> new EditValidation.Findings(problems, List.of());
             case EditResult.Edited(var after) -> examine.apply(after);
         };
     }
@@ -149,7 +149,7 @@ final class EditCalls {
     Reply verify(Call call) {
         var body = call.body("v", "edits", "configuration", "force", "everywhere");
         var current = control.state().configuration();
-        Examination.Findings judged;
+        EditValidation.Findings judged;
         if (body.has("configuration")) {
             judged = verified(body, Configuration.EMPTY,
                     ConfigurationJson.configuration(body.field("configuration")),
@@ -165,11 +165,11 @@ final class EditCalls {
     }
 
     /** No agent is run for a configuration that is invalid by itself. */
-    private Examination.Findings verified(JsonAt body, Configuration before, Configuration after,
+    private EditValidation.Findings verified(JsonAt body, Configuration before, Configuration after,
             Risks risks) {
         var judged = examination.of(before, after, risks);
         return body.flag("everywhere", false) && judged.problems().isEmpty()
-                ? NodeExamination.of(control, before, after, judged, clock.instant())
+                ? NodeAgentValidation.of(control, before, after, judged, clock.instant())
                 : judged;
     }
 }

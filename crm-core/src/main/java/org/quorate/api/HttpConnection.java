@@ -32,7 +32,7 @@ final class HttpConnection implements AutoCloseable {
     static final int LONGEST_HEAD = 16 << 10;
 
     /** How much of an oversized body is read and discarded, so that its sender gets to read the reply. */
-    private static final long LONGEST_WASTE = 64L << 20;
+    private static final long DISCARD_LIMIT = 64L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(ISO_8859_1);
@@ -163,7 +163,7 @@ final class HttpConnection implements AutoCloseable {
         boolean waits = head.fields().getOrDefault("expect", "").equalsIgnoreCase("100-continue");
         if (length > LONGEST_BODY) {
             if (!waits) {
-                waste(Math.min(length, LONGEST_WASTE));
+                waste(Math.min(length, DISCARD_LIMIT));
             }
             throw new Refusal(Reply.TOO_LARGE, "",
                     "the body has " + length + " bytes, the limit is " + LONGEST_BODY);
@@ -233,10 +233,10 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    /** Discards the peer's input until it ends, up to {@link #LONGEST_WASTE}. */
+    /** Discards the peer's input until it ends, up to {@link #DISCARD_LIMIT}. */
     void awaitEnd() {
         try {
-            waste(LONGEST_WASTE);
+            waste(DISCARD_LIMIT);
         } catch (IOException e) {
             LOG.debug("a refused connection of the API ended: {}", e.getMessage());
         }

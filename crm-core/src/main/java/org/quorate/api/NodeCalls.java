@@ -22,9 +22,9 @@ final class NodeCalls {
 
     private final ClusterControl control;
     private final InstantSource clock;
-    private final Submitting submitting;
+    private final CommandSubmitter submitting;
 
-    NodeCalls(ClusterControl control, InstantSource clock, Submitting submitting) {
+    NodeCalls(ClusterControl control, InstantSource clock, CommandSubmitter submitting) {
         this.control = control;
         this.clock = clock;
         this.submitting = submitting;

@@ -41,7 +41,7 @@ record PastView(ClusterView present, PastState past, Instant at, List<String> no
 
     @Override
     public DecisionView decision(ClusterState state) {
-        return Judgements.of(state, Scheduler.schedule(state, at));
+        return DecisionViews.of(state, Scheduler.schedule(state, at));
     }
 
     @Override
@@ -51,6 +51,6 @@ record PastView(ClusterView present, PastState past, Instant at, List<String> no
 
     @Override
     public List<String> explain(ResourceId resource, Collection<NodeName> nodes) {
-        return Judgements.explain(state(), at, resource, nodes);
+        return DecisionViews.explain(state(), at, resource, nodes);
     }
 }

@@ -17,7 +17,7 @@ import org.quorate.model.EnumWords;
 final class PunctualityJson {
 
     /** The RLIMIT_RTPRIO that heartbeats need (docs/design/daemon.md). */
-    private static final int NEEDED = 2;
+    private static final int NEEDED_RTPRIO = 2;
 
     private PunctualityJson() {}
 
@@ -61,7 +61,7 @@ final class PunctualityJson {
                 : "have no real-time priority";
         var grant = urgency == Urgency.FAVOURED
                 ? "grant that"
-                : "run quorated as root or with LimitRTPRIO=" + NEEDED;
+                : "run quorated as root or with LimitRTPRIO=" + NEEDED_RTPRIO;
         return Optional.of("this node's heartbeats " + has + ": with failure-detection="
                 + Durations.text(detection) + " it may be considered dead when it is busy; " + grant
                 + ", or set failure-detection=" + Durations.text(Timings.CALM_WITHOUT_PRIORITY)

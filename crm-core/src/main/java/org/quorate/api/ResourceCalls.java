@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.api.Submitting.Effect;
+import org.quorate.api.CommandSubmitter.Effect;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.history.ActionWords;
@@ -26,7 +26,7 @@ final class ResourceCalls {
 
     private final ClusterControl control;
     private final InstantSource clock;
-    private final Submitting submitting;
+    private final CommandSubmitter submitting;
     private final Watch watch;
 
     ResourceCalls(ClusterControl control, InstantSource clock, Waiting waiting) {
@@ -41,7 +41,7 @@ final class ResourceCalls {
         long began = System.nanoTime();
         var before = ClusterSnapshot.of(control);
         var id = before.top(before.known(body.text("resource")));
-        Askable.toMove(before, id);
+        RequestPreconditions.toMove(before, id);
         var to = body.maybe("to").map(node -> before.knownNode(node.text()))
                 .orElseGet(() -> best(before, id));
         var wait = Call.wait(body, "wait", NO_WAIT);
@@ -59,7 +59,7 @@ final class ResourceCalls {
         }
         var effect = submitting.submit(asked);
         if (wait.isZero()) {
-            return Reply.ok(endedFields(Submitting.fields(effect), id, "accepted", List.of(), began)
+            return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, "accepted", List.of(), began)
                     .put("to", to.value()));
         }
         boolean isOver = isOver(effect, id, Request.Move.class, wait);
@@ -67,7 +67,7 @@ final class ResourceCalls {
         var hasMoved = isOver && after.isAt(id, to);
         var how = hasMoved ? "moved" : isOver ? "failed" : "waiting";
         var says = hasMoved ? List.of(id + " runs on " + to) : troubles(after, id);
-        return Reply.ok(endedFields(Submitting.fields(effect), id, how, says, began).put("to", to.value()));
+        return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, how, says, began).put("to", to.value()));
     }
 
     private static Json.Fields endedFields(Json.Fields fields, ResourceId id, String how, List<String> says,
@@ -146,20 +146,20 @@ final class ResourceCalls {
         var id = before.known(body.text("resource"));
         var wait = Call.wait(body, "wait", NO_WAIT);
         if (!before.state().keys().holds(body.text("key", ""))) {
-            Askable.toRestart(before, id);
+            RequestPreconditions.toRestart(before, id);
         }
         var effect = submitting.submit(new Command.RestartResource(Call.key(body), id, clock.instant()));
         if (wait.isZero()) {
-            return Reply.ok(endedFields(Submitting.fields(effect), id, "accepted", List.of(), began));
+            return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, "accepted", List.of(), began));
         }
         boolean isOver = isOver(effect, id, Request.Restart.class, wait);
         var after = ClusterSnapshot.of(control);
         if (!isOver) {
             return Reply
-                    .ok(endedFields(Submitting.fields(effect), id, "waiting", troubles(after, id), began));
+                    .ok(endedFields(CommandSubmitter.fields(effect), id, "waiting", troubles(after, id), began));
         }
         boolean runs = after.primitives(id).stream().allMatch(after::isActiveAnywhere);
-        return Reply.ok(endedFields(Submitting.fields(effect), id, runs ? "restarted" : "failed",
+        return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, runs ? "restarted" : "failed",
                 runs ? List.of(id + " was restarted") : troubles(after, id), began));
     }
 
@@ -199,7 +199,7 @@ final class ResourceCalls {
                 .submit(new Command.Forget(Call.key(body), what, resources, nodes, clock.instant()));
         if (wait.isZero()) {
             return Reply.ok(
-                    Submitting.fields(effect).put("ended", "accepted").put("says", Json.texts(List.of())));
+                    CommandSubmitter.fields(effect).put("ended", "accepted").put("says", Json.texts(List.of())));
         }
         long index = effect instanceof Effect.At(var at) ? at : 0;
         boolean settled = watch.until(() -> {
@@ -209,7 +209,7 @@ final class ResourceCalls {
         var says = new ArrayList<String>();
         ClusterSnapshot.of(control).open()
                 .forEach(action -> says.add(ActionWords.line(action.work()) + " has not ended"));
-        return Reply.ok(Submitting.fields(effect).put("ended", settled ? "settled" : "waiting").put("says",
+        return Reply.ok(CommandSubmitter.fields(effect).put("ended", settled ? "settled" : "waiting").put("says",
                 Json.texts(settled ? List.of() : says)));
     }
 }

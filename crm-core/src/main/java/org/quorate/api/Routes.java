@@ -25,7 +25,7 @@ final class Routes {
 
     static Routes of(ClusterControl control, InstantSource clock) {
         var routes = new Routes();
-        var submitting = new Submitting(control);
+        var submitting = new CommandSubmitter(control);
         var watch = new Watch(control);
         var queries = new QueryCalls(control, clock, watch);
         var edits = new EditCalls(control, clock, submitting);

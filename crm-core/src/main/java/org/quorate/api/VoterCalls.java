@@ -22,7 +22,7 @@ final class VoterCalls {
 
     private final ClusterControl control;
     private final InstantSource clock;
-    private final Submitting submitting;
+    private final CommandSubmitter submitting;
     private final Watch watch;
 
     VoterCalls(ClusterControl control, InstantSource clock, Waiting waiting) {
@@ -42,10 +42,10 @@ final class VoterCalls {
         var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
         var effect = submitting.submit(new Command.ChangeVoters(Call.key(body), clock.instant(), origin,
                 body.whole("baseVersion", -1), control.votersAtSetUp(), change(body, name)));
-        if (effect instanceof Submitting.Effect.At(var index)) {
+        if (effect instanceof CommandSubmitter.Effect.At(var index)) {
             watch.until(() -> control.state().position().index() >= index, APPLY_LIMIT);
         }
-        return Reply.ok(Submitting.fields(effect)
+        return Reply.ok(CommandSubmitter.fields(effect)
                 .putUnlessEmpty("awaited", Json.list(awaited(name), VotersJson::json)));
     }
 

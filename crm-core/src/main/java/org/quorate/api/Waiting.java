@@ -1,4 +1,4 @@
 package org.quorate.api;
 
 /** Support for calls that commit a command and may wait for its effect. */
-record Waiting(Submitting submitting, Watch watch) {}
+record Waiting(CommandSubmitter submitting, Watch watch) {}

@@ -12,7 +12,7 @@ final class Watch {
     private static final Duration SLACK = Duration.ofSeconds(2);
 
     /** A condition is checked at least this often, because time alone may fulfil it. */
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final ClusterControl control;
 
@@ -45,7 +45,7 @@ final class Watch {
             if (!left.isPositive()) {
                 return false;
             }
-            change(revision, left.compareTo(LOOK_AGAIN) < 0 ? left : LOOK_AGAIN);
+            change(revision, left.compareTo(RECHECK_INTERVAL) < 0 ? left : RECHECK_INTERVAL);
         }
     }
 }

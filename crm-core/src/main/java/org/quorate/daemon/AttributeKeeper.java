@@ -39,7 +39,7 @@ final class AttributeKeeper implements Bulletin, AutoCloseable {
     private final Supplier<ClusterState> state;
     private final BiFunction<byte[], Duration, CompletionStage<Submission>> log;
     /** The wanted values. An empty value stays here until the attribute is gone from the state. */
-    private final SortedMap<String, String> said = new TreeMap<>();
+    private final SortedMap<String, String> wanted = new TreeMap<>();
     private boolean isBusy;
     private boolean isClosed;
     /** The log index of the last agreed change. */
@@ -55,34 +55,34 @@ final class AttributeKeeper implements Bulletin, AutoCloseable {
 
     @Override
     public synchronized void say(String attribute, String value) {
-        if (!value.equals(said.put(attribute, value))) {
-            look();
+        if (!value.equals(wanted.put(attribute, value))) {
+            update();
         }
     }
 
     /** Submits the values that differ from the state. Call it after each state change. */
-    synchronized void look() {
+    synchronized void update() {
         var now = state.get();
-        if (said.isEmpty() || isBusy || isClosed || now.position().index() < agreedAt) {
+        if (wanted.isEmpty() || isBusy || isClosed || now.position().index() < agreedAt) {
             return;
         }
-        var open = open(now, node, said);
+        var open = open(now, node, wanted);
         if (!open.isEmpty()) {
             isBusy = true;
             log.apply(CommandCodec.encode(AttributeChange.of(now, node, open, Duration.ZERO, Instant.now())),
                     SUBMIT_LIMIT).whenComplete((submission, _) -> answered(submission));
         } else {
-            said.values().removeIf(String::isEmpty);
+            wanted.values().removeIf(String::isEmpty);
         }
     }
 
     /** The values that the state lacks. None while the node is not a member. */
-    static SortedMap<String, String> open(ClusterState state, NodeName node, SortedMap<String, String> said) {
+    static SortedMap<String, String> open(ClusterState state, NodeName node, SortedMap<String, String> wanted) {
         var status = state.nodes().get(node);
         if (status == null || !status.isMember()) {
             return Collections.emptySortedMap();
         }
-        var open = new TreeMap<>(said);
+        var open = new TreeMap<>(wanted);
         open.entrySet().removeIf(
                 each -> status.attributes().getOrDefault(each.getKey(), "").equals(each.getValue()));
         return open;
@@ -108,7 +108,7 @@ final class AttributeKeeper implements Bulletin, AutoCloseable {
 
     private synchronized void again() {
         isBusy = false;
-        look();
+        update();
     }
 
     @Override

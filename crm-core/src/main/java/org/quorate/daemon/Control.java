@@ -21,7 +21,7 @@ import org.quorate.api.Alone;
 import org.quorate.api.ClusterControl;
 import org.quorate.api.ClusterHistory;
 import org.quorate.api.DecisionView;
-import org.quorate.api.Judgements;
+import org.quorate.api.DecisionViews;
 import org.quorate.api.LocalView;
 import org.quorate.api.Punctuality;
 import org.quorate.codec.CommandCodec;
@@ -56,14 +56,14 @@ final class Control implements ClusterControl {
     private final Supplier<Punctuality> punctuality;
     private final AtomicLong revision = new AtomicLong(1);
     private final List<Waiting> waiting = new ArrayList<>();
-    private final Outlook outlook = new Outlook(System::nanoTime);
-    private final Solitude.Self self;
-    private final AtomicReference<Solitude> solitude = new AtomicReference<>(Solitude.NONE);
+    private final DecisionCache decisions = new DecisionCache(System::nanoTime);
+    private final QuorumLossRecord.Self self;
+    private final AtomicReference<QuorumLossRecord> quorumLoss = new AtomicReference<>(QuorumLossRecord.NONE);
 
     /** The parts of the daemon that the control uses. */
     record Parts(ReplicatedState replicated, Membership membership, Agents agents, Inbox inbox,
             CompletionStage<String> ended, Places places, Supplier<Punctuality> punctuality,
-            Solitude.Self self) {}
+            QuorumLossRecord.Self self) {}
 
     /** This node's agents, the vault for their secrets, and the way to ask other nodes' agents. */
     record Agents(AgentCatalog installed, Vault vault, InquiryDesk inquiries) {}
@@ -99,7 +99,7 @@ final class Control implements ClusterControl {
     /** Records whether this node holds its lease. */
     void quorate(boolean isQuorate) {
         var now = Instant.now();
-        solitude.updateAndGet(before -> isQuorate ? before.held() : before.lost(now));
+        quorumLoss.updateAndGet(before -> isQuorate ? before.held() : before.lost(now));
         touch();
     }
 
@@ -107,7 +107,7 @@ final class Control implements ClusterControl {
     void letGo(ResourceId resource, String how) {
         var status = state().nodes().get(settings.node());
         var mine = status == null ? Incarnation.NONE : status.incarnation();
-        solitude.updateAndGet(before -> before.letGo(mine, resource, how));
+        quorumLoss.updateAndGet(before -> before.letGo(mine, resource, how));
         touch();
     }
 
@@ -118,7 +118,7 @@ final class Control implements ClusterControl {
 
     @Override
     public Alone alone() {
-        return solitude.get().of(state(), self);
+        return quorumLoss.get().of(state(), self);
     }
 
     @Override
@@ -154,7 +154,7 @@ final class Control implements ClusterControl {
 
     @Override
     public DecisionView decision(ClusterState state) {
-        return outlook.of(state);
+        return decisions.of(state);
     }
 
     @Override
@@ -164,7 +164,7 @@ final class Control implements ClusterControl {
 
     @Override
     public List<String> explain(ResourceId resource, Collection<NodeName> nodes) {
-        return Judgements.explain(replicated.current(), Instant.now(), resource, nodes);
+        return DecisionViews.explain(replicated.current(), Instant.now(), resource, nodes);
     }
 
     @Override
@@ -237,7 +237,7 @@ final class Control implements ClusterControl {
     @Override
     public CompletionStage<Departure> leave(String why, Duration limit) {
         return departing(new NodeEvent.LeaveAsked(),
-                () -> StillHere.of(replicated.current(), settings.node()),
+                () -> ShutdownBlockers.of(replicated.current(), settings.node()),
                 limit);
     }
 

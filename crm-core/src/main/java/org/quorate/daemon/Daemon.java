@@ -79,7 +79,7 @@ final class Daemon implements AutoCloseable {
         default void changed() {}
 
         /** Notices are logged even before the wiring is complete. */
-        default void told(MembershipEvent event) {
+        default void onEvent(MembershipEvent event) {
             if (event instanceof MembershipEvent.Notice(var text)) {
                 LOG.warn("{}", text);
             }
@@ -106,7 +106,7 @@ final class Daemon implements AutoCloseable {
         membership = MembershipAssembly.open(
                 new MembershipSettings(settings.node(), settings.peers(), settings.folders().data(),
                         settings.security(), detection.atStart()),
-                replicated, event -> listener().told(event));
+                replicated, event -> listener().onEvent(event));
         watchdog = GuardedWatchdog.open(settings.folders().run(), settings.watchdog());
         guardian = Guardian.start(executorSettings(settings),
                 settings.folders().program().resolve("lib/guardian/quorate-guardian"));
@@ -131,7 +131,7 @@ final class Daemon implements AutoCloseable {
         control = new Control(settings, new Control.Parts(replicated, membership,
                 new Control.Agents(executor.catalog(), vault, inquiries), toLoop, effects.ended(), places,
                 this::punctuality,
-                new Solitude.Self(self.name(), self.life(), self.traits().boot())), history);
+                new QuorumLossRecord.Self(self.name(), self.life(), self.traits().boot())), history);
         inbox.set(event -> {
             if (event instanceof NodeEvent.Isolated(var resource, var how)) {
                 control.letGo(resource, how);
@@ -284,7 +284,7 @@ final class Daemon implements AutoCloseable {
     private final class Wired implements Listener {
 
         /** The voters whose addresses were last given to membership; guarded by this. */
-        private Voters placed = Voters.NONE;
+        private Voters announcedVoters = Voters.NONE;
 
         /** Whether the lease was held at the last event. All events come from one thread. */
         private boolean isQuorate;
@@ -297,15 +297,15 @@ final class Daemon implements AutoCloseable {
         public synchronized void changed() {
             var newest = replicated.current();
             membership.standings(MembershipFacts.standings(newest, places.voters(newest)));
-            if (!placed.equals(newest.voters())) {
-                placed = newest.voters();
+            if (!announcedVoters.equals(newest.voters())) {
+                announcedVoters = newest.voters();
                 membership.heartbeatPeers(places.heartbeats(newest));
             }
-            voterKeeper.look();
-            attributes.look();
-            detection.look(Owners.timings(newest.configuration()));
+            voterKeeper.update();
+            attributes.update();
+            detection.update(Owners.timings(newest.configuration()));
             membership.watch(MembershipFacts.members(newest));
-            exempt.look(newest.configuration());
+            exempt.update(newest.configuration());
             executor.follow(newest.configuration());
             loop.stateChanged();
             dc.stateChanged();
@@ -324,7 +324,7 @@ final class Daemon implements AutoCloseable {
         }
 
         @Override
-        public void told(MembershipEvent event) {
+        public void onEvent(MembershipEvent event) {
             switch (event) {
                 case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
                     loop.offer(new NodeEvent.LeaseHeld(mine, until, lease));
@@ -345,7 +345,7 @@ final class Daemon implements AutoCloseable {
                 case MembershipEvent.LeadershipChanged(var leadership) -> {
                     LOG.info("leadership {}", leadership);
                     dc.offer(new DcEvent.LeadershipChanged(leadership));
-                    voterKeeper.look();
+                    voterKeeper.update();
                     control.touch();
                 }
                 case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->

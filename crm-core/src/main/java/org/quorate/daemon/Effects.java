@@ -131,12 +131,12 @@ final class Effects {
                     yield Answer.CAME_TO_NOTHING;
                 }
             };
-            case Submission.Refused(var why) -> nothing(why);
-            case Submission.Unknown(var why) -> nothing(why);
+            case Submission.Refused(var why) -> notAgreed(why);
+            case Submission.Unknown(var why) -> notAgreed(why);
         };
     }
 
-    private static Answer nothing(String why) {
+    private static Answer notAgreed(String why) {
         LOG.warn("proposal not agreed why=\"{}\"", why);
         return Answer.CAME_TO_NOTHING;
     }
@@ -172,7 +172,7 @@ final class Effects {
             }
             case NodeEffect.TakeIncarnation(var incarnation) -> parts.membership().incarnation(incarnation);
             case NodeEffect.GuardUntil until -> {
-                noteWhatWasLeft(until);
+                recordGuardMargin(until);
                 guard = until;
                 guard(until.bootNanos());
             }
@@ -197,7 +197,7 @@ final class Effects {
         parts.executor().runner().run(begin(action, Optional.of(call)), call);
     }
 
-    private void noteWhatWasLeft(NodeEffect.GuardUntil next) {
+    private void recordGuardMargin(NodeEffect.GuardUntil next) {
         boolean extended = guard.bootNanos() != NodeEffect.GuardUntil.NOTHING
                 && next.bootNanos() > guard.bootNanos();
         if (extended) {
@@ -262,13 +262,13 @@ final class Effects {
         }
         tickets.remove(running.action());
         running.call().ifPresent(
-                call -> tell(EntryNotes.key(running.action()), call, AgentWords.of(call, result.outcome())));
+                call -> recordOutput(EntryNotes.key(running.action()), call, AgentOutputTail.of(call, result.outcome())));
         parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), result.outcome(),
                 result.endedAt().minus(result.startedAt()), result.reloadable()));
     }
 
     /** Keeps a failed agent's output for the history, and writes it to this node's log file. */
-    private void tell(String key, AgentCall call, List<String> output) {
+    private void recordOutput(String key, AgentCall call, List<String> output) {
         outputs.put(key, output);
         output.forEach(line -> LOG.warn("{} of {} said: {}", call.action().word(), call.resource(), line));
     }
@@ -276,8 +276,8 @@ final class Effects {
     void monitorEnded(AgentResult result) {
         var monitor = monitors.get(result.ticket());
         if (monitor != null) {
-            tell(EntryNotes.key(monitor.resource()), monitor,
-                    AgentWords.ofRecurring(monitor, result.outcome()));
+            recordOutput(EntryNotes.key(monitor.resource()), monitor,
+                    AgentOutputTail.ofRecurring(monitor, result.outcome()));
         }
         parts.inbox()
                 .accept(new NodeEvent.MonitorReported(result.ticket(), result.outcome(),
@@ -291,7 +291,7 @@ final class Effects {
         }
         tickets.remove(running.action());
         outputs.put(EntryNotes.key(running.action()),
-                AgentWords.ofFencing(replicated.current().configuration(), outcome.asOfAgent()));
+                AgentOutputTail.ofFencing(replicated.current().configuration(), outcome.asOfAgent()));
         var took = Duration.ofNanos(parts.membership().clock().nanos() - running.startedNanos());
         parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), outcome.asOfAgent(), took));
     }

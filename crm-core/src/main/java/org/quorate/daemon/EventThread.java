@@ -71,7 +71,7 @@ final class EventThread<E> implements AutoCloseable {
     }
 
     /** Cancels the timer. For this thread only. */
-    void sleepOn() {
+    void cancelTimer() {
         wake = NEVER;
     }
 

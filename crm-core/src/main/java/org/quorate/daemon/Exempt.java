@@ -24,7 +24,7 @@ final class Exempt {
     }
 
     /** Updates the exempt resources. The log's thread calls it after each entry. */
-    void look(Configuration configuration) {
+    void update(Configuration configuration) {
         if (configuration.equals(seen)) {
             return;
         }

@@ -61,7 +61,7 @@ final class Isolator {
                     || !chain.get(i + 1).resource().equals(call.resource());
             long begun = clock.nanos();
             var how = stop(call, deadline)
-                    ? call.action() == AgentAction.DEMOTE ? Solitude.DEMOTED : "stopped"
+                    ? call.action() == AgentAction.DEMOTE ? QuorumLossRecord.DEMOTED : "stopped"
                     : kill(call, Duration.ofNanos(clock.nanos() - begun));
             if (isLast) {
                 inbox.accept(

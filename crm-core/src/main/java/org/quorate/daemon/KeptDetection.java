@@ -58,7 +58,7 @@ final class KeptDetection {
     }
 
     /** Saves the value in force. Called after each log entry, by one thread at a time. */
-    void look(Timings inForce) {
+    void update(Timings inForce) {
         var detection = inForce.failureDetection();
         if (detection.equals(kept)) {
             return;

@@ -27,7 +27,7 @@ final class LogFile extends OutputStream {
     private static final String OUTPUT = "quorated.out";
 
     /** The first UTF-8 byte of the C1 control characters. */
-    private static final byte FIRST_OF_TWO = (byte) 0xc2;
+    private static final byte C1_LEAD_BYTE = (byte) 0xc2;
 
     private static final Path STANDARD_OUTPUT = Path.of("/proc/self/fd/1");
 
@@ -138,7 +138,7 @@ final class LogFile extends OutputStream {
     /** Escapes control characters. */
     private static byte[] shown(byte[] lines) {
         for (int i = 0; i < lines.length; i++) {
-            boolean isOfTwo = lines[i] == FIRST_OF_TWO && i + 1 < lines.length;
+            boolean isOfTwo = lines[i] == C1_LEAD_BYTE && i + 1 < lines.length;
             char each = (char) (isOfTwo ? lines[i + 1] & 0xff : Math.max(' ', lines[i]));
             if (Printable.isControl(each) || (lines[i] >= 0 && lines[i] < ' ' && lines[i] != '\n'
                     && lines[i] != '\t')) {
@@ -157,17 +157,17 @@ final class LogFile extends OutputStream {
             isWritten = false;
             if (!isFailing) {
                 isFailing = true;
-                say(text("quorated: the log " + path + " cannot be written, so it goes to standard output: "
+                writeToConsole(text("quorated: the log " + path + " cannot be written, so it goes to standard output: "
                         + e + "\n"));
             }
         }
-        if ((isCopied || !isWritten) && !say(lines) && !isWritten) {
+        if ((isCopied || !isWritten) && !writeToConsole(lines) && !isWritten) {
             lost.incrementAndGet();
         }
     }
 
     /** Writes to standard output. Returns false if the lines were not written there. */
-    private boolean say(byte[] lines) {
+    private boolean writeToConsole(byte[] lines) {
         try {
             console.write(lines);
             console.flush();
@@ -185,7 +185,7 @@ final class LogFile extends OutputStream {
         try {
             file.close();
         } catch (IOException e) {
-            say(text("quorated: closing the log " + path + ": " + e + "\n"));
+            writeToConsole(text("quorated: closing the log " + path + ": " + e + "\n"));
         }
     }
 }

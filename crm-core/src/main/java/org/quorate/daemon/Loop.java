@@ -29,7 +29,7 @@ final class Loop implements AutoCloseable {
     private final BootClock clock;
     private final AtomicBoolean stateWaits = new AtomicBoolean();
     private final EventThread<News> thread;
-    private LocalState hands;
+    private LocalState local;
 
     /** An input of the loop. */
     private sealed interface News {
@@ -43,8 +43,8 @@ final class Loop implements AutoCloseable {
         record MustEnd(String why) implements News {}
     }
 
-    Loop(LocalState hands, ReplicatedState replicated, Effects effects, BootClock clock) {
-        this.hands = hands;
+    Loop(LocalState local, ReplicatedState replicated, Effects effects, BootClock clock) {
+        this.local = local;
         this.replicated = replicated;
         this.effects = effects;
         this.clock = clock;
@@ -91,7 +91,7 @@ final class Loop implements AutoCloseable {
                     events.add(new NodeEvent.LeaveAsked());
                     step(events);
                     events.clear();
-                    step(List.of(new NodeEvent.LeaseEnded(hands.mine(), why)));
+                    step(List.of(new NodeEvent.LeaseEnded(local.mine(), why)));
                     effects.fail(why);
                 }
             }
@@ -112,9 +112,9 @@ final class Loop implements AutoCloseable {
     }
 
     private void step(List<NodeEvent> events) {
-        var step = NodeController.step(hands, events, new Now(Instant.now(), clock.nanos()));
-        hands = step.state();
-        thread.sleepOn();
+        var step = NodeController.step(local, events, new Now(Instant.now(), clock.nanos()));
+        local = step.state();
+        thread.cancelTimer();
         for (var effect : step.effects()) {
             switch (effect) {
                 case NodeEffect.WakeAt(var when) -> thread.wakeAt(when);

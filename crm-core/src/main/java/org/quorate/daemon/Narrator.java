@@ -15,7 +15,7 @@ final class Narrator {
 
     private static final Logger LOG = LoggerFactory.getLogger("Cluster");
     /** The clocks of two nodes may differ by this much without a line being skipped. */
-    private static final Duration APART = Duration.ofSeconds(2);
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(2);
     /** How many actions of one transition are logged. */
     private static final int MOST_ACTIONS = 30;
 
@@ -23,7 +23,7 @@ final class Narrator {
     private boolean isNews;
 
     Narrator(Instant started) {
-        since = started.minus(APART);
+        since = started.minus(CLOCK_SKEW);
     }
 
     void applied(AppliedEntry entry) {

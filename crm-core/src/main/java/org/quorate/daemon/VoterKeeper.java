@@ -40,7 +40,7 @@ final class VoterKeeper implements AutoCloseable {
     }
 
     /** Signals a change, and starts work if there is any. Thread-safe; returns at once. */
-    void look() {
+    void update() {
         if (isNeeded() && working.compareAndSet(false, true)) {
             Thread.ofVirtual().name("voters").start(this::work);
         }
@@ -60,7 +60,7 @@ final class VoterKeeper implements AutoCloseable {
         } finally {
             working.set(false);
         }
-        look();
+        update();
     }
 
     /** Does the next step, and says how long to wait before the one after it. */

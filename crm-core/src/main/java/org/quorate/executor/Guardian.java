@@ -30,9 +30,9 @@ public final class Guardian implements AutoCloseable {
     private static final Pattern WATCHING = Pattern.compile("watching (\\d{1,18})\n");
     private static final Duration READY = Duration.ofSeconds(30);
     /** The timeout for killing resources that an earlier daemon left without a guardian. */
-    private static final Duration GIVING_UP = Duration.ofSeconds(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     /** The file that holds the /proc stat line of the current guardian. */
-    private static final String NOTED = "guardian.stat";
+    private static final String STAT_FILE = "guardian.stat";
     private static final Duration NONE = Duration.ZERO;
     private static final Stat NOBODY = new Stat(0, 'X', 0, 0, 0, 0);
 
@@ -90,7 +90,7 @@ public final class Guardian implements AutoCloseable {
     /** Records the guardian's process for the daemon's next run. */
     private void note() throws IOException {
         var stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), StandardCharsets.ISO_8859_1);
-        GuardianNotes.write(runFolder.resolve(NOTED), List.of(stat.strip()));
+        GuardianNotes.write(runFolder.resolve(STAT_FILE), List.of(stat.strip()));
     }
 
     /**
@@ -247,7 +247,7 @@ public final class Guardian implements AutoCloseable {
         var process = builder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         try {
-            if (!process.waitFor(GIVING_UP) || process.exitValue() != 0) {
+            if (!process.waitFor(KILL_TIMEOUT) || process.exitValue() != 0) {
                 throw new IOException(
                         "cannot kill the resources that an earlier run of the daemon left past its "
                                 + "deadline");
@@ -268,7 +268,7 @@ public final class Guardian implements AutoCloseable {
     }
 
     private static Optional<Stat> readNoted(Path run) throws IOException {
-        var file = run.resolve(NOTED);
+        var file = run.resolve(STAT_FILE);
         return Files.exists(file)
                 ? Stat.parse(Files.readString(file, StandardCharsets.ISO_8859_1))
                 : Optional.empty();

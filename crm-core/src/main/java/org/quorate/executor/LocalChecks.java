@@ -73,7 +73,7 @@ final class LocalChecks implements Operations {
     private AgentOutcome run(AgentCall call, CheckSettings settings, AgentRun run) throws IOException {
         return switch (call.action()) {
             case START -> {
-                look(call, settings, run, Optional.empty());
+                runAttempt(call, settings, run, Optional.empty());
                 yield ended(ExitCode.OK);
             }
             case MONITOR -> call.isRecurring() ? monitor(call, settings, run) : probe(call);
@@ -107,7 +107,7 @@ final class LocalChecks implements Operations {
             return ended(ExitCode.NOT_RUNNING);
         }
         var before = Optional.ofNullable(standings.get(call.resource())).or(() -> kept(call));
-        var standing = look(call, settings, run, before);
+        var standing = runAttempt(call, settings, run, before);
         var now = standing.verdict() == Verdict.PASSES
                 ? ended(ExitCode.OK)
                 : new AgentOutcome.Exited(ExitCode.DEGRADED, "the check fails: " + standing.why(), "");
@@ -133,12 +133,12 @@ final class LocalChecks implements Operations {
         }
     }
 
-    private CheckState look(AgentCall call, CheckSettings settings, AgentRun run, Optional<CheckState> before)
+    private CheckState runAttempt(AgentCall call, CheckSettings settings, AgentRun run, Optional<CheckState> before)
             throws IOException {
         var timeout = settings.timeout().compareTo(call.timeout()) < 0 ? settings.timeout() : call.timeout();
         var finding = settings.subject() instanceof Subject.Script script
                 ? commands.run(script, timeout, run)
-                : checkRunner.look(call.resource(), settings.subject(), timeout, run::isCancelled);
+                : checkRunner.runAttempt(call.resource(), settings.subject(), timeout, run::isCancelled);
         var standing = before.map(known -> known.after(finding, settings))
                 .orElseGet(() -> CheckState.first(finding, settings));
         if (run.isCancelled()) {

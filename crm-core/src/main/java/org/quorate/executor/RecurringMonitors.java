@@ -33,7 +33,7 @@ final class RecurringMonitors implements MonitorRunner {
     private final ScheduledExecutorService timer;
     private final Consumer<AgentResult> report;
     private final ServiceExits exits;
-    private final KernelEvents events = new KernelEvents(this::lookNow);
+    private final KernelEvents events = new KernelEvents(this::runNow);
     private final Map<Long, Monitor> monitors = new ConcurrentHashMap<>();
 
     RecurringMonitors(TimedOperations operations, JobQueue jobs, ScheduledExecutorService timer,
@@ -42,11 +42,11 @@ final class RecurringMonitors implements MonitorRunner {
         this.jobs = jobs;
         this.timer = timer;
         this.report = report;
-        exits = new ServiceExits(processes, resource -> lookNow(call -> call.resource().equals(resource)));
+        exits = new ServiceExits(processes, resource -> runNow(call -> call.resource().equals(resource)));
     }
 
     /** Runs the matching monitors now, because their resources may have changed. */
-    private void lookNow(Predicate<AgentCall> which) {
+    private void runNow(Predicate<AgentCall> which) {
         monitors.values().stream().filter(monitor -> which.test(monitor.call))
                 .forEach(Monitor::hurry);
     }

@@ -20,7 +20,7 @@ import org.quorate.model.AgentName;
 final class Reloads implements Operations {
 
     /** How long a finished start waits for the metadata. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration METADATA_WAIT = Duration.ofSeconds(1);
 
     private final Operations operations;
     private final AgentCatalog catalog;
@@ -49,7 +49,7 @@ final class Reloads implements Operations {
         return isProbe
                 ? Collections::emptySortedSet
                 : () -> answer.copy()
-                        .completeOnTimeout(Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(Optional.empty(), METADATA_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                         .join().map(AgentMetadata::reloadable).orElse(Collections.emptySortedSet());
     }
 

@@ -43,12 +43,12 @@ final class Throttle {
         if (atOnce != limit || threshold != thresholdPercent) {
             limit = atOnce;
             thresholdPercent = threshold;
-            look();
+            update();
         }
     }
 
     /** Re-evaluates the limit for the current load. */
-    synchronized void look() {
+    synchronized void update() {
         boolean isOverloaded = thresholdPercent > 0 && load.getAsDouble() * 100 > thresholdPercent;
         allow.accept(isOverloaded ? Math.max(1, limit / 2) : limit);
     }

@@ -27,11 +27,11 @@ final class ActionStarter {
 
     private ActionStarter() {}
 
-    static void look(NodeStep step) {
+    static void advance(NodeStep step) {
         if (!(step.state.phase() instanceof Phase.In(var mine, _))) {
             return;
         }
-        LeftoverProbes.look(step);
+        LeftoverProbes.advance(step);
         var actions = step.state.actions();
         var ready = Readiness.ready(step.cluster(), step.self(), mine, actions.succeeded(), actions.failed());
         boolean isRefused = false;

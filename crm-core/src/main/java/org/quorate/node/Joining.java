@@ -18,7 +18,7 @@ final class Joining {
 
     private Joining() {}
 
-    static void look(NodeStep step) {
+    static void advance(NodeStep step) {
         if (!(step.state.phase() instanceof Phase.Joining(var tried, var notBefore))) {
             return;
         }

@@ -21,7 +21,7 @@ final class Leaving {
 
     private Leaving() {}
 
-    static void look(NodeStep step) {
+    static void advance(NodeStep step) {
         if (!(step.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.LEAVE) {
             return;
         }
@@ -35,12 +35,12 @@ final class Leaving {
             return;
         }
         if (!step.holdsLease()) {
-            Isolation.begin(step, IsolationScope.EVERYTHING, "leaving, and no lease is held");
+            IsolationPhase.begin(step, IsolationScope.EVERYTHING, "leaving, and no lease is held");
             return;
         }
         if (known.presence() == Presence.LEAVING
                 && !step.now.wall().isBefore(escalation(step.state, known))) {
-            Isolation.begin(step, IsolationScope.EVERYTHING,
+            IsolationPhase.begin(step, IsolationScope.EVERYTHING,
                     "leaving, and not everything was stopped within shutdown-escalation");
             return;
         }

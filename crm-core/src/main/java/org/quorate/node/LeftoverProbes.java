@@ -28,7 +28,7 @@ final class LeftoverProbes {
      * Ends the phase once every leftover is reattached or stopped. This daemon then sets the guardian's
      * deadline.
      */
-    static void look(NodeStep step) {
+    static void advance(NodeStep step) {
         if (arePending(step.state) && isOver(step.state)) {
             step.state = step.state.withoutLeftovers();
         }
@@ -49,7 +49,7 @@ final class LeftoverProbes {
         boolean isRestarting = step.state.phase() instanceof Phase.In(_, var intent)
                 && intent == Intent.RESTART;
         if (isAwaited || isRestarting) {
-            Isolation.begin(step, IsolationScope.OWNED_BY_ANY_LIFE,
+            IsolationPhase.begin(step, IsolationScope.OWNED_BY_ANY_LIFE,
                     "an earlier daemon left resources in an unknown state, and their deadline has passed");
         }
     }
@@ -59,7 +59,7 @@ final class LeftoverProbes {
         long deadline = state.self().guardedUntil();
         return state.phase() instanceof Phase.In && arePending(state)
                 && deadline != NodeEffect.GuardUntil.NOTHING
-                        ? OptionalLong.of(deadline + Isolation.holdOff(state).toNanos())
+                        ? OptionalLong.of(deadline + IsolationPhase.holdOff(state).toNanos())
                         : OptionalLong.empty();
     }
 

@@ -37,20 +37,20 @@ public final class NodeController {
      */
     public static Step step(LocalState before, List<NodeEvent> events, Now now) {
         var step = new NodeStep(before, now);
-        Isolation.look(step);
+        IsolationPhase.advance(step);
         for (var event : events) {
             react(step, event);
-            Isolation.look(step);
+            IsolationPhase.advance(step);
         }
-        Joining.look(step);
-        Leaving.look(step);
-        Restarting.look(step);
-        ActionStarter.look(step);
+        Joining.advance(step);
+        Leaving.advance(step);
+        Restarting.advance(step);
+        ActionStarter.advance(step);
         Monitors.tell(step);
-        Offers.retry(step);
-        Offers.release(step);
+        LogSubmissions.retry(step);
+        LogSubmissions.release(step);
         var effects = new ArrayList<>(step.effects());
-        Guard.extend(before, step.state, effects);
+        GuardEffects.extend(before, step.state, effects);
         WakeUps.next(step.state, now).ifPresent(effects::add);
         return new Step(step.state, effects);
     }
@@ -63,7 +63,7 @@ public final class NodeController {
                 Reports.settle(step);
                 Monitors.dropUnwanted(step);
                 if (Joining.isDeclaredLost(step)) {
-                    Isolation.begin(step, IsolationScope.EVERYTHING,
+                    IsolationPhase.begin(step, IsolationScope.EVERYTHING,
                             "the cluster has declared this node lost");
                 }
             }
@@ -81,7 +81,7 @@ public final class NodeController {
             }
             case NodeEvent.DeclaredLost(var mine) -> {
                 if (mine.equals(step.mine())) {
-                    Isolation.begin(step, IsolationScope.EVERYTHING, "a voter says that this node is lost");
+                    IsolationPhase.begin(step, IsolationScope.EVERYTHING, "a voter says that this node is lost");
                 }
             }
             case NodeEvent.ActionEnded ended -> Reports.actionEnded(step, ended);
@@ -92,9 +92,9 @@ public final class NodeController {
                     step.state = step.state.withActions(step.state.actions().clear(action));
                 }
             }
-            case NodeEvent.Answered answered -> Offers.answered(step, answered);
-            case NodeEvent.NotAnswered unanswered -> Offers.notAnswered(step, unanswered);
-            case NodeEvent.Isolated isolated -> Isolation.isolated(step, isolated);
+            case NodeEvent.Answered answered -> LogSubmissions.answered(step, answered);
+            case NodeEvent.NotAnswered unanswered -> LogSubmissions.notAnswered(step, unanswered);
+            case NodeEvent.Isolated isolated -> IsolationPhase.isolated(step, isolated);
             case NodeEvent.LeaveAsked _ -> asked(step, Intent.LEAVE);
             case NodeEvent.RestartAsked _ -> asked(step, Intent.RESTART);
             case NodeEvent.Woken _ -> {

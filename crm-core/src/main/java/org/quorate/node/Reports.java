@@ -62,7 +62,7 @@ final class Reports {
     }
 
     static void report(NodeStep step, Action action, OpRecord record) {
-        Offers.inOrder(step, new Command.ActionResult(action.id(), step.self(), step.mine(), record,
+        LogSubmissions.inOrder(step, new Command.ActionResult(action.id(), step.self(), step.mine(), record,
                 step.now.wall()));
     }
 
@@ -118,7 +118,7 @@ final class Reports {
                 ActionStarter.withdraw(step, asked);
             }
         }
-        Offers.settle(step, open);
+        LogSubmissions.settle(step, open);
     }
 
     /** Whether the log still expects the action's result. */

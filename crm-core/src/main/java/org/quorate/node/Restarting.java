@@ -16,7 +16,7 @@ final class Restarting {
 
     private Restarting() {}
 
-    static void look(NodeStep step) {
+    static void advance(NodeStep step) {
         if (!(step.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.RESTART) {
             return;
         }
@@ -39,6 +39,6 @@ final class Restarting {
 
     private static long deadline(NodeStep step) {
         return step.state.lease().untilBootNanos()
-                + Guard.untilKilling(step.state).plus(Command.NodeRestarting.WINDOW).toNanos();
+                + GuardEffects.untilKilling(step.state).plus(Command.NodeRestarting.WINDOW).toNanos();
     }
 }

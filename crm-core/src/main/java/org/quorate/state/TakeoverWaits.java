@@ -60,7 +60,7 @@ final class TakeoverWaits {
                         .map(owner -> owner.waiting(
                                 longer(owner.takeoverWait(), wait(before, after, id, owner))))
                         .toList()));
-        var hold = bindsMore(before, after) ? Owner.FOR_EVER : takeoverWait(after);
+        var hold = addsAtMostOne(before, after) ? Owner.FOR_EVER : takeoverWait(after);
         var nodes = new TreeMap<>(after.nodes());
         nodes.replaceAll((_, node) -> node.isMember() ? node.holdingUpTo(hold) : node);
         return after.withResources(changed).withNodes(nodes);
@@ -90,7 +90,7 @@ final class TakeoverWaits {
     }
 
     /** Whether any resource has become at-most-one. */
-    private static boolean bindsMore(ClusterState before, ClusterState after) {
+    private static boolean addsAtMostOne(ClusterState before, ClusterState after) {
         return after.configuration().instances().stream().map(Resource.Primitive::id)
                 .anyMatch(id -> !Claims.isSole(before, id) && Claims.isSole(after, id));
     }

@@ -26,10 +26,10 @@ final class WhileRunning {
     static List<Problem> problems(ClusterState state, Configuration after) {
         var problems = new ArrayList<Problem>();
         after.instances().forEach(primitive -> {
-            exchanged(state, primitive).ifPresent(problems::add);
-            claimed(state, after, primitive.id()).ifPresent(problems::add);
+            agentChange(state, primitive).ifPresent(problems::add);
+            ownershipChange(state, after, primitive.id()).ifPresent(problems::add);
         });
-        state.configuration().instances().forEach(instance -> named(state, after, instance.id())
+        state.configuration().instances().forEach(instance -> uniquenessChange(state, after, instance.id())
                 .ifPresent(problems::add));
         tooShort(state, after).ifPresent(problems::add);
         return problems;
@@ -39,7 +39,7 @@ final class WhileRunning {
      * Only the agent that started a resource can stop it. Another agent would find nothing and report it
      * stopped. Fence devices are exempt, because they hold nothing.
      */
-    private static Optional<Problem> exchanged(ClusterState state, Primitive after) {
+    private static Optional<Problem> agentChange(ClusterState state, Primitive after) {
         return state.definition(after.id()).filter(before -> !before.agent().equals(after.agent()))
                 .filter(before -> !before.isFenceDevice() && mayRun(state.resource(after.id())))
                 .map(before -> new Problem("resource " + after.id(), "may still run under the agent "
@@ -51,7 +51,7 @@ final class WhileRunning {
      * A resource that may run on several nodes must stop before it becomes single-node or promotable. A
      * primitive that becomes a clone keeps running.
      */
-    private static Optional<Problem> claimed(ClusterState state, Configuration after, ResourceId id) {
+    private static Optional<Problem> ownershipChange(ClusterState state, Configuration after, ResourceId id) {
         var was = Claim.of(state.configuration(), id.resource());
         return was == Claim.START || was == Claim.of(after, id.resource()) || !mayRun(state.resource(id))
                 ? Optional.empty()
@@ -61,7 +61,7 @@ final class WhileRunning {
     }
 
     /** A change of globally-unique would give a running service two names. */
-    private static Optional<Problem> named(ClusterState state, Configuration after, ResourceId id) {
+    private static Optional<Problem> uniquenessChange(ClusterState state, Configuration after, ResourceId id) {
         var resource = id.resource();
         boolean isTheSame = after.primitivesOf(resource).getFirst().isInstance() == id.isInstance();
         return isTheSame || after.primitive(resource).isEmpty() || !mayRun(state.resource(id))

@@ -45,7 +45,7 @@ class FenceDeviceTest {
     }
 
     @Test
-    void choosesTheHostCheckByWhatThereIs() {
+    void derivesTheDefaultHostCheck() {
         assertThat(device(Map.of("pcmk_host_list", "n1")).hostCheck(metadata("plug", "list")))
                 .isEqualTo(HostCheck.STATIC_LIST);
         assertThat(device(Map.of()).hostCheck(metadata("plug", "list", "status")))
@@ -69,7 +69,7 @@ class FenceDeviceTest {
     }
 
     @Test
-    void keepsTheClustersOwnParametersToItself() {
+    void doesNotPassClusterParametersToTheAgent() {
         var lines = lines(Map.of("pcmk_reboot_action", "off", "provides", "unfencing", "action", "on"),
                 "plug");
 

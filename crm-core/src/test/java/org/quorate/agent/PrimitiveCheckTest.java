@@ -29,7 +29,7 @@ class PrimitiveCheckTest {
                     action("validate-all", 5)));
 
     @Test
-    void takesWhatTheAgentTakes() {
+    void acceptsDeclaredParametersAndActions() {
         var findings = PrimitiveCheck.check(address(Map.of("ip", "10.0.0.1", "nic", "eth0"),
                 operation("monitor", Map.of("interval", "10s", "timeout", "10s"))), ADDRESS);
 
@@ -123,7 +123,7 @@ class PrimitiveCheckTest {
     }
 
     @Test
-    void asksForNothingThatTheClusterSetsNorForOldNames() {
+    void doesNotRequireClusterSetOrDeprecatedParameters() {
         assertThat(device(Map.of()).problems()).extracting(Problem::toString)
                 .containsExactly("primitive f params: agent stonith:fence_x requires the parameter 'ip'");
         assertThat(device(Map.of("ip", "bmc")))
@@ -131,7 +131,7 @@ class PrimitiveCheckTest {
     }
 
     @Test
-    void takesAnOldNameForTheNewOne() {
+    void acceptsADeprecatedAlias() {
         var findings = device(Map.of("ipaddr", "bmc"));
 
         assertThat(findings.problems()).isEmpty();
@@ -140,7 +140,7 @@ class PrimitiveCheckTest {
     }
 
     @Test
-    void looksWhetherADeviceCanDoWhatItIsFor() {
+    void validatesTheSettingsOfAFenceDevice() {
         var findings = device(Map.of("ip", "bmc", "pcmk_host_map", "n1:1;n2", "pcmk_delay_base", "n1:soon",
                 "key", "two\nlines"));
 
@@ -152,7 +152,7 @@ class PrimitiveCheckTest {
     }
 
     @Test
-    void warnsOfADeviceThatKnowsOneMachineAndNoNode() {
+    void warnsOfASingleMachineDeviceWithoutTargets() {
         var metadata = new AgentMetadata(SWITCH.name(), "1", "", "", List.of(), List.of());
         var primitive = new Primitive(new ResourceId("f"), SWITCH.name(), List.of(), List.of(), List.of());
 

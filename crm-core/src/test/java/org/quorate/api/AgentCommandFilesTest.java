@@ -133,7 +133,7 @@ class AgentCommandFilesTest {
     }
 
     @Test
-    void saysWhereXmlIsNone() {
+    void reportsThePositionOfMalformedXml() {
         assertThat(shell.sh("cibadmin -C -o constraints -X '<rsc_location id='").exit()).isEqualTo(65);
         assertThat(shell.sh("cibadmin -Q --xpath '//a['").exit()).isEqualTo(64);
         assertThat(shell.sh("cibadmin -Q -o constrants")).isEqualTo(new AgentShell.Ended(64, "",

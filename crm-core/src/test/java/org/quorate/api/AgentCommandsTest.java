@@ -46,7 +46,7 @@ class AgentCommandsTest {
     }
 
     @Test
-    void setsAsksAndRemovesAPromotionScore() {
+    void setsQueriesAndRemovesAPromotionScore() {
         assertThat(shell.sh("crm_master -q -l reboot -G").exit()).isEqualTo(105);
 
         assertThat(shell.out("crm_master -Q -l reboot -v 10000")).isEmpty();
@@ -72,7 +72,7 @@ class AgentCommandsTest {
     }
 
     @Test
-    void keepsTextAsItIsHoweverItLooks() {
+    void preservesSpecialCharactersInValues() {
         shell.environment.put("V", "a \"b\" \\n $(id) 'c' | ü\t%s &lt;");
 
         shell.out("attrd_updater -n note -U \"$V\"");
@@ -83,7 +83,7 @@ class AgentCommandsTest {
     }
 
     @Test
-    void commitsNothingWhereTheValueIsThere() {
+    void doesNotCommitAnUnchangedValue() {
         shell.out("attrd_updater -n ping -U 100; crm_attribute -N n1 -n site -l forever -v a");
         long index = shell.control.state().position().index();
 
@@ -94,7 +94,7 @@ class AgentCommandsTest {
     }
 
     @Test
-    void tellsInOneLineWhatIsWrong() {
+    void reportsErrorsInOneLine() {
         assertThat(shell.sh("crm_attribute --nme x -G")).isEqualTo(new AgentShell.Ended(64, "",
                 "crm_attribute: there is no option --nme; did you mean '--name'?\n"));
         assertThat(shell.sh("crm_attribute -n x -N n11 -v 1")).isEqualTo(new AgentShell.Ended(105, "",
@@ -121,7 +121,7 @@ class AgentCommandsTest {
     /** DRBD's handler then waits for fencing only if the lost peer may still be active. */
     @ParameterizedTest
     @CsvSource({"WATCHDOG,down", "GUARDIAN,member", "NONE,member"})
-    void whoIsLostIsUncleanWhileOnlyFencingEndsWhatItHas(NodeStatus.Isolation isolation, String expected) {
+    void aLostNodeIsUncleanWhileItsResourcesNeedFencing(NodeStatus.Isolation isolation, String expected) {
         shell.out("cibadmin -C -o resources -X '<primitive id=\"db\" class=\"ocf\" provider=\"quorate\""
                 + " type=\"Dummy\"><meta_attributes id=\"m\"><nvpair id=\"i\" name=\"isolation\""
                 + " value=\"fence\"/></meta_attributes></primitive>'");
@@ -136,7 +136,7 @@ class AgentCommandsTest {
     }
 
     @Test
-    void setsCapacitiesAndSetsOfOptionsOfTheirOwn() {
+    void setsUtilizationAndNamedOptionSets() {
         shell.out("crm_attribute -t nodes --node n1 -z -n cpu -v 4;"
                 + " crm_attribute --type crm_config --name db_REPL_INFO -s mysql_replication -v 'n1|log|4'");
 
@@ -150,7 +150,7 @@ class AgentCommandsTest {
     }
 
     @Test
-    void fencingThatIsOffIsRefusedAtOnce() {
+    void aFenceRequestIsRefusedIfFencingIsDisabled() {
         shell.out("crm_attribute -n fencing-enabled -v false");
 
         assertThat(shell.sh("stonith_admin --tolerance 5s --tag drbd --fence n2")).isEqualTo(

@@ -74,7 +74,7 @@ class ApiServerTest {
 
     /** The socket's permissions admit another user's process. Only root can start such a process. */
     @Test
-    void refusesAnotherUserWhoseConnectionTheSocketLetIn() throws Exception {
+    void refusesAnUnauthorizedUserWhoCanOpenTheSocket() throws Exception {
         Assumptions.assumeTrue(System.getProperty("user.name").equals("root"),
                 "only root can be another user");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -93,7 +93,7 @@ class ApiServerTest {
     }
 
     @Test
-    void refusesASecondDaemonButReplacesWhatADeadOneLeft() throws Exception {
+    void refusesASecondDaemonButReplacesAStaleSocket() throws Exception {
         assertThatThrownBy(() -> ApiServer.start(socket, "haclient", control))
                 .isInstanceOf(IOException.class).hasMessage("another quorated listens on " + socket);
 
@@ -111,7 +111,7 @@ class ApiServerTest {
     }
 
     @Test
-    void bindsNothingInAFolderWhereAnybodyMayWrite() throws IOException {
+    void refusesAWorldWritableFolder() throws IOException {
         var open = Files.createDirectory(folder.resolve("open"));
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxrwxrwx"));
 
@@ -124,7 +124,7 @@ class ApiServerTest {
     }
 
     @Test
-    void letsRootItselfAndTheGroupCall() throws IOException {
+    void admitsRootTheDaemonUserAndTheGroup() throws IOException {
         var groups = Files.writeString(folder.resolve("group"), "root:x:0:\nhaclient:x:105:ann,bob\n");
         var callers = new Callers("haclient", "quorate", groups);
 
@@ -148,7 +148,7 @@ class ApiServerTest {
     }
 
     @Test
-    void answersBadInputWithItsPlaceAndGoesOn() throws IOException {
+    void reportsThePositionOfBadInputAndKeepsServing() throws IOException {
         try (var client = new RawClient(socket)) {
             var cut = client.post("/v1/edit", "{\"edits\": [");
             var wrong = client.post("/v1/edit", "{\"edits\": [{\"edit\": \"delete\", \"ids\": [7]}]}");
@@ -163,7 +163,7 @@ class ApiServerTest {
     }
 
     @Test
-    void closesOnWhatIsNotHttp() throws IOException {
+    void closesTheConnectionOnInvalidHttp() throws IOException {
         try (var client = new RawClient(socket)) {
             client.send("hello\r\n");
 
@@ -183,7 +183,7 @@ class ApiServerTest {
     }
 
     @Test
-    void answersAClientThatHasEndedItsSide() throws IOException {
+    void answersOnAHalfClosedConnection() throws IOException {
         try (var client = new RawClient(socket)) {
             client.send("GET /v1/log HTTP/1.1\r\n\r\n");
             client.endSending();
@@ -262,7 +262,7 @@ class ApiServerTest {
     }
 
     @Test
-    void lastsUntilACallUnderWayHasItsAnswer() throws Exception {
+    void closingWaitsForARunningCall() throws Exception {
         try (var client = new RawClient(socket)) {
             var poll = CompletableFuture
                     .supplyAsync(() -> unchecked(client, "/v1/wait?until=member:n9&limit=300ms"));

@@ -38,7 +38,7 @@ class CallsTest {
     private final Routes routes = Routes.of(control, InstantSource.system());
 
     @Test
-    void commitsAnEditOnceAndKeepsWhoAndWhy() {
+    void commitsAnEditOnceWithAuthorAndMessage() {
         var first = post("/v1/edit", PUT_WEB);
         var again = post("/v1/edit", PUT_WEB);
 
@@ -76,7 +76,7 @@ class CallsTest {
     }
 
     @Test
-    void withoutQuorumWhatOthersDoIsMarkedAsLastKnown() {
+    void withoutQuorumOtherNodesAreMarkedAsLastKnown() {
         post("/v1/edit", PUT_WEB);
         control.runs("web", FakeControl.N2, new Activity.Active(Role.STARTED));
         assertThat(json(get("/v1/status")).value().toString()).doesNotContain("lastKnown");
@@ -114,7 +114,7 @@ class CallsTest {
     }
 
     @Test
-    void aChangeOfVotersThatIsNoneIsNamed() {
+    void anInvalidVoterChangeIsRefused() {
         assertThat(post("/v1/cluster/voters", """
                 {"how": "ad", "node": "n2"}""").status()).isEqualTo(400);
         assertThat(post("/v1/cluster/voters", """
@@ -152,7 +152,7 @@ class CallsTest {
     }
 
     @Test
-    void tellsHowWellTheDaemonKeepsTime() {
+    void reportsTheDaemonsTimingFigures() {
         var metrics = json(get("/v1/metrics"));
 
         assertThat(metrics.text("heartbeatPriority")).isEqualTo("real-time");
@@ -183,7 +183,7 @@ class CallsTest {
     }
 
     @Test
-    void saysWhenTheClusterDoesNotAgree() {
+    void reportsACommandThatWasNotAgreed() {
         control.disagree();
 
         assertThat(post("/v1/edit", PUT_WEB).status()).isEqualTo(503);
@@ -263,7 +263,7 @@ class CallsTest {
     }
 
     @Test
-    void doesNotMoveWhatIsThereAlready() {
+    void doesNotMoveAResourceToItsCurrentNode() {
         post("/v1/edit", PUT_WEB);
         control.runs("web", FakeControl.N2, new Activity.Active(Role.STARTED));
 
@@ -286,7 +286,7 @@ class CallsTest {
     }
 
     @Test
-    void aRestartOfWhatDoesNotRunOrIsNotManagedIsRefusedAtOnce() {
+    void refusesToRestartAStoppedOrUnmanagedResource() {
         post("/v1/edit", PUT_WEB);
         var stopped = post("/v1/resource/restart", "{\"resource\": \"web\"}");
         control.runs("web", FakeControl.N1, new Activity.Active(Role.STARTED));
@@ -326,7 +326,7 @@ class CallsTest {
                         "meta": [{"values": {"promotable": "true"}}]}}]""";
 
     @Test
-    void dataThatNothingProtectsAreTakenFromWhoInsistsOnly() {
+    void unprotectedSharedDataNeedsForce() {
         var refused = post("/v1/edit", MAKE_DISK + "}");
         var forced = post("/v1/edit", MAKE_DISK + ", \"force\": true}");
         var next = post("/v1/edit", PUT_WEB);
@@ -339,7 +339,7 @@ class CallsTest {
     }
 
     @Test
-    void aNodeThatIsNotThereIsSaidOnceAndAMemberNever() {
+    void warnsOnceOfAnUnknownNodeAndNeverOfAMember() {
         post("/v1/edit", PUT_WEB);
         var location = """
                 {"edits": [{"edit": "put-constraint", "constraint":
@@ -361,7 +361,7 @@ class CallsTest {
     }
 
     @Test
-    void whatAnOlderNodeDoesNotKnowWaitsForItsUpgrade() {
+    void aNewFeatureIsRefusedUntilAllNodesAreUpgraded() {
         control.submit(new Command.NodeJoined(new NodeName("n3"), new Incarnation(1), "life of n3",
                 new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, 1),
                 Instant.EPOCH), Duration.ofSeconds(1));
@@ -372,7 +372,7 @@ class CallsTest {
     }
 
     @Test
-    void namesRolesThatNeverComeAndOptionsThatDoNothing() {
+    void reportsUnreachableRolesAndIneffectiveOptions() {
         var reply = post("/v1/edit", """
                 {"edits": [{"edit": "put-resource",
                             "resource": {"primitive": "a", "agent": "ocf:quorate:Dummy"}},
@@ -407,7 +407,7 @@ class CallsTest {
     }
 
     @Test
-    void namesTheNearestResourceAndNode() {
+    void suggestsTheClosestResourceAndNodeNames() {
         post("/v1/edit", PUT_WEB);
 
         assertThat(problems(post("/v1/resource/restart", "{\"resource\": \"wbe\"}")))
@@ -440,7 +440,7 @@ class CallsTest {
     }
 
     @Test
-    void whatAMonitorWarnsOfIsToldThoughNothingFailed() {
+    void showsADegradedMonitorAsAWarning() {
         post("/v1/edit", PUT_WEB);
         control.runs("web", FakeControl.N1, new Activity.Active(Role.STARTED));
         var degraded = new OpRecord(new ActionId(1, 1), 190, OpRecord.Status.DONE, Instant.EPOCH,
@@ -457,7 +457,7 @@ class CallsTest {
     }
 
     @Test
-    void explainsWhere() {
+    void explainsAPlacement() {
         post("/v1/edit", PUT_WEB);
         decide(new Score(100), new Score(5));
 
@@ -470,7 +470,7 @@ class CallsTest {
     }
 
     @Test
-    void waitsUntilSomethingHolds() throws Exception {
+    void waitsForACondition() throws Exception {
         post("/v1/edit", PUT_WEB);
         var wait = CompletableFuture.supplyAsync(
                 () -> get("/v1/wait?until=running:web&until=settled&limit=10s"));
@@ -495,7 +495,7 @@ class CallsTest {
     }
 
     @Test
-    void setsAttributesForgetsAndLeaves() {
+    void setsAttributesCleansUpAndLeaves() {
         post("/v1/edit", PUT_WEB);
 
         assertThat(post("/v1/node/attributes", "{\"node\": \"n1\", \"values\": {\"ping\": \"5\"}}").status())

@@ -26,7 +26,7 @@ class PunctualityJsonTest {
     }
 
     @Test
-    void withoutItAFailureDetectionMayBeTooShortAndMayBeLongEnough() {
+    void withoutRealTimePriorityAdviceDependsOnFailureDetection() {
         assertThat(advice(Urgency.NONE, Timings.DEFAULT, Timings.DEFAULT)).singleElement().asString()
                 .contains("no real-time priority", "failure-detection=500ms", "LimitRTPRIO=2");
         assertThat(advice(Urgency.FAVOURED, Timings.DEFAULT, Timings.DEFAULT)).singleElement().asString()
@@ -35,7 +35,7 @@ class PunctualityJsonTest {
     }
 
     @Test
-    void raftThatRunsWithOtherTimesThanThoseInForceWantsARestart() {
+    void advisesARestartIfRaftTimingsAreOutdated() {
         var slow = Timings.from(Duration.ofSeconds(20));
 
         assertThat(advice(Urgency.REAL_TIME, Timings.DEFAULT, slow)).containsExactly(
@@ -46,7 +46,7 @@ class PunctualityJsonTest {
 
     /** Raft's timeouts reach their maximum at a failure-detection of 2.5 s. */
     @Test
-    void timesThatAreTheSameForRaftWantNone() {
+    void advisesNoRestartIfRaftTimingsAreUnchanged() {
         assertThat(advice(Urgency.REAL_TIME, Timings.from(Duration.ofSeconds(5)),
                 Timings.from(Duration.ofSeconds(20)))).isEmpty();
     }

@@ -64,7 +64,7 @@ class RoleServerTest {
     }
 
     @Test
-    void onlyWhereItRunsIsTheAnswerYes() throws IOException, InterruptedException {
+    void answersYesOnlyWhereTheResourceRuns() throws IOException, InterruptedException {
         assertThat(ask("/role/web")).isEqualTo(503);
 
         control.runs("web", FakeControl.N2, new Activity.Active(Role.STARTED));
@@ -79,7 +79,7 @@ class RoleServerTest {
     }
 
     @Test
-    void ofAPromotableCloneThePromotedInstanceServes() throws IOException, InterruptedException {
+    void onlyThePromotedInstanceOfACloneServes() throws IOException, InterruptedException {
         control.runs("db", FakeControl.N1, new Activity.Active(Role.UNPROMOTED));
         assertThat(ask("/role/ms")).isEqualTo(503);
         assertThat(ask("/role/ms/unpromoted")).isEqualTo(200);
@@ -90,7 +90,7 @@ class RoleServerTest {
     }
 
     @Test
-    void oneOfSeveralInstancesThatAreToldApartIsEnough() throws IOException, InterruptedException {
+    void oneInstanceOfAUniqueCloneIsEnough() throws IOException, InterruptedException {
         control.runs("shard:1", FakeControl.N1, new Activity.Active(Role.UNPROMOTED));
         assertThat(ask("/role/shards/unpromoted")).isEqualTo(200);
         assertThat(ask("/role/shards")).isEqualTo(503);
@@ -110,7 +110,7 @@ class RoleServerTest {
     }
 
     @Test
-    void nothingElseIsAnswered() throws IOException, InterruptedException {
+    void otherRequestsAreRefused() throws IOException, InterruptedException {
         assertThat(ask("/role/none")).isEqualTo(404);
         assertThat(ask("/v1/status")).isEqualTo(404);
         assertThat(ask("/")).isEqualTo(404);

@@ -63,7 +63,7 @@ class SecretCallsTest {
     }
 
     @Test
-    void whatIsStashedStandsSealedInTheConfigurationAndComesBack() {
+    void aSecretIsStoredSealedAndCanBeUnsealed() {
         var stashed = secret("stash", "");
 
         assertThat(stashed.status()).isEqualTo(200);
@@ -98,7 +98,7 @@ class SecretCallsTest {
     }
 
     @Test
-    void whoLagsBehindIsNamed() {
+    void laggingNodesAreNamed() {
         control.late = Set.of(FakeControl.N2);
 
         var reply = secret("stash", "");
@@ -110,7 +110,7 @@ class SecretCallsTest {
     @ParameterizedTest
     @CsvSource({"set, , is missing", "set, '', cannot be empty", "set, sealed:x, give the value itself",
             "set, a\\u001bb, control character", "check, , for all to read", "shwo, , did you mean 'show'"})
-    void whatCannotBeIsRefusedInWords(String doing, String value, String why) {
+    void invalidRequestsAreRefusedWithAReason(String doing, String value, String why) {
         var reply = secret(doing, value == null ? "" : ", \"value\": \"" + value + "\"");
 
         assertThat(reply.status()).isGreaterThanOrEqualTo(400);
@@ -119,7 +119,7 @@ class SecretCallsTest {
     }
 
     @Test
-    void whatTheClusterReadsItselfIsNoSecret() {
+    void aParameterThatTheClusterReadsCannotBeSealed() {
         var reply = post("/v1/resource/secret", """
                 {"resource": "db", "parameter": "pidfile", "do": "set", "value": "/run/x"}""");
 
@@ -128,7 +128,7 @@ class SecretCallsTest {
     }
 
     @Test
-    void whatAnotherClusterSealedIsNotTaken() {
+    void aValueSealedByAnotherClusterIsRefused() {
         var reply = post("/v1/edit",
                 """
                 {"edits": [{"edit": "put-resource", "resource":
@@ -141,7 +141,7 @@ class SecretCallsTest {
     }
 
     @Test
-    void whatPacemakerKeptInFilesIsAskedFor() {
+    void pacemakerFileSecretsMustBeSetAgain() {
         var reply = post("/v1/edit", """
                 {"edits": [{"edit": "put-resource", "resource":
                  {"primitive": "db2", "agent": "ocf:quorate:Stateful",
@@ -152,7 +152,7 @@ class SecretCallsTest {
     }
 
     @Test
-    void nodesThatWouldTellAgentsTheSealedTextAreUpgradedFirst() {
+    void sealingRequiresUpgradedNodes() {
         control.submit(new Command.NodeJoined(new NodeName("n3"), new Incarnation(1), "life of n3",
                 new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, 2), Instant.EPOCH),
                 Duration.ofSeconds(1));

@@ -34,7 +34,7 @@ class AgentMetadataJsonTest {
     }
 
     @Test
-    void takesWhatIsLeftOutAsNotSaid() {
+    void missingFieldsGetDefaults() {
         var read = AgentMetadataJson.metadata(JsonAt.root(Json.read(("{\"name\":\"ocf:quorate:Dummy\","
                 + "\"parameters\":[{\"name\":\"p\"}],\"actions\":[{\"name\":\"stop\"}]}").getBytes(UTF_8))));
 
@@ -44,7 +44,7 @@ class AgentMetadataJsonTest {
     }
 
     @Test
-    void namesThePlaceOfWhatIsWrong() {
+    void reportsThePathOfAnError() {
         assertThatThrownBy(() -> AgentMetadataJson.metadata(JsonAt.root(Json.read(
                 "{\"name\":\"ocf:quorate:Dummy\",\"actions\":[{\"name\":\"stop\",\"timeout\":\"soon\"}]}"
                         .getBytes(UTF_8)))))

@@ -44,7 +44,7 @@ class CodecPropertyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {5, 6})
-    void answersDamagedBytesWithAPlaceAndNothingElse(long seed) {
+    void damagedBytesThrowOnlyCodecException(long seed) {
         var random = new Random(seed);
         var values = new RandomValues(random);
         for (int i = 0; i < TRIES; i++) {

@@ -26,7 +26,7 @@ class PlainXmlTest {
             """;
 
     @Test
-    void readsWhatTheOtherParserReads() {
+    void agreesWithTheFullParser() {
         var plain = PlainXml.read(CLUSTER.getBytes(UTF_8));
 
         assertThat(plain).contains(CibXml.readAny(CLUSTER.getBytes(UTF_8)));
@@ -36,7 +36,7 @@ class PlainXmlTest {
     }
 
     @Test
-    void keepsOneObjectForATextSaidTwice() {
+    void internsRepeatedStrings() {
         var read = PlainXml.read("<a><b x='monitor'/><b x='monitor'/></a>".getBytes(UTF_8)).orElseThrow();
 
         assertThat(read.children().getFirst().attribute("x", ""))
@@ -50,14 +50,14 @@ class PlainXmlTest {
             "<a><!-- c --></a>", "<a><![CDATA[x]]></a>", "<a b='&#65;'/>", "<a b='x\ty'/>", "<a>x<b/></a>",
             "<a><b/>x</a>", "<!DOCTYPE a><a/>", "<a b='\u00e4'/>", "<x:a xmlns:x='y'/>", "<a xml:lang='de'/>",
             "<a>x&amp;y</a>", "<a>x\r\ny</a>", "<?xml version='1.0'?><a/>", "\ufeff<a/>"})
-    void leavesToTheOtherParserWhatIsNotPlain(String text) {
+    void leavesComplexXmlToTheFullParser(String text) {
         assertThat(PlainXml.read(text.getBytes(UTF_8))).isEmpty();
     }
 
     /** The fast reader must never accept input that the full parser rejects. The reverse is allowed. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void takesNothingForGoodThatIsNot(long seed) {
+    void neverAcceptsXmlThatTheFullParserRejects(long seed) {
         var dice = new SplittableRandom(seed);
         var signs = "<>/='\"& \n\t-!?[]x1:;".getBytes(UTF_8);
         for (var i = 0; i < CHANGES; i++) {

@@ -34,7 +34,7 @@ class SavedFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32"})
-    void readsWhatEditorsCallUnicode(String charset) {
+    void readsUnicodeEncodings(String charset) {
         if (!charset.equals("UTF-32")) {
             assertThat(SavedFile.of(LINES.getBytes(Charset.forName(charset))).text()).isEqualTo(LINES);
         }
@@ -56,7 +56,7 @@ class SavedFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"a\r\nb\r\n", "a\rb\r", "\u001b[1;32ma\u001b[0m\nb\u001b(B\u001b[m\n",
             "\u001b]0;title\u0007a\nb\n"})
-    void readsTheLineEndsOfAnySystemAndNoColours(String text) {
+    void normalizesLineEndingsAndStripsColours(String text) {
         assertThat(saved(text).text()).isEqualTo("a\nb\n");
     }
 
@@ -64,7 +64,7 @@ class SavedFileTest {
     @CsvSource({"<cib/>,XML", "'  <resources/>',XML", "'Current CIB:\n<cib>\n</cib>',XML",
             "'{\"v\": 1}',JSON",
             "primitive a Dummy,LINES", "'',LINES"})
-    void tellsWhatAFileHoldsByWhatStandsInIt(String text, SavedFile.Kind kind) {
+    void detectsTheFormatFromTheContent(String text, SavedFile.Kind kind) {
         assertThat(saved(text).kind()).isEqualTo(kind);
     }
 
@@ -78,7 +78,7 @@ class SavedFileTest {
     }
 
     @Test
-    void readsXmlInTheCharactersThatItDeclares() {
+    void readsXmlInItsDeclaredEncoding() {
         var text = "<?xml version='1.0' encoding='ISO-8859-1'?><cib a='ü'/>";
 
         assertThat(SavedFile.of(text.getBytes(StandardCharsets.ISO_8859_1)).text()).endsWith("<cib a='ü'/>");
@@ -99,7 +99,7 @@ class SavedFileTest {
     }
 
     @Test
-    void refusesWhatIsDamagedOrUnpacksToTooMuch() {
+    void refusesDamagedOrOversizedArchives() {
         var packed = Base64.getDecoder().decode(PACKED_CIB);
         var changed = packed.clone();
         changed[90] ^= 4;

@@ -31,7 +31,7 @@ class StateCodecTest {
     private static final Instant NOON = Instant.parse("2026-11-21T12:00:00Z");
 
     @Test
-    void keepsWhatANewerVersionWroteAtTheTop() {
+    void keepsUnknownTopLevelFields() {
         var written = StateCodec.encode(ClusterState.EMPTY);
         var newer = Json.object().putAll((Json.Obj) Json.read(written))
                 .put("tickets", Json.texts(Map.of("a", "granted"))).put("ratio", new Json.Fraction("1.50"))
@@ -51,7 +51,7 @@ class StateCodecTest {
     }
 
     @Test
-    void namesThePlaceOfWhatIsWrong() {
+    void reportsThePathOfAnError() {
         var text = new String(StateCodec.encode(ClusterState.EMPTY), UTF_8);
 
         assertThatThrownBy(

@@ -42,7 +42,7 @@ class AttributeKeeperTest {
 
     private void commit(Command command) {
         replicated.apply(++index, CommandCodec.encode(command));
-        keeper.look();
+        keeper.update();
     }
 
     private void join(long incarnation) {
@@ -62,10 +62,10 @@ class AttributeKeeperTest {
     }
 
     @Test
-    void whatIsSaidIsAgreedOnOnce() {
+    void anAttributeIsSubmittedOnce() {
         keeper.say("web", "1");
         keeper.say("web", "1");
-        keeper.look();
+        keeper.update();
         assertThat(attributes()).containsExactly(Map.entry("web", "1"));
         assertThat(offers).isEqualTo(1);
 
@@ -76,7 +76,7 @@ class AttributeKeeperTest {
     }
 
     @Test
-    void itHoldsInTheNextIncarnationToo() {
+    void anAttributeIsRestoredInTheNextIncarnation() {
         keeper.say("web", "1");
         commit(new Command.NodeLost(N1, new Incarnation(1), "silent", Instant.EPOCH));
         keeper.say("web", "0");
@@ -88,7 +88,7 @@ class AttributeKeeperTest {
     }
 
     @Test
-    void itIsOfferedUntilTheClusterAgrees() {
+    void anAttributeIsRetriedUntilAgreed() {
         isLogThere = false;
         keeper.say("web", "1");
         assertThat(attributes()).isEmpty();

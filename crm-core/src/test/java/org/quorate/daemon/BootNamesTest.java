@@ -20,13 +20,13 @@ class BootNamesTest {
     }
 
     @Test
-    void readsBothWithoutTheirLineEnds() throws IOException {
+    void readsBothIdsWithoutLineEndings() throws IOException {
         assertThat(BootNames.read(file("machine", "m1\n"), file("boot", "b1\n")))
                 .isEqualTo(new Boot("m1", "b1"));
     }
 
     @Test
-    void isUnknownWhereOneIsMissingOrEmpty() throws IOException {
+    void theBootIsUnknownIfAnIdIsMissingOrEmpty() throws IOException {
         var boot = file("boot", "b1\n");
 
         assertThat(BootNames.read(folder.resolve("none"), boot)).isEqualTo(Boot.UNKNOWN);

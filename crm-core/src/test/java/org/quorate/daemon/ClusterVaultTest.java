@@ -19,7 +19,7 @@ class ClusterVaultTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "geheim", "a value that is longer than a block of 32 bytes",
             "größer\n\t$'\"="})
-    void whatIsSealedIsOpenedByEveryNodeAndSaysNothing(String value) {
+    void aSealedValueIsOpaqueAndEveryNodeCanOpenIt(String value) {
         var sealed = vault.seal(value);
 
         assertThat(sealed).matches(Secrets.SEALED + "[\\w-]+");
@@ -29,12 +29,12 @@ class ClusterVaultTest {
     }
 
     @Test
-    void lengthsTellLittle() {
+    void paddingHidesTheExactLength() {
         assertThat(vault.seal("a")).hasSameSizeAs(vault.seal("a longer password"));
     }
 
     @Test
-    void whatAnotherClusterSealedOrSomebodyChangedStaysClosed() {
+    void aForeignOrAlteredValueCannotBeOpened() {
         var sealed = vault.seal("geheim");
         var changed = sealed.substring(0, sealed.length() - 3) + (sealed.endsWith("AAA") ? "BBB" : "AAA");
 

@@ -30,7 +30,7 @@ class ExposureTest {
     }
 
     @Test
-    void keysThatOthersCanReadAreNamedAndTheSetUpMakesNone() throws IOException {
+    void reportsReadableKeysAndSetUpCreatesPrivateOnes() throws IOException {
         var settings = settings("10.0.0.1");
         assertThat(Exposure.of(settings)).isEmpty();
 
@@ -48,12 +48,12 @@ class ExposureTest {
     }
 
     @Test
-    void aClusterOnLoopbackIsReachedByNobodyElse() {
+    void aClusterOnLoopbackIsNotExposed() {
         assertThat(Exposure.of(settings("127.0.0.1", "--insecure"))).isEmpty();
     }
 
     @Test
-    void theLogOfTheClusterIsTheDaemonsAlone() throws IOException {
+    void theDataFolderIsMadePrivate() throws IOException {
         open(folder, "rwxr-xr-x");
 
         Exposure.close(folder);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class HangUpTest {
 
     @Test
-    void aHangUpIsToldAndEndsNothing() throws IOException, InterruptedException {
+    void sighupRunsTheHandlerWithoutEndingTheJvm() throws IOException, InterruptedException {
         Assumptions.assumeFalse(isIgnored(),
                 "whoever started this, as nohup does, lets nobody have a SIGHUP");
         var told = new CountDownLatch(2);

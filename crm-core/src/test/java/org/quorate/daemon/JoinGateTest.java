@@ -50,7 +50,7 @@ class JoinGateTest {
     }
 
     @Test
-    void countsNobodyWhoWasHeardLongAgo() throws Exception {
+    void ignoresVotersHeardLongAgo() throws Exception {
         var membership = new Heard();
         membership.ages.put(N2, Duration.ofSeconds(31));
         membership.ages.put(N3, Duration.ofSeconds(45));

@@ -25,10 +25,10 @@ class KeptDetectionTest {
     }
 
     @Test
-    void theNextStartTakesWhatWasInForceLast() {
+    void theNextStartUsesTheLastValue() {
         var first = new KeptDetection(folder);
-        first.look(Timings.from(Duration.ofMillis(777)));
-        first.look(TWO_SECONDS);
+        first.update(Timings.from(Duration.ofMillis(777)));
+        first.update(TWO_SECONDS);
 
         assertThat(first.atStart()).isEqualTo(Timings.DEFAULT);
         assertThat(new KeptDetection(folder).atStart()).isEqualTo(TWO_SECONDS);
@@ -36,22 +36,22 @@ class KeptDetectionTest {
 
     @Test
     void theDefaultIsKeptLikeAnyOther() {
-        new KeptDetection(folder).look(TWO_SECONDS);
-        new KeptDetection(folder).look(Timings.DEFAULT);
+        new KeptDetection(folder).update(TWO_SECONDS);
+        new KeptDetection(folder).update(Timings.DEFAULT);
 
         assertThat(new KeptDetection(folder).atStart()).isEqualTo(Timings.DEFAULT);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "soon", "1ms", "2h", "500ms 500ms", "\u0000"})
-    void whatMakesNoSenseIsTheDefault(String text) throws IOException {
+    void anInvalidValueGivesTheDefault(String text) throws IOException {
         Files.writeString(folder.resolve(KeptDetection.FILE), text);
 
         assertThat(new KeptDetection(folder).atStart()).isEqualTo(Timings.DEFAULT);
     }
 
     @Test
-    void aFileThatIsTooLongOrNoFileIsTheDefault() throws IOException {
+    void anOversizedOrIrregularFileGivesTheDefault() throws IOException {
         Files.writeString(folder.resolve(KeptDetection.FILE), "2s" + " ".repeat(100));
         assertThat(new KeptDetection(folder).atStart()).isEqualTo(Timings.DEFAULT);
 
@@ -61,10 +61,10 @@ class KeptDetectionTest {
     }
 
     @Test
-    void aFolderThatTakesNoFileHarmsNobody() {
+    void aWriteFailureIsTolerated() {
         var kept = new KeptDetection(folder.resolve("missing"));
 
-        kept.look(TWO_SECONDS);
+        kept.update(TWO_SECONDS);
 
         assertThat(kept.atStart()).isEqualTo(Timings.DEFAULT);
     }

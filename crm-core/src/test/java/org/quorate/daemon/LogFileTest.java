@@ -58,7 +58,7 @@ class LogFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"quorated.log", "quorated.out"})
-    void nothingIsSaidTwiceIntoTheFilesOfOneFolder(String output) throws IOException {
+    void linesAreNotDuplicatedInTheOutputFile(String output) throws IOException {
         Files.createDirectories(file.getParent());
         var behind = Files.createFile(file.resolveSibling(output));
 
@@ -69,7 +69,7 @@ class LogFileTest {
     }
 
     @Test
-    void nothingThatSteersATerminalGetsIntoIt() {
+    void controlCharactersAreEscaped() {
         say(open(RotatingFile.Limits.USUAL), "gr\u00f6\u00dfer \u001b[2J\u009b1m\u0007\r\u007f",
                 "\ta \u20ac");
 
@@ -77,7 +77,7 @@ class LogFileTest {
     }
 
     @Test
-    void longFilesArePutAsideAndTheOldestForgotten() {
+    void longFilesAreRotatedAndTheOldestDeleted() {
         say(open(SMALL), "1 234567890", "2 234567890", "3 234567890", "4 234567890");
 
         assertThat(file).hasContent("4 234567890\n");
@@ -87,7 +87,7 @@ class LogFileTest {
     }
 
     @Test
-    void aFileThatOthersMovedIsMadeAnew() throws IOException {
+    void aMovedFileIsRecreated() throws IOException {
         var log = open(RotatingFile.Limits.USUAL);
         say(log, "old");
         Files.move(file, folder.resolve("log/yesterday"));
@@ -101,7 +101,7 @@ class LogFileTest {
     }
 
     @Test
-    void aFileThatOthersCutGoesOnAtItsBeginning() throws IOException {
+    void aTruncatedFileIsWrittenFromItsStart() throws IOException {
         var log = open(RotatingFile.Limits.USUAL);
         say(log, "old");
         Files.write(file, new byte[0]);
@@ -111,7 +111,7 @@ class LogFileTest {
     }
 
     @Test
-    void whatCannotBeWrittenGoesToStandardOutputUntilItCan() throws IOException {
+    void linesGoToStandardOutputWhileTheFileIsUnwritable() throws IOException {
         Files.createDirectories(file);
         var output = Files.createFile(file.resolveSibling("quorated.out"));
         var log = LogFile.open(file, RotatingFile.Limits.USUAL, console, output);
@@ -126,7 +126,7 @@ class LogFileTest {
     }
 
     @Test
-    void whoLogsWaitsForNobodyAndMissingLinesAreCounted() throws IOException {
+    void loggingNeverBlocksAndDroppedLinesAreCounted() throws IOException {
         var goOn = new CountDownLatch(1);
         var stuck = new OutputStream() {
 

@@ -67,7 +67,7 @@ class RejoinTest {
     }
 
     @Test
-    void whatWasThereIsPutAsideAndKept() throws IOException, LogStartFailed {
+    void theOldDataFolderIsMovedAside() throws IOException, LogStartFailed {
         Files.writeString(data("n1").resolve("left"), "over");
 
         assertThat(rejoin("n1", "--number", "2")).as(said()).isZero();
@@ -79,7 +79,7 @@ class RejoinTest {
 
     /** A data folder that is a mount point cannot be moved. */
     @Test
-    void whatCannotBePutAsideIsKeptInside() throws IOException, LogStartFailed {
+    void anUnmovableFolderKeepsTheOldDataInside() throws IOException, LogStartFailed {
         Files.writeString(data("n1").resolve("left"), "over");
 
         var kept = ClusterSetup.rejoin(data("n1"), VoterMarker.joining(new UUID(1, 2), N1, 2),
@@ -107,7 +107,7 @@ class RejoinTest {
     }
 
     @Test
-    void neverReturnsUnderANumberThatItHadBefore() {
+    void neverReusesAVoterNumber() {
         assertThat(rejoin("n1", "--number", "1")).isEqualTo(Quorated.REFUSED);
         assertThat(rejoin("n1", "--number", "2")).isZero();
         assertThat(rejoin("n1", "--number", "2")).isEqualTo(Quorated.REFUSED);
@@ -124,7 +124,7 @@ class RejoinTest {
     }
 
     @Test
-    void oneMoreNodeGetsKeysOfTheSameClusterAndSettingsThatNameAll() throws IOException, LogStartFailed {
+    void aNewNodeGetsTheClustersKeysAndAllPeers() throws IOException, LogStartFailed {
         assertThat(setup("--join", "n4", "--number", "3", "--out", folder.toString(), "--run",
                 folder.resolve("%n/run").toString(), "node", "10.0.0.4:7480", "10.0.0.4:7481"))
                 .as(said()).isZero();
@@ -151,7 +151,7 @@ class RejoinTest {
     }
 
     @Test
-    void tellsAllThatIsWrongWithAJoin() {
+    void reportsAllProblemsOfAJoin() {
         assertThat(setup("--join", "n 4", "--nummer", "x", "nod", "10.0.0.4")).isEqualTo(Quorated.USAGE);
 
         assertThat(said()).contains("'n 4' is not a node name").contains("--out DIR is missing")

@@ -55,7 +55,7 @@ class SetUpTest {
             "n1=127.0.0.1 n2=10.0.0.2 | only its own machine reaches it",
             "ca=10.0.0.1 | no node can be named 'ca'", "CA=10.0.0.1 | no node can be named 'CA'",
             "--arbiter n1=10.0.0.1 | an arbiter runs no service"})
-    void whatCannotBeAClusterIsRefusedAndNothingMade(String nodes, String why) {
+    void anInvalidSetUpIsRefusedAndCreatesNothing(String nodes, String why) {
         assertThat(setUp(nodes)).isEqualTo(Quorated.USAGE);
 
         assertThat(said()).contains(why);
@@ -88,14 +88,14 @@ class SetUpTest {
             "n1=10.0.0.1 n2=10.0.0.2 | two voters: when one is gone the other one stops its services",
             "n1=10.0.0.1 n2=10.0.0.2 n3=10.0.0.3 n4=10.0.0.4 | "
                     + "4 voters: they tolerate no more failures than 3"})
-    void whatTheNumberOfVotersMeansIsSaid(String nodes, String note) {
+    void explainsTheFaultToleranceOfTheVoterCount(String nodes, String note) {
         assertThat(setUp(nodes)).isZero();
 
         assertThat(said()).contains("quorated setup: note: ").contains(note);
     }
 
     @Test
-    void threeVotersNeedNoWord() {
+    void threeVotersNeedNoNote() {
         assertThat(setUp("n1=10.0.0.1 n2=10.0.0.2 --arbiter arb=10.0.0.9")).isZero();
 
         assertThat(said()).doesNotContain("note");

@@ -64,7 +64,7 @@ class StateLimitTest {
     }
 
     @Test
-    void whoeverRestoresASnapshotKeepsWhatTheOthersKeep() {
+    void aNodeRestoredFromASnapshotKeepsTheSameChanges() {
         var one = new ReplicatedState(() -> {});
         var other = new ReplicatedState(() -> {});
         IntStream.rangeClosed(1, 20)
@@ -83,7 +83,7 @@ class StateLimitTest {
     }
 
     @Test
-    void aChangeLargerThanTheHistoryMayBeIsKeptAlone() {
+    void anOversizedChangeIsKeptAsTheOnlyOne() {
         var limit = new StateLimit(LARGE, 100);
         var state = limit.within(applied(ClusterState.EMPTY, edit(1, put("a", 10))));
 
@@ -93,7 +93,7 @@ class StateLimitTest {
     }
 
     @Test
-    void whatWouldBeTooLargeIsRefusedAndWhatMakesItSmallerIsNot() {
+    void refusesGrowthBeyondTheLimitButAllowsShrinking() {
         var limit = new StateLimit(LARGE, 100);
         var large = limit.within(applied(ClusterState.EMPTY, edit(1, put("a", LARGE - 5000))));
         var state = limit.within(applied(large, edit(2, put("c", 10))));

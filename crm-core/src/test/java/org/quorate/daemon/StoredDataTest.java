@@ -72,7 +72,7 @@ class StoredDataTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void opensWholeAndLeadsToWhatItHeld(Path release)
+    void releasedDataOpensAndYieldsItsOriginalState(Path release)
             throws IOException, InterruptedException, LogStartFailed {
         var unpack = new ProcessBuilder("tar", "-xzf", release.toAbsolutePath().toString())
                 .directory(folder.toFile()).inheritIO().start();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DrbdEventsTest {
 
     @Test
-    void tellsOfLostDisksAndResourcesAlone() {
+    void reportsOnlyLostDisksAndResources() {
         var lost = new CopyOnWriteArrayList<String>();
 
         try (var _ = new DrbdEvents(List.of("echo", """

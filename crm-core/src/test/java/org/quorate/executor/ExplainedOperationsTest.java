@@ -76,14 +76,14 @@ class ExplainedOperationsTest {
     }
 
     @Test
-    void aMonitorFindsWhatIsConnectedWell() throws IOException {
+    void aConnectedResourceIsHealthy() throws IOException {
         status(CONNECTED);
 
         assertThat(monitor().code()).isEqualTo(ExitCode.PROMOTED);
     }
 
     @Test
-    void aSplitBrainIsToldAsLongAsItLastsThoughTheKernelForgetsIt() throws IOException {
+    void aSplitBrainWarningOutlastsTheKernelLog() throws IOException {
         status(CONNECTED.replaceAll("(?m)^  peer.*\n", ""));
         program("helpers/dmesg", "echo 'block drbd0: Split-Brain detected but unresolved, dropping'");
 
@@ -99,7 +99,7 @@ class ExplainedOperationsTest {
     }
 
     @Test
-    void anotherMachineMayTakeUntilTheSecondLookToAnswer() throws IOException {
+    void aSilentPeerIsReportedOnlyByTheSecondMonitor() throws IOException {
         status(CONNECTED.replace("Connected", "Connecting"));
 
         assertThat(monitor().code()).isEqualTo(ExitCode.PROMOTED);
@@ -119,7 +119,7 @@ class ExplainedOperationsTest {
     }
 
     @Test
-    void aProbeIsNotAskedForMore() throws IOException {
+    void aProbeRunsNoDiagnostics() throws IOException {
         status("");
 
         assertThat(((Exited) run(AgentAction.MONITOR, Map.of())).code()).isEqualTo(ExitCode.PROMOTED);

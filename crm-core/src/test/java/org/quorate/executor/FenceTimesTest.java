@@ -24,7 +24,7 @@ class FenceTimesTest {
     }
 
     @Test
-    void takesTheTimeoutOfTheActionForThatOfAll() {
+    void aPerActionTimeoutOverridesTheGeneralOne() {
         assertThat(FenceTimes.timeout(call(Map.of("pcmk_off_timeout", "5min", "pcmk_on_timeout", "1s"))))
                 .isEqualTo(Duration.ofMinutes(5));
         assertThat(FenceTimes.timeout(call(Map.of("stonith-timeout", "90s"))))
@@ -34,7 +34,7 @@ class FenceTimesTest {
     }
 
     @Test
-    void delaysByTheBaseAndByChanceUpToTheMost() {
+    void delaysRandomlyBetweenBaseAndMaximum() {
         assertThat(delay(Map.of())).isZero();
         assertThat(delay(Map.of("pcmk_delay_base", "5s"))).isEqualTo(Duration.ofSeconds(5));
         assertThat(delay(Map.of("pcmk_delay_base", "n1:1s;N2:7"))).isEqualTo(Duration.ofSeconds(7));

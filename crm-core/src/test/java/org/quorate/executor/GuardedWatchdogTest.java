@@ -18,19 +18,19 @@ import org.quorate.agent.Watchdog.Arming;
 /** A file stands in for the device. Each time the guardian feeds it, it grows by a byte. */
 class GuardedWatchdogTest {
 
-    private static final Path SCRIPT = Workshop.REPOSITORY
+    private static final Path SCRIPT = ExecutorFixture.REPOSITORY
             .resolve("resource-agents/guardian/quorate-guardian");
     /** Twice the driver timeout of 1 s, plus the time that the reset takes. */
     private static final Duration NOTICE = Duration.ofMillis(2500);
 
-    private Workshop shop;
+    private ExecutorFixture shop;
     private Path device;
     private GuardedWatchdog watchdog;
     private Guardian guardian;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
         device = Files.createFile(folder.resolve("watchdog"));
         begin();
     }
@@ -62,13 +62,13 @@ class GuardedWatchdogTest {
     }
 
     @Test
-    void isTriedAndOffAtFirst() throws IOException {
+    void isTestedAndDisarmedAtStartup() throws IOException {
         assertThat(watchdog.notice()).contains(NOTICE);
         await().until(() -> eaten().equals(".V"));
     }
 
     @Test
-    void isFedFromBeforeItIsSaidToBeArmedAndUntilItIsDisarmed() throws IOException {
+    void isFedBeforeArmingIsConfirmedAndUntilDisarmed() throws IOException {
         int before = eaten().length();
 
         assertThat(arm(Duration.ofMinutes(1))).isEqualTo(new Arming.Armed());
@@ -95,7 +95,7 @@ class GuardedWatchdogTest {
     }
 
     @Test
-    void isNotArmedForLessThanItTakes() throws IOException {
+    void isNotArmedIfTheDeadlineIsTooClose() throws IOException {
         assertThat(arm(Duration.ofSeconds(2))).isInstanceOfSatisfying(Arming.Refused.class,
                 refused -> assertThat(refused.why()).contains("needs more time than there is"));
         assertThat(eaten()).endsWith("V");
@@ -117,7 +117,7 @@ class GuardedWatchdogTest {
     }
 
     @Test
-    void isNoneWhereThereIsNoDevice(@TempDir Path run) throws IOException {
+    void isUnavailableWithoutADevice(@TempDir Path run) throws IOException {
         try (var none = GuardedWatchdog.open(run,
                 Optional.of(new WatchdogDevice(run.resolve("missing"), 1)))) {
             none.awaitNotice();

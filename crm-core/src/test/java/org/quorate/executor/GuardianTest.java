@@ -24,19 +24,19 @@ import org.quorate.agent.AgentCall;
 /** Tests the guardian with a stand-in process as daemon. The order of its actions is read from its log. */
 class GuardianTest {
 
-    private static final Path SCRIPT = Workshop.REPOSITORY
+    private static final Path SCRIPT = ExecutorFixture.REPOSITORY
             .resolve("resource-agents/guardian/quorate-guardian");
     private static final String SERVICE = """
             setsid sleep 1000 &
             echo $! >"$HA_RSCTMP/service-$OCF_RESOURCE_INSTANCE\"""";
 
-    private Workshop shop;
+    private ExecutorFixture shop;
     private Process daemon;
     private final List<Process> guardians = new ArrayList<>();
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
         daemon = new ProcessBuilder("sleep", "1000").start();
         write(Duration.ZERO, daemon.pid());
         shop.run(shop.agent("service", SERVICE), START);
@@ -87,7 +87,7 @@ class GuardianTest {
 
         assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
         assertThat(daemon.isAlive()).isFalse();
-        assertThat(Workshop.isAlive(service)).isFalse();
+        assertThat(ExecutorFixture.isAlive(service)).isFalse();
         assertThat(log()).containsSubsequence("killed the daemon pid=" + daemon.pid(), "gave up resources");
     }
 
@@ -99,7 +99,7 @@ class GuardianTest {
         write(deadline, daemon.pid());
 
         await().atMost(Duration.ofSeconds(10)).pollInterval(Duration.ofMillis(1)).pollDelay(Duration.ZERO)
-                .until(() -> !Workshop.isAlive(service));
+                .until(() -> !ExecutorFixture.isAlive(service));
 
         var late = Posix.bootTime().minus(deadline);
         assertThat(late).isBetween(Duration.ofMillis(-20), Duration.ofMillis(1000));
@@ -115,7 +115,7 @@ class GuardianTest {
 
         assertThat(guardian.isAlive()).isTrue();
         assertThat(daemon.isAlive()).isTrue();
-        assertThat(Workshop.isAlive(shop.pidIn("service-web"))).isTrue();
+        assertThat(ExecutorFixture.isAlive(shop.pidIn("service-web"))).isTrue();
     }
 
     @Test
@@ -127,11 +127,11 @@ class GuardianTest {
         write(in(100), daemon.pid());
 
         assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
-        assertThat(Workshop.isAlive(service)).isFalse();
+        assertThat(ExecutorFixture.isAlive(service)).isFalse();
     }
 
     @Test
-    void endsSuchAServiceAlsoWhileItsAgentRuns() throws Exception {
+    void killsAPidFileServiceWhileItsAgentRuns() throws Exception {
         shop.submit(shop.detached("db", "echo >\"$HA_RSCTMP/begun\"; sleep 1000"));
         shop.awaitFile("begun");
         long service = shop.pidIn("service.pid");
@@ -140,12 +140,12 @@ class GuardianTest {
         write(in(100), daemon.pid());
 
         assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
-        assertThat(Workshop.isAlive(service)).isFalse();
+        assertThat(ExecutorFixture.isAlive(service)).isFalse();
     }
 
     /** Kernels before 5.14 have no {@code cgroup.kill}. */
     @Test
-    void endsAControlGroupOneByOneWhereTheKernelCannot(@TempDir Path groups) throws Exception {
+    void killsCgroupMembersIndividuallyWithoutCgroupKill(@TempDir Path groups) throws Exception {
         var hidden = new ProcessBuilder("sleep", "1000").start();
         Files.createDirectory(groups.resolve("web"));
         Files.writeString(groups.resolve("web/cgroup.procs"), hidden.pid() + "\n");
@@ -154,7 +154,7 @@ class GuardianTest {
         write(in(100), daemon.pid());
 
         assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
-        assertThat(Workshop.isAlive(hidden.pid())).isFalse();
+        assertThat(ExecutorFixture.isAlive(hidden.pid())).isFalse();
     }
 
     @Test
@@ -166,7 +166,7 @@ class GuardianTest {
         daemon.destroyForcibly();
 
         assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
-        assertThat(Workshop.isAlive(service)).isFalse();
+        assertThat(ExecutorFixture.isAlive(service)).isFalse();
     }
 
     @Test
@@ -176,58 +176,58 @@ class GuardianTest {
         daemon.destroyForcibly();
 
         assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
-        assertThat(Workshop.isAlive(shop.pidIn("service-web"))).isTrue();
+        assertThat(ExecutorFixture.isAlive(shop.pidIn("service-web"))).isTrue();
     }
 
     @Test
     void sparesExemptResources() throws Exception {
         var agent = shop.agent("service", SERVICE);
         shop.run(new AgentCall("edge", agent, START, new TreeMap<>(), new TreeMap<>(),
-                Workshop.call(agent, START, Map.of()).timeout()));
+                ExecutorFixture.call(agent, START, Map.of()).timeout()));
         Files.writeString(shop.settings.folders().run().resolve("exempt"), "edge\n");
         var guardian = watch();
 
         write(in(100), daemon.pid());
 
         assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
-        assertThat(Workshop.isAlive(shop.pidIn("service-web"))).isFalse();
-        assertThat(Workshop.isAlive(shop.pidIn("service-edge"))).isTrue();
+        assertThat(ExecutorFixture.isAlive(shop.pidIn("service-web"))).isFalse();
+        assertThat(ExecutorFixture.isAlive(shop.pidIn("service-edge"))).isTrue();
     }
 
     @Test
-    void aNewLifeKeepsTheDeadlineOfTheOneBeforeAndIsNotKilledForIt() throws Exception {
+    void aRestartedDaemonInheritsTheDeadlineAndSurvivesIt() throws Exception {
         long service = shop.pidIn("service-web");
         write(in(700), daemon.pid());
 
         try (var mine = Guardian.start(shop.settings, SCRIPT)) {
             assertThat(mine.deadline()).isPresent();
-            Workshop.awaitDeath(service);
+            ExecutorFixture.awaitDeath(service);
             assertThat(mine.isRunning()).isTrue();
 
             mine.exempt(new TreeSet<>());
             mine.none();
             assertThat(mine.deadline()).isEmpty();
             Posix.kill(mine.pid());
-            Workshop.awaitDeath(mine.pid());
+            ExecutorFixture.awaitDeath(mine.pid());
         }
     }
 
     @Test
-    void aNewLifeEndsWhatMissedItsDeadlineBeforeItBegins() throws Exception {
+    void aRestartedDaemonFirstKillsOverdueResources() throws Exception {
         long service = shop.pidIn("service-web");
         write(in(-1000), daemon.pid());
 
         try (var mine = Guardian.start(shop.settings, SCRIPT)) {
-            assertThat(Workshop.isAlive(service)).isFalse();
+            assertThat(ExecutorFixture.isAlive(service)).isFalse();
             assertThat(mine.deadline()).isEmpty();
             assertThat(mine.isRunning()).isTrue();
             Posix.kill(mine.pid());
-            Workshop.awaitDeath(mine.pid());
+            ExecutorFixture.awaitDeath(mine.pid());
         }
     }
 
     @Test
-    void anotherOneWatchesTheSameDeadlineWhenItIsKilled() throws Exception {
+    void aKilledGuardianIsRestartedWithTheSameDeadline() throws Exception {
         long service = shop.pidIn("service-web");
         var lost = new AtomicReference<String>();
         long third;
@@ -239,7 +239,7 @@ class GuardianTest {
             Posix.kill(first);
 
             await().until(() -> mine.isRunning() && mine.pid() != first);
-            Workshop.awaitDeath(service);
+            ExecutorFixture.awaitDeath(service);
             assertThat(lost).hasNullValue();
             long second = mine.pid();
             Posix.kill(second);
@@ -247,11 +247,11 @@ class GuardianTest {
             third = mine.pid();
         }
         Posix.kill(third);
-        Workshop.awaitDeath(third);
+        ExecutorFixture.awaitDeath(third);
     }
 
     @Test
-    void itTellsWhenNoneCanBeStarted() throws Exception {
+    void reportsWhenNoGuardianCanBeStarted() throws Exception {
         for (var module : List.of("Addresses.pm", "Watchdog.pm")) {
             Files.copy(SCRIPT.resolveSibling(module), shop.settings.folders().run().resolve(module));
         }
@@ -270,7 +270,7 @@ class GuardianTest {
     }
 
     @Test
-    void oneWithAnotherClockIsRefused() throws Exception {
+    void aGuardianWithAnotherClockIsRefused() throws Exception {
         var script = Files.writeString(shop.settings.folders().run().resolve("other-clock"),
                 "$| = 1; print \"watching 1000\\n\"; sleep 1000;");
 
@@ -282,10 +282,10 @@ class GuardianTest {
     void aSecondGuardianReplacesTheFirst() throws Exception {
         try (var first = Guardian.start(shop.settings, SCRIPT);
                 var second = Guardian.start(shop.settings, SCRIPT)) {
-            Workshop.awaitDeath(first.pid());
+            ExecutorFixture.awaitDeath(first.pid());
             assertThat(second.isRunning()).isTrue();
             Posix.kill(second.pid());
-            Workshop.awaitDeath(second.pid());
+            ExecutorFixture.awaitDeath(second.pid());
         }
     }
 }

@@ -44,11 +44,11 @@ class InstalledAgentsTest {
             </resource-agent>
             END""";
 
-    private Workshop shop;
+    private ExecutorFixture shop;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
     }
 
     @AfterEach
@@ -111,7 +111,7 @@ class InstalledAgentsTest {
     }
 
     @Test
-    void namesTheNearestAgentForOneThatIsNotThere() throws IOException {
+    void suggestsTheClosestNameForAnUnknownAgent() throws IOException {
         shop.describedAgent("Webserver", METADATA);
 
         assertThat(metadata(AgentName.ocf("quorate", "Webservr"))).isInstanceOfSatisfying(

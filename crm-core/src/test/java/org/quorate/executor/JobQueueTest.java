@@ -30,7 +30,7 @@ class JobQueueTest {
     }
 
     @Test
-    void moreRunAtOnceAsSoonAsTheyMay() {
+    void raisingTheLimitStartsWaitingJobs() {
         submit(8);
         await().until(() -> begun.get() == 2);
 
@@ -42,7 +42,7 @@ class JobQueueTest {
     }
 
     @Test
-    void fewerRunOnceOthersHaveEnded() {
+    void aLowerLimitAppliesAsJobsEnd() {
         var most = new AtomicInteger();
         var now = new AtomicInteger();
         queue.allow(1);

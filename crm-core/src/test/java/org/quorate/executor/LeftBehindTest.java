@@ -25,23 +25,23 @@ class LeftBehindTest {
             echo $! >"$HA_RSCTMP/service-$OCF_RESOURCE_INSTANCE\"""";
 
     @Test
-    void theNextLifeKillsAgentsThatRunAndSparesServices(@TempDir Path folder) throws IOException {
-        try (var shop = Workshop.in(folder)) {
+    void aRestartedDaemonKillsOrphanAgentsButNotServices(@TempDir Path folder) throws IOException {
+        try (var shop = ExecutorFixture.in(folder)) {
             shop.run(shop.agent("service", SERVICE), START);
             var hang = shop.agent("hang", "echo $$ >\"$HA_RSCTMP/agent\"; sleep 1000");
-            shop.submit(Workshop.call(hang, START, Map.of()));
+            shop.submit(ExecutorFixture.call(hang, START, Map.of()));
             long agent = shop.pidIn("agent");
 
             shop.startNextLife();
 
-            assertThat(Workshop.isAlive(agent)).isFalse();
-            assertThat(Workshop.isAlive(shop.pidIn("service-web"))).isTrue();
+            assertThat(ExecutorFixture.isAlive(agent)).isFalse();
+            assertThat(ExecutorFixture.isAlive(shop.pidIn("service-web"))).isTrue();
         }
     }
 
     @Test
     void aRecordOfAnotherProcessWithTheSamePidKillsNobody(@TempDir Path folder) throws IOException {
-        try (var shop = Workshop.in(folder)) {
+        try (var shop = ExecutorFixture.in(folder)) {
             shop.run(shop.agent("service", SERVICE), START);
             long service = shop.pidIn("service-web");
             var stat = Files.readString(Path.of("/proc/" + service + "/stat"));
@@ -50,22 +50,22 @@ class LeftBehindTest {
                     stat.replace(" " + ticks + " ", " " + (ticks - 1) + " "));
 
             assertThat(OrphanAgents.kill(shop.settings.operations())).isZero();
-            assertThat(Workshop.isAlive(service)).isTrue();
+            assertThat(ExecutorFixture.isAlive(service)).isTrue();
         }
     }
 
     @Test
     void killsTheProcessesOfOneResourceOnly(@TempDir Path folder) throws IOException {
-        try (var shop = Workshop.in(folder)) {
+        try (var shop = ExecutorFixture.in(folder)) {
             var agent = shop.agent("service", SERVICE);
             shop.run(agent, START);
             shop.run(new AgentCall("db", agent, START, new TreeMap<>(), new TreeMap<>(),
-                    Workshop.call(agent, START, Map.of()).timeout()));
+                    ExecutorFixture.call(agent, START, Map.of()).timeout()));
 
             shop.executor.processes().kill("web");
 
-            assertThat(Workshop.isAlive(shop.pidIn("service-web"))).isFalse();
-            assertThat(Workshop.isAlive(shop.pidIn("service-db"))).isTrue();
+            assertThat(ExecutorFixture.isAlive(shop.pidIn("service-web"))).isFalse();
+            assertThat(ExecutorFixture.isAlive(shop.pidIn("service-db"))).isTrue();
             // Between fork and exec a process does not have its environment marks yet.
             var survivor = shop.pidIn("service-db");
             await().untilAsserted(() -> assertThat(shop.executor.processes().find("db")).contains(survivor));
@@ -74,7 +74,7 @@ class LeftBehindTest {
 
     @Test
     void findsByControlGroupAServiceThatHidItsMarks(@TempDir Path folder) throws IOException {
-        try (var shop = Workshop.in(folder, Tracking.CGROUPS)) {
+        try (var shop = ExecutorFixture.in(folder, Tracking.CGROUPS)) {
             Assumptions.assumeTrue(ResourceCgroups.open(shop.settings.nodeToken()).folder().isPresent(),
                     "needs a writable cgroup v2");
             shop.run(shop.agent("hidden", """
@@ -84,22 +84,22 @@ class LeftBehindTest {
 
             shop.executor.processes().kill("web");
 
-            assertThat(Workshop.isAlive(service)).isFalse();
+            assertThat(ExecutorFixture.isAlive(service)).isFalse();
         }
     }
 
     @Test
-    void findsByItsPidFileAServiceThatLeftEverythingElse(@TempDir Path folder) throws IOException {
-        try (var shop = Workshop.in(folder)) {
+    void findsADetachedServiceByItsPidFile(@TempDir Path folder) throws IOException {
+        try (var shop = ExecutorFixture.in(folder)) {
             shop.run(shop.detached("web", ""));
             long service = shop.pidIn("service.pid");
 
             assertThat(shop.executor.processes().find("web")).containsExactly(service);
             shop.executor.processes().kill("db");
-            assertThat(Workshop.isAlive(service)).isTrue();
+            assertThat(ExecutorFixture.isAlive(service)).isTrue();
             shop.executor.processes().kill("web");
 
-            assertThat(Workshop.isAlive(service)).isFalse();
+            assertThat(ExecutorFixture.isAlive(service)).isFalse();
         }
     }
 
@@ -109,8 +109,8 @@ class LeftBehindTest {
                 "su asks others for a password");
         Assumptions.assumeTrue(Files.exists(Path.of("/usr/lib/ocf/resource.d/heartbeat/anything")),
                 "needs the package resource-agents");
-        try (var shop = Workshop.in(folder, Tracking.CGROUPS)) {
-            shop.run(Workshop.call(AgentName.ocf("heartbeat", "anything"), START,
+        try (var shop = ExecutorFixture.in(folder, Tracking.CGROUPS)) {
+            shop.run(ExecutorFixture.call(AgentName.ocf("heartbeat", "anything"), START,
                     Map.of("binfile", "/bin/sleep", "cmdline_options", "1000", "user", "root", "pidfile",
                             shop.file("service.pid").toString())));
             long service = shop.pidIn("service.pid");
@@ -119,7 +119,7 @@ class LeftBehindTest {
             assertThat(shop.executor.processes().find("web")).contains(service);
             shop.executor.processes().kill("web");
 
-            assertThat(Workshop.isAlive(service)).isFalse();
+            assertThat(ExecutorFixture.isAlive(service)).isFalse();
         }
     }
 
@@ -129,9 +129,9 @@ class LeftBehindTest {
         // A process that started in the same clock tick as the agent counts as started by it.
         long began = ProcessTable.stat(another.pid()).orElseThrow().startTicks();
         await().pollInterval(Duration.ofMillis(2)).until(() -> Posix.bootTime().toMillis() / 10 > began + 1);
-        try (var shop = Workshop.in(folder)) {
+        try (var shop = ExecutorFixture.in(folder)) {
             Files.writeString(shop.file("old.pid"), another.pid() + "\n");
-            shop.run(Workshop.call(shop.agent("idle", ":"), START,
+            shop.run(ExecutorFixture.call(shop.agent("idle", ":"), START,
                     Map.of("pidfile", shop.file("old.pid").toString())));
 
             assertThat(shop.executor.processes().killAll()).isZero();
@@ -143,7 +143,7 @@ class LeftBehindTest {
 
     /** Kernels before 5.14 have no {@code cgroup.kill}. */
     @Test
-    void killsAControlGroupOneByOneWhereTheKernelCannot(@TempDir Path folder) throws IOException {
+    void killsCgroupMembersIndividuallyWithoutCgroupKill(@TempDir Path folder) throws IOException {
         var service = new ProcessBuilder("sleep", "1000").start();
         Files.createDirectories(folder.resolve("web/nested"));
         Files.writeString(folder.resolve("web/cgroup.procs"), "");
@@ -151,6 +151,6 @@ class LeftBehindTest {
 
         assertThat(ResourceCgroups.in(folder).kill("web")).isEqualTo(1);
 
-        assertThat(Workshop.isAlive(service.pid())).isFalse();
+        assertThat(ExecutorFixture.isAlive(service.pid())).isFalse();
     }
 }

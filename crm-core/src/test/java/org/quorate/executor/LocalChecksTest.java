@@ -31,18 +31,18 @@ class LocalChecksTest {
     private Path folder;
 
     @AutoClose
-    private Workshop shop;
+    private ExecutorFixture shop;
 
     private final List<String> said = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void open() throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
         shop.executor.tell((attribute, value) -> said.add(attribute + "=" + value));
     }
 
     private AgentOutcome run(AgentAction action, Map<String, String> parameters) {
-        return shop.run(Workshop.call(CheckSettings.AGENT, action, parameters));
+        return shop.run(ExecutorFixture.call(CheckSettings.AGENT, action, parameters));
     }
 
     private static Map<String, String> script(String command) {
@@ -51,7 +51,7 @@ class LocalChecksTest {
 
     private void repeat(Map<String, String> parameters) {
         shop.executor.monitors().repeat(1,
-                Workshop.call(CheckSettings.AGENT, AgentAction.MONITOR, parameters),
+                ExecutorFixture.call(CheckSettings.AGENT, AgentAction.MONITOR, parameters),
                 INTERVAL);
     }
 
@@ -60,7 +60,7 @@ class LocalChecksTest {
     }
 
     @Test
-    void itRunsFromStartToStop() {
+    void aCheckRunsFromStartToStop() {
         var parameters = script("exit 3");
 
         assertThat(run(AgentAction.MONITOR, parameters).code()).isEqualTo(ExitCode.NOT_RUNNING);
@@ -74,7 +74,7 @@ class LocalChecksTest {
     }
 
     @Test
-    void theAttributeFollowsWhatIsLookedAt() throws IOException {
+    void theAttributeFollowsTheTarget() throws IOException {
         var parameters = Map.of("kind", "tcp", "target", "127.0.0.1:1", "name", "port", "fall", "2");
         try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             parameters = new java.util.TreeMap<>(parameters);
@@ -93,7 +93,7 @@ class LocalChecksTest {
     }
 
     @Test
-    void aNewLifeOfTheDaemonGoesOnWhereTheLastOneEnded() throws IOException {
+    void theCheckStateSurvivesADaemonRestart() throws IOException {
         var bad = Files.createFile(folder.resolve("bad"));
         var parameters = new java.util.TreeMap<>(script("test ! -e " + bad));
         parameters.put("rise", "1000");
@@ -112,7 +112,7 @@ class LocalChecksTest {
     }
 
     @Test
-    void whatAScriptSaysLastIsToldAndItsTimeIsLimited() {
+    void aScriptReportsItsLastLineAndHasATimeout() {
         var slow = new java.util.TreeMap<>(script("sleep 1000"));
         slow.put("timeout", "100ms");
 
@@ -135,7 +135,7 @@ class LocalChecksTest {
 
     /** Starts more checks than the limit for other agents. */
     @Test
-    void checksThatHangHoldUpNobody() throws IOException {
+    void hangingChecksDoNotDelayOtherAgents() throws IOException {
         for (int i = 0; i < 20; i++) {
             var call = new org.quorate.agent.AgentCall("hangs-" + i, CheckSettings.AGENT, AgentAction.START,
                     new java.util.TreeMap<>(

@@ -16,12 +16,12 @@ class PidFilesTest {
     private static final Path STATE = Path.of("/run/agents");
 
     private static java.util.List<Path> of(String type, Map<String, String> parameters) {
-        return PidFiles.of(Workshop.call(AgentName.ocf("heartbeat", type), AgentAction.START, parameters),
+        return PidFiles.of(ExecutorFixture.call(AgentName.ocf("heartbeat", type), AgentAction.START, parameters),
                 STATE);
     }
 
     @Test
-    void areWhereDebiansAgentsPutThem() {
+    void findsTheDefaultPidFilesOfDebianAgents() {
         assertThat(of("anything", Map.of())).containsExactly(Path.of("/var/run/anything_web.pid"));
         assertThat(of("tomcat", Map.of())).containsExactly(
                 Path.of("/run/agents/tomcat_tomcatstate/catalina.pid"));
@@ -31,14 +31,14 @@ class PidFilesTest {
     }
 
     @Test
-    void areWhereParametersSay() {
+    void findsPidFilesNamedByParameters() {
         assertThat(of("named", Map.of("named_pidfile", "/run/a.pid", "named_rootdir", "/srv")))
                 .containsExactly(Path.of("/run/a.pid"));
         assertThat(of("mysql", Map.of("pid", "no path"))).isEmpty();
     }
 
     @Test
-    void areWhereTheConfigurationOfNginxSays(@TempDir Path folder) throws IOException {
+    void findsThePidFileInTheNginxConfiguration(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("nginx.conf"), "user www;\n  pid   /run/shop.pid ;\n");
 
         assertThat(of("nginx", Map.of("configfile", file.toString()))).contains(Path.of("/run/shop.pid"));

@@ -36,11 +36,11 @@ class PluginsTest {
     private Path folder;
 
     @AutoClose
-    private Workshop shop;
+    private ExecutorFixture shop;
 
     @BeforeEach
     void open() throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
     }
 
     private void plugin(String text) throws IOException {
@@ -51,7 +51,7 @@ class PluginsTest {
     }
 
     private AgentOutcome run(AgentAction action) {
-        return shop.run(Workshop.call(WEB, action, Map.of()));
+        return shop.run(ExecutorFixture.call(WEB, action, Map.of()));
     }
 
     /** Monitoring Plugins Development Guidelines, "Plugin Return Codes". */
@@ -74,7 +74,7 @@ class PluginsTest {
     void parametersAreOptions() throws IOException {
         plugin("for each; do echo \"[$each]\"; done >\"$QUORATE_RUN/told\"");
 
-        shop.run(Workshop.call(WEB, START, Map.of("H", "a b", "port", "80", "ssl", "")));
+        shop.run(ExecutorFixture.call(WEB, START, Map.of("H", "a b", "port", "80", "ssl", "")));
 
         assertThat(folder.resolve("run/told")).hasContent("[-H]\n[a b]\n[--port=80]\n[--ssl]\n");
     }
@@ -97,7 +97,7 @@ class PluginsTest {
     }
 
     @Test
-    void aStartWaitsUntilWhatIsCheckedIsWell() throws IOException {
+    void aStartWaitsUntilThePluginSucceeds() throws IOException {
         plugin("echo x >>\"$QUORATE_RUN/tries\"; [ \"$(wc -l <\"$QUORATE_RUN/tries\")\" -gt 2 ] || exit 2");
 
         assertThat(run(START).code()).isEqualTo(ExitCode.OK);
@@ -106,7 +106,7 @@ class PluginsTest {
     }
 
     @Test
-    void aStartThatWaitsInVainSaysWhatThePluginSays() throws IOException {
+    void aTimedOutStartReportsThePluginsOutput() throws IOException {
         plugin("echo 'WEB CRITICAL: no answer'; exit 2");
 
         var outcome = shop.run(new AgentCall("web", WEB, START, new TreeMap<>(), new TreeMap<>(),

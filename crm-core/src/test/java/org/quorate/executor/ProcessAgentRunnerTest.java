@@ -31,11 +31,11 @@ import org.quorate.agent.ExitCode;
 
 class ProcessAgentRunnerTest {
 
-    private Workshop shop;
+    private ExecutorFixture shop;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
     }
 
     @AfterEach
@@ -46,7 +46,7 @@ class ProcessAgentRunnerTest {
     /** The JVM raises its own limit to the maximum. */
     @Test
     void givesAgentsTheLimitOfOpenFilesThatTheDaemonWasStartedWith(@TempDir Path folder) throws IOException {
-        try (var limited = Workshop.withOpenFiles(folder, "123")) {
+        try (var limited = ExecutorFixture.withOpenFiles(folder, "123")) {
             var agent = limited.agent("limits", "ulimit -S -n >\"$HA_RSCTMP/soft\"; ulimit -H -n "
                     + ">\"$HA_RSCTMP/hard\"; tr '\\0' '\\n' </proc/$$/environ >\"$HA_RSCTMP/env\"");
 
@@ -73,18 +73,18 @@ class ProcessAgentRunnerTest {
     @ParameterizedTest
     @CsvSource({"reload-agent, reloadable='1', free", "reload-agent, '', ''", "reload, '', free",
             "monitor, reloadable='1', ''"})
-    void tellsWhichParametersAnAgentTakesWhileItsServiceGoesOn(String action, String trait, String free)
+    void reportsTheReloadableParameters(String action, String trait, String free)
             throws IOException {
         var agent = shop.describedAgent("reloads", METADATA.formatted(trait, action));
 
-        var started = shop.result(shop.submit(Workshop.call(agent, START, Map.of())));
+        var started = shop.result(shop.submit(ExecutorFixture.call(agent, START, Map.of())));
 
         assertThat(String.join(" ", started.reloadable())).isEqualTo(free);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"reload-agent", "reload"})
-    void reloadsInTheWordThatTheAgentKnows(String word) throws IOException {
+    void reloadsWithTheActionThatTheAgentSupports(String word) throws IOException {
         var agent = shop.describedAgent("reloads", METADATA.formatted("", word));
 
         assertThat(shop.run(agent, RELOAD_AGENT).code()).isEqualTo(ExitCode.OK);
@@ -179,21 +179,21 @@ class ProcessAgentRunnerTest {
     void killsTheWholeGroupWhenTimeIsUp() throws IOException {
         var agent = shop.agent("hang", "trap '' TERM; sleep 1000 & echo $! >\"$HA_RSCTMP/child\"; wait");
 
-        var outcome = shop.run(Workshop.call(agent, START, Map.of()).within(Duration.ofMillis(700)));
+        var outcome = shop.run(ExecutorFixture.call(agent, START, Map.of()).within(Duration.ofMillis(700)));
 
         assertThat(outcome).isInstanceOf(TimedOut.class);
-        Workshop.awaitDeath(shop.pidIn("child"));
+        ExecutorFixture.awaitDeath(shop.pidIn("child"));
     }
 
     @Test
     void doesNotWaitForAServiceThatHoldsItsOutput() throws IOException {
         var agent = shop.agent("holder", "setsid sleep 1000 & echo $! >\"$HA_RSCTMP/child\"");
 
-        var result = shop.result(shop.submit(Workshop.call(agent, START, Map.of())));
+        var result = shop.result(shop.submit(ExecutorFixture.call(agent, START, Map.of())));
 
         assertThat(result.outcome().code()).isEqualTo(ExitCode.OK);
         assertThat(result.endedAt().minus(result.startedAt())).isLessThan(Duration.ofSeconds(10));
-        assertThat(Workshop.isAlive(shop.pidIn("child"))).isTrue();
+        assertThat(ExecutorFixture.isAlive(shop.pidIn("child"))).isTrue();
     }
 
     @Test
@@ -224,7 +224,7 @@ class ProcessAgentRunnerTest {
     }
 
     @Test
-    void tellsAMissingAgentFromOneThatMayNotRun() throws IOException {
+    void distinguishesAMissingAgentFromANonExecutableOne() throws IOException {
         var agent = shop.agent("plain", "exit 0");
         assertThat(shop.settings.folders().ourAgents().resolve("quorate/plain").toFile().setExecutable(false,
                 false)).isTrue();
@@ -239,9 +239,9 @@ class ProcessAgentRunnerTest {
         var agent = shop.agent("slow", """
                 echo "begin $1" >>"$HA_RSCTMP/order"; sleep 0.1; echo "end $1" >>"$HA_RSCTMP/order\"""");
 
-        shop.submit(Workshop.call(agent, START, Map.of()));
-        shop.submit(Workshop.call(agent, MONITOR, Map.of()));
-        shop.outcome(shop.submit(Workshop.call(agent, STOP, Map.of())));
+        shop.submit(ExecutorFixture.call(agent, START, Map.of()));
+        shop.submit(ExecutorFixture.call(agent, MONITOR, Map.of()));
+        shop.outcome(shop.submit(ExecutorFixture.call(agent, STOP, Map.of())));
 
         assertThat(Files.readAllLines(shop.file("order"))).containsExactly("begin start", "end start",
                 "begin monitor", "end monitor", "begin stop", "end stop");
@@ -250,8 +250,8 @@ class ProcessAgentRunnerTest {
     @Test
     void endsACancelledRun() throws IOException {
         var agent = shop.agent("hang", "echo $$ >\"$HA_RSCTMP/pid\"; sleep 1000");
-        long running = shop.submit(Workshop.call(agent, START, Map.of()));
-        long waiting = shop.submit(Workshop.call(agent, MONITOR, Map.of()));
+        long running = shop.submit(ExecutorFixture.call(agent, START, Map.of()));
+        long waiting = shop.submit(ExecutorFixture.call(agent, MONITOR, Map.of()));
         long pid = shop.pidIn("pid");
 
         shop.executor.runner().cancel(waiting);
@@ -259,7 +259,7 @@ class ProcessAgentRunnerTest {
 
         assertThat(shop.outcome(running)).isInstanceOf(CouldNotRun.class);
         assertThat(shop.outcome(waiting)).isInstanceOf(CouldNotRun.class);
-        Workshop.awaitDeath(pid);
+        ExecutorFixture.awaitDeath(pid);
     }
 
     @Test

@@ -20,14 +20,14 @@ import org.quorate.agent.FenceOutcome;
 
 class ProcessFenceRunnerTest {
 
-    private Workshop shop;
+    private ExecutorFixture shop;
     private FakeFenceAgent agent;
     private long ticket;
 
     @BeforeEach
     void open(@TempDir Path temporary) throws IOException {
         agent = new FakeFenceAgent(temporary.resolve("fence"));
-        shop = Workshop.withFenceAgents(temporary, temporary.resolve("fence"));
+        shop = ExecutorFixture.withFenceAgents(temporary, temporary.resolve("fence"));
     }
 
     @AfterEach
@@ -75,7 +75,7 @@ class ProcessFenceRunnerTest {
     }
 
     @Test
-    void leavesToUnfencingWhatJoiningNodesAreLetInBy() throws IOException {
+    void anUnfencingDeviceDoesNotTurnTheNodeBackOn() throws IOException {
         agent.canDo("<action name=\"off\"/><action name=\"on\" automatic=\"1\"/>");
 
         fence(FenceAction.REBOOT, Map.of(), Duration.ofSeconds(20));
@@ -121,7 +121,7 @@ class ProcessFenceRunnerTest {
     }
 
     @Test
-    void fencesNothingWhereOneOfSeveralFails() throws IOException {
+    void failsIfOneOfSeveralDevicesFails() throws IOException {
         agent.canDo("<action name=\"off\"/><action name=\"on\"/>");
         var bad = device("f1", Map.of("pcmk_host_list", "n2", "mode", "fail", "pcmk_off_retries", "0"));
         var good = device("f2", Map.of("pcmk_host_list", "n2"));
@@ -133,7 +133,7 @@ class ProcessFenceRunnerTest {
     }
 
     @Test
-    void isFencedThoughItDoesNotComeOnAgain() throws IOException {
+    void succeedsEvenIfTheNodeCannotBeTurnedOnAgain() throws IOException {
         agent.canDo("<action name=\"off\"/><action name=\"on\"/>");
 
         var outcome = fence(FenceAction.REBOOT,

@@ -20,12 +20,12 @@ class RecurringMonitorsTest {
 
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
-    private Workshop shop;
+    private ExecutorFixture shop;
     private AgentName agent;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
         agent = shop.agent("counting", """
                 echo "$1 $OCF_RESKEY_CRM_meta_interval" >>"$HA_RSCTMP/runs"
                 [ ! -e "$HA_RSCTMP/hang" ] || { echo $$ >"$HA_RSCTMP/hanging"; sleep 1000; }
@@ -44,7 +44,7 @@ class RecurringMonitorsTest {
     }
 
     private void repeat() {
-        shop.executor.monitors().repeat(1, Workshop.call(agent, AgentAction.MONITOR, Map.of()), INTERVAL);
+        shop.executor.monitors().repeat(1, ExecutorFixture.call(agent, AgentAction.MONITOR, Map.of()), INTERVAL);
     }
 
     @Test
@@ -78,7 +78,7 @@ class RecurringMonitorsTest {
     }
 
     @Test
-    void givesWayToAStop() throws IOException {
+    void aStopCancelsTheMonitor() throws IOException {
         Files.createFile(shop.file("hang"));
         repeat();
         long hanging = shop.pidIn("hanging");
@@ -87,7 +87,7 @@ class RecurringMonitorsTest {
         var outcome = shop.run(agent, AgentAction.STOP);
 
         assertThat(outcome.code()).isEqualTo(ExitCode.OK);
-        Workshop.awaitDeath(hanging);
+        ExecutorFixture.awaitDeath(hanging);
         assertThat(shop.monitored).isEmpty();
     }
 }

@@ -22,13 +22,13 @@ class RegisteredDevicesTest {
 
     private static final AgentName DEVICE = new AgentName("stonith", "", "fence_test");
 
-    private Workshop shop;
+    private ExecutorFixture shop;
     private FakeFenceAgent agent;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
         agent = new FakeFenceAgent(folder.resolve("fence"));
-        shop = Workshop.withFenceAgents(folder, folder.resolve("fence"));
+        shop = ExecutorFixture.withFenceAgents(folder, folder.resolve("fence"));
     }
 
     @AfterEach
@@ -37,7 +37,7 @@ class RegisteredDevicesTest {
     }
 
     private AgentOutcome run(AgentAction action, Map<String, String> parameters) {
-        return shop.run(Workshop.call(DEVICE, action, parameters));
+        return shop.run(ExecutorFixture.call(DEVICE, action, parameters));
     }
 
     @Test
@@ -70,10 +70,10 @@ class RegisteredDevicesTest {
     }
 
     @Test
-    void asksAgainWhileItRecurs() throws IOException {
+    void aRecurringMonitorQueriesTheDevice() throws IOException {
         run(AgentAction.START, Map.of());
 
-        shop.executor.monitors().repeat(7, Workshop.call(DEVICE, AgentAction.MONITOR, Map.of()),
+        shop.executor.monitors().repeat(7, ExecutorFixture.call(DEVICE, AgentAction.MONITOR, Map.of()),
                 Duration.ofMillis(100));
 
         await().atMost(Duration.ofSeconds(20)).until(() -> agent.asked().size() > 2);
@@ -82,7 +82,7 @@ class RegisteredDevicesTest {
     }
 
     @Test
-    void asksForEachNodeWhereItIsToLookThoroughly() throws IOException {
+    void aDeepMonitorQueriesEachTarget() throws IOException {
         var parameters = Map.of("pcmk_host_map", "n1:4;n2:7");
         run(AgentAction.START, parameters);
         var call = new AgentCall("web", DEVICE, AgentAction.MONITOR,
@@ -99,7 +99,7 @@ class RegisteredDevicesTest {
     }
 
     @Test
-    void isStillLookedAfterInTheNextLifeOfTheDaemon() throws IOException {
+    void aRegistrationSurvivesADaemonRestart() throws IOException {
         run(AgentAction.START, Map.of());
 
         shop.startNextLife();

@@ -29,11 +29,11 @@ class ScriptsTest {
     private Path folder;
 
     @AutoClose
-    private Workshop shop;
+    private ExecutorFixture shop;
 
     @BeforeEach
     void open() throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
     }
 
     private void script(String name, String text) throws IOException {
@@ -44,7 +44,7 @@ class ScriptsTest {
     }
 
     private AgentOutcome run(String agent, AgentAction action, Map<String, String> parameters) {
-        return shop.run(Workshop.call(AgentName.parse(agent).orElseThrow(), action, parameters));
+        return shop.run(ExecutorFixture.call(AgentName.parse(agent).orElseThrow(), action, parameters));
     }
 
     /** LSB core 5.0, "Init Script Actions"; 150 and 151 as Pacemaker has them. */
@@ -82,7 +82,7 @@ class ScriptsTest {
     }
 
     @Test
-    void aScriptOfHeartbeatGetsItsParametersBeforeTheWord() throws IOException {
+    void aHeartbeatScriptGetsItsParametersBeforeTheAction() throws IOException {
         script("ha.d/resource.d/web", "for each; do echo \"[$each]\"; done >\"$QUORATE_RUN/told\"; exit 1");
 
         var outcome = run("heartbeat:web", START, Map.of("1", "a b", "10", "last", "2", "*"));

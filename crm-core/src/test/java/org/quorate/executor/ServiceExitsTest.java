@@ -22,11 +22,11 @@ class ServiceExitsTest {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private Workshop shop;
+    private ExecutorFixture shop;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
     }
 
     @AfterEach
@@ -60,32 +60,32 @@ class ServiceExitsTest {
     }
 
     @Test
-    void theAgentIsAskedAsSoonAsTheServiceHasEnded() throws IOException {
+    void aServiceExitTriggersTheMonitor() throws IOException {
         var agent = agent("setsid sleep 1000 >/dev/null 2>&1 & echo $! >\"$pid\"");
 
-        killedServiceIsNoticed(Workshop.call(agent, AgentAction.START, Map.of()),
-                Workshop.call(agent, AgentAction.MONITOR, Map.of()));
+        killedServiceIsNoticed(ExecutorFixture.call(agent, AgentAction.START, Map.of()),
+                ExecutorFixture.call(agent, AgentAction.MONITOR, Map.of()));
     }
 
     @Test
-    void alsoOfAServiceThatIsKnownByItsPidFileAlone() throws IOException {
+    void theExitOfAPidFileServiceTriggersTheMonitor() throws IOException {
         var agent = agent("env -i setsid sh -c 'sleep 1000 >/dev/null 2>&1 & echo $!' >\"$pid\"");
         var parameters = Map.of("pidfile", shop.file("service.pid").toString());
 
-        killedServiceIsNoticed(Workshop.call(agent, AgentAction.START, parameters),
-                Workshop.call(agent, AgentAction.MONITOR, parameters));
+        killedServiceIsNoticed(ExecutorFixture.call(agent, AgentAction.START, parameters),
+                ExecutorFixture.call(agent, AgentAction.MONITOR, parameters));
     }
 
     @Test
-    void aServiceThatIsStoppedIsNoNews() throws IOException {
+    void aRegularStopTriggersNoMonitor() throws IOException {
         var agent = agent("setsid sleep 1000 >/dev/null 2>&1 & echo $! >\"$pid\"");
         shop.run(agent, AgentAction.START);
-        shop.executor.monitors().repeat(1, Workshop.call(agent, AgentAction.MONITOR, Map.of()), INTERVAL);
+        shop.executor.monitors().repeat(1, ExecutorFixture.call(agent, AgentAction.MONITOR, Map.of()), INTERVAL);
         await().atMost(LIMIT).until(() -> shop.monitored.size() == 1);
 
         assertThat(shop.run(agent, AgentAction.STOP).code()).isEqualTo(ExitCode.OK);
 
-        Workshop.awaitDeath(shop.pidIn("service.pid"));
+        ExecutorFixture.awaitDeath(shop.pidIn("service.pid"));
         assertThat(shop.monitored).hasSize(1);
     }
 }

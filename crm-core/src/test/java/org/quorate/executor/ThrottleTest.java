@@ -16,7 +16,7 @@ class ThrottleTest {
 
     @Test
     void halfAsManyRunWhileTheLoadIsAboveTheThreshold() {
-        throttle.look();
+        throttle.update();
         assertThat(allowed).isEqualTo(8);
 
         throttle.follow(Configuration.EMPTY.withProperties(
@@ -24,7 +24,7 @@ class ThrottleTest {
         assertThat(allowed).isEqualTo(3);
 
         load = 0.7;
-        throttle.look();
+        throttle.update();
         assertThat(allowed).isEqualTo(6);
     }
 }

@@ -35,7 +35,7 @@ class TimedOperationsTest {
     }
 
     @Test
-    void thePromotionAnswersForAMonitorThatIsNotDue() {
+    void aMonitorThatIsNotDueReportsThePromotionResult() {
         var monitor = call(AgentAction.MONITOR, Map.of("start-delay", "1h"));
         operations.run(call(AgentAction.PROMOTE, Map.of()), new AgentRun());
 
@@ -45,7 +45,7 @@ class TimedOperationsTest {
     }
 
     @Test
-    void whatWasFoundRunningIsLookedAtAtOnceAndThenAtItsHour() {
+    void aResourceFoundRunningIsMonitoredAtOnceAndThenOnSchedule() {
         var monitor = call(AgentAction.MONITOR, Map.of("start-delay", "1h", "interval-origin", "02:00"));
 
         operations.run(monitor, new AgentRun());

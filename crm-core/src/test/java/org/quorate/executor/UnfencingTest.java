@@ -23,7 +23,7 @@ import org.quorate.model.AgentName;
 
 class UnfencingTest {
 
-    private Workshop shop;
+    private ExecutorFixture shop;
     private FakeFenceAgent device;
     private AgentName service;
 
@@ -31,7 +31,7 @@ class UnfencingTest {
     void open(@TempDir Path folder) throws IOException {
         device = new FakeFenceAgent(folder.resolve("fence"));
         device.canDo("<action name=\"off\"/><action name=\"on\" automatic=\"1\" on_target=\"1\"/>");
-        shop = Workshop.withFenceAgents(folder, folder.resolve("fence"));
+        shop = ExecutorFixture.withFenceAgents(folder, folder.resolve("fence"));
         service = shop.agent("service", "echo started >>\"$HA_RSCTMP/started\"");
     }
 
@@ -48,7 +48,7 @@ class UnfencingTest {
     }
 
     @Test
-    void letsTheNodeInOnceBeforeTheFirstStart() throws IOException {
+    void unfencesOnceBeforeTheFirstStart() throws IOException {
         start(Instant.EPOCH, Map.of());
         start(Instant.EPOCH, Map.of());
         assertThat(device.asked()).containsExactly("action=on nodename=n1 plug=n1 ");
@@ -60,7 +60,7 @@ class UnfencingTest {
     }
 
     @Test
-    void startsNothingWhereTheDeviceDoesNotLetTheNodeIn() {
+    void startsNothingIfUnfencingFails() {
         var outcome = start(Instant.EPOCH, Map.of("mode", "fail", "pcmk_on_retries", "0"));
 
         assertThat(outcome.code()).isEqualTo(ExitCode.ERROR);
@@ -70,7 +70,7 @@ class UnfencingTest {
     }
 
     @Test
-    void doesNotLetANodeInAgainThatWasCutOffAndStillRuns() throws IOException {
+    void doesNotUnfenceAFencedNodeBeforeItReboots() throws IOException {
         start(Instant.EPOCH, Map.of());
 
         var outcome = start(Instant.now().plusSeconds(60), Map.of());
@@ -81,7 +81,7 @@ class UnfencingTest {
     }
 
     @Test
-    void asksNothingOfDevicesThatTurnNodesOff() throws IOException {
+    void doesNotUnfenceWithPowerDevices() throws IOException {
         device.canDo("<action name=\"off\"/><action name=\"on\" automatic=\"0\"/>");
 
         assertThat(start(Instant.now().plusSeconds(60), Map.of()).code()).isEqualTo(ExitCode.OK);

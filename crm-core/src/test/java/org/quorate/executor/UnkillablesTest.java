@@ -26,13 +26,13 @@ import org.quorate.model.AgentName;
 class UnkillablesTest {
 
     private final FakeWatchdog watchdog = new FakeWatchdog();
-    private Workshop shop;
+    private ExecutorFixture shop;
     private AgentName agent;
     private NeedsReset need = NeedsReset.STARTED;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
-        shop = Workshop.in(folder);
+        shop = ExecutorFixture.in(folder);
         agent = shop.agent("device", "exit $(cat \"$HA_RSCTMP/code\")");
         shop.executor.relyOn(watchdog, _ -> need);
     }
@@ -44,7 +44,7 @@ class UnkillablesTest {
 
     private AgentOutcome run(AgentAction action, int code) throws IOException {
         Files.writeString(shop.file("code"), Integer.toString(code));
-        return shop.run(Workshop.call(agent, action, Map.of()));
+        return shop.run(ExecutorFixture.call(agent, action, Map.of()));
     }
 
     @Test
@@ -60,7 +60,7 @@ class UnkillablesTest {
     }
 
     @Test
-    void ofAPromotableOnlyThePromotedInstanceNeedsIt() throws IOException {
+    void onlyThePromotedInstanceNeedsTheWatchdog() throws IOException {
         need = NeedsReset.PROMOTED;
         run(START, 0);
         assertThat(watchdog.isArmed).isFalse();
@@ -73,7 +73,7 @@ class UnkillablesTest {
     }
 
     @Test
-    void whatAProbeFindsNeedsItToo() throws IOException {
+    void aResourceFoundByAProbeArmsTheWatchdog() throws IOException {
         need = NeedsReset.PROMOTED;
         run(MONITOR, 8);
         assertThat(watchdog.isArmed).isTrue();
@@ -86,7 +86,7 @@ class UnkillablesTest {
     }
 
     @Test
-    void nothingBeginsWithoutIt() throws IOException {
+    void aStartIsRefusedIfTheWatchdogCannotBeArmed() throws IOException {
         watchdog.answer = new Arming.Refused("it is busy");
         shop.run(shop.agent("device", "touch \"$HA_RSCTMP/ran\""), START);
 
@@ -96,7 +96,7 @@ class UnkillablesTest {
     }
 
     @Test
-    void theNextLifeKnowsWhatIsUp() throws IOException {
+    void trackedResourcesSurviveADaemonRestart() throws IOException {
         run(START, 0);
         shop.startNextLife();
         shop.executor.relyOn(watchdog, _ -> need);

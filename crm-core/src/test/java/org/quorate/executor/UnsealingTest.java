@@ -25,13 +25,13 @@ class UnsealingTest {
 
     private static final String SEALED = new PlainVault().seal("geheim");
 
-    private Workshop shop;
+    private ExecutorFixture shop;
     private FakeFenceAgent fence;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
         fence = new FakeFenceAgent(folder.resolve("fence"));
-        shop = Workshop.withFenceAgents(folder, folder.resolve("fence"));
+        shop = ExecutorFixture.withFenceAgents(folder, folder.resolve("fence"));
     }
 
     @AfterEach
@@ -40,14 +40,14 @@ class UnsealingTest {
     }
 
     @Test
-    void anAgentHasTheValueAndItsWordsDoNot() throws IOException {
+    void anAgentGetsTheClearValueAndItsOutputIsMasked() throws IOException {
         var agent = shop.agent("login", """
                 printf %s "$OCF_RESKEY_community" >"$HA_RSCTMP/told"
                 echo "ocf-exit-reason:no login with $OCF_RESKEY_community" >&2
                 echo "tried $OCF_RESKEY_community"
                 exit 1""");
 
-        var outcome = shop.run(Workshop.call(agent, AgentAction.START, Map.of("community", SEALED)));
+        var outcome = shop.run(ExecutorFixture.call(agent, AgentAction.START, Map.of("community", SEALED)));
 
         assertThat(shop.file("told")).hasContent("geheim");
         assertThat(outcome).isInstanceOfSatisfying(AgentOutcome.Exited.class, exited -> {
@@ -57,15 +57,15 @@ class UnsealingTest {
     }
 
     @Test
-    void whatAnotherClusterSealedRunsNothingButAStop() throws IOException {
+    void aForeignSealedValueBlocksAllButStop() throws IOException {
         var agent = shop.agent("login", "touch \"$HA_RSCTMP/ran\"");
 
-        var outcome = shop.run(Workshop.call(agent, AgentAction.START, Map.of("community", "sealed:?")));
+        var outcome = shop.run(ExecutorFixture.call(agent, AgentAction.START, Map.of("community", "sealed:?")));
 
         assertThat(outcome).isInstanceOfSatisfying(AgentOutcome.CouldNotRun.class,
                 not -> assertThat(not.why()).startsWith("the value of community was sealed in another"));
         assertThat(Files.exists(shop.file("ran"))).isFalse();
-        shop.run(Workshop.call(agent, AgentAction.STOP, Map.of("community", "sealed:?")));
+        shop.run(ExecutorFixture.call(agent, AgentAction.STOP, Map.of("community", "sealed:?")));
         assertThat(Files.exists(shop.file("ran"))).isTrue();
     }
 

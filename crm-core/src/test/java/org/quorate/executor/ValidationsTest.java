@@ -17,8 +17,8 @@ import org.quorate.model.AgentName;
 class ValidationsTest {
 
     @Test
-    void eachAgentAnswersForItselfAndOneThatHangsHoldsNoneUp(@TempDir Path folder) throws IOException {
-        try (var shop = Workshop.in(folder)) {
+    void validatesEachAgentEvenIfOneHangs(@TempDir Path folder) throws IOException {
+        try (var shop = ExecutorFixture.in(folder)) {
             var agent = shop.describedAgent("picky", """
                     case $1:$OCF_RESKEY_how in
                     meta-data:) echo '<resource-agent name="picky"><actions>
@@ -39,6 +39,6 @@ class ValidationsTest {
     }
 
     private static AgentCall call(AgentName agent, String how) {
-        return Workshop.call(agent, AgentAction.VALIDATE_ALL, Map.of("how", how));
+        return ExecutorFixture.call(agent, AgentAction.VALIDATE_ALL, Map.of("how", how));
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WatchdogDeviceTest {
 
     @Test
-    void isADeviceAndPerhapsATimeout() {
+    void parsesADeviceWithAnOptionalTimeout() {
         assertThat(WatchdogDevice.parse("/dev/watchdog1"))
                 .contains(new WatchdogDevice(Path.of("/dev/watchdog1"), 1));
         assertThat(WatchdogDevice.parse("auto 20s")).contains(new WatchdogDevice(Path.of("auto"), 20));
@@ -21,12 +21,12 @@ class WatchdogDeviceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "none", "softdog", "/dev/watchdog 0s", "/dev/watchdog 500ms", "auto 1s 2s"})
-    void isNothingElse(String text) {
+    void rejectsMalformedSettings(String text) {
         assertThat(WatchdogDevice.parse(text)).isEmpty();
     }
 
     @Test
-    void isTheFirstThatNobodyUsesAndHardwareIfThereIsAny(@TempDir Path kinds) throws IOException {
+    void autoPicksTheFirstUnusedDeviceAndPrefersHardware(@TempDir Path kinds) throws IOException {
         assertThat(WatchdogDevice.free(kinds)).isEmpty();
 
         device(kinds, "watchdog0", "iTCO_wdt", "active");

@@ -38,7 +38,7 @@ class ChronicleTest {
     }
 
     @Test
-    void aTransitionIsToldWithWhatItDoesAndWhy() {
+    void aTransitionIsReportedWithWhatItDoesAndWhy() {
         assertThat(told(story.next(fresh(start("n1", 1, "db")), fresh(probe("n2", 1, "db")))))
                 .extracting(Line::text)
                 .containsExactly("transition 1: 1 action and 1 probe or monitor",
@@ -46,7 +46,7 @@ class ChronicleTest {
     }
 
     @Test
-    void aFailureIsToldWithItsCodeAndTheAgentsReason() {
+    void aFailureIsReportedWithItsCodeAndTheAgentsReason() {
         story.adopt(fresh(start("n1", 1, "db")));
 
         assertThat(ended(1, OpRecord.Status.DONE, "port in use\u001b[2J\nsecond")).containsExactly(
@@ -60,7 +60,7 @@ class ChronicleTest {
     }
 
     @Test
-    void whatRunsDegradedIsWorthALook() {
+    void aDegradedResultIsReported() {
         story.adopt(fresh(monitor("n1", 1, "db")));
 
         assertThat(ended(190, OpRecord.Status.DONE, "no mirror")).containsExactly(new Line(
@@ -68,7 +68,7 @@ class ChronicleTest {
     }
 
     @Test
-    void aProbeThatFindsNothingIsNoStory() {
+    void aProbeThatFindsNothingIsRoutine() {
         story.adopt(fresh(probe("n1", 1, "db")));
 
         assertThat(ended(7, OpRecord.Status.DONE, "")).extracting(Line::kind)
@@ -79,7 +79,7 @@ class ChronicleTest {
     }
 
     @Test
-    void aLossIsToldOnceWithItsReason() {
+    void aLossIsReportedOnceWithItsReason() {
         var loss = lost("n1", 1);
 
         assertThat(told(loss)).singleElement().satisfies(line -> {

@@ -41,7 +41,7 @@ class ArchitectureTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("breaches")
-    void seesAPlantedBreach(Class<?> planted, String rule) {
+    void detectsAPlantedViolation(Class<?> planted, String rule) {
         var classes = new ClassFileImporter().importClasses(planted);
 
         assertThat(HouseRules.all()).filteredOn(candidate -> candidate.getDescription().contains(rule))

@@ -48,10 +48,10 @@ class ActionStarterTest {
     void startsUnderALease() {
         story.adopt(fresh(start("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEqualTo("start db");
-        assertThat(node.look()).noneMatch(NodeEffect.RunAction.class::isInstance);
+        assertThat(node.observeState()).noneMatch(NodeEffect.RunAction.class::isInstance);
     }
 
     @Test
@@ -59,7 +59,7 @@ class ActionStarterTest {
         node.pass(OneNode.LEASE);
         story.adopt(fresh(start("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
         assertThat(node.begun()).isEmpty();
 
         node.renew();
@@ -72,22 +72,22 @@ class ActionStarterTest {
         node.pass(OneNode.LEASE);
         story.adopt(fresh(start("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEqualTo("start db");
     }
 
     @Test
-    void stopsAndWatchesWithoutALease() {
+    void stopsAndMonitorsWithoutALease() {
         story.configure(primitive("db", "exclusivity", "at-least-one"));
         node.running("db");
         node.pass(OneNode.LEASE);
         story.adopt(fresh(monitor("n1", 1, "db")));
-        node.look();
+        node.observeState();
         assertThat(node.all(NodeEffect.StartMonitor.class)).hasSize(1);
 
         story.adopt(carried(story.action(1)), fresh(stop("n1", 1, "db")));
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEqualTo("stop db");
     }
@@ -96,7 +96,7 @@ class ActionStarterTest {
     void aProbeWaitsForALease() {
         node.pass(OneNode.LEASE);
         story.adopt(fresh(probe("n1", 1, "db")));
-        node.look();
+        node.observeState();
         assertThat(node.begun()).isEmpty();
 
         node.renew();
@@ -105,9 +105,9 @@ class ActionStarterTest {
     }
 
     @Test
-    void whatAProbeFoundIsToldUnderALeaseOnlyElseItLooksAgain() {
+    void aPositiveProbeIsReportedUnderALeaseOrRepeated() {
         story.adopt(fresh(probe("n1", 1, "db")));
-        node.look();
+        node.observeState();
         node.now += OneNode.LEASE.toNanos();
 
         node.ended(1, ExitCode.OK);
@@ -118,7 +118,7 @@ class ActionStarterTest {
     }
 
     @Test
-    void startsNothingBesideAnOwnerThatIsNotLost() {
+    void startsNothingWhileAnotherOwnerIsNotLost() {
         runningElsewhere("n2");
         story.adopt(fresh(stop("n2", 1, "db")), fresh(start("n1", 1, "db"), 1));
         var regranted = story.state();
@@ -130,7 +130,7 @@ class ActionStarterTest {
         assertThat(node.begun()).isEmpty();
         assertThat(node.all(NodeEffect.Ask.class)).isEmpty();
 
-        node.look();
+        node.observeState();
         assertThat(node.begun()).isEqualTo("start db");
     }
 
@@ -141,14 +141,14 @@ class ActionStarterTest {
         var lostAt = story.state().position().index();
         story.adopt(fresh(start("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEmpty();
         var question = question();
         assertThat(question.owners()).containsExactly(new Owner(n("n2"), i(1)));
         assertThat(question.requiredIndex()).isEqualTo(lostAt);
         assertThat(question.leastAge()).isEqualTo(Duration.ofMillis(515));
-        assertThat(node.look()).noneMatch(NodeEffect.Ask.class::isInstance);
+        assertThat(node.observeState()).noneMatch(NodeEffect.Ask.class::isInstance);
 
         cleared(question);
         assertThat(node.begun()).isEqualTo("start db");
@@ -159,7 +159,7 @@ class ActionStarterTest {
         runningElsewhere("n2");
         story.apply(lost("n2", 1));
         story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
         var question = question();
         node.pass(OneNode.LEASE);
 
@@ -175,14 +175,14 @@ class ActionStarterTest {
         runningElsewhere("n2");
         story.apply(lost("n2", 1));
         story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
         var first = question();
         story.apply(Story.joined("n2", 2));
         story.adopt(carried(story.action(1)), fresh(probe("n2", 2, "db")));
         story.ended(2, 0);
         story.apply(lost("n2", 2));
 
-        node.look();
+        node.observeState();
         assertThat(node.all(NodeEffect.Withdraw.class))
                 .containsExactly(new NodeEffect.Withdraw(first.id()));
         assertThat(question().owners()).containsExactly(new Owner(n("n2"), i(2)));
@@ -196,10 +196,10 @@ class ActionStarterTest {
         runningElsewhere("n2");
         story.apply(lost("n2", 1));
         story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
         story.apply(new Command.ConfirmDead("k", n("n2"), new Incarnation(1), Story.ORIGIN, Story.NOON));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEqualTo("start db");
     }
@@ -207,16 +207,16 @@ class ActionStarterTest {
     @Test
     void fencesSeveralNodesAtOnceOrOneAfterTheOther() {
         story.adopt(fresh(fence("n2", 1, "n1")), fresh(fence("n3", 1, "n1")));
-        node.look();
+        node.observeState();
         assertThat(node.all(NodeEffect.RunFence.class)).hasSize(2);
 
         story.apply(story.edit(property("concurrent-fencing", "false")));
         story.adopt(carried(story.action(1)), carried(story.action(2)), fresh(fence("n4", 1, "n1")));
-        node.look();
+        node.observeState();
         assertThat(node.all(NodeEffect.RunFence.class)).isEmpty();
         story.ended(1, 0);
         story.ended(2, 0);
-        node.look();
+        node.observeState();
         assertThat(node.all(NodeEffect.RunFence.class)).hasSize(1);
     }
 
@@ -226,21 +226,21 @@ class ActionStarterTest {
         runningElsewhere("n2");
         story.apply(lost("n2", 1));
         story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
         var question = question();
         story.ended(1, 1);
 
-        node.look();
+        node.observeState();
 
         assertThat(node.all(NodeEffect.Withdraw.class))
                 .containsExactly(new NodeEffect.Withdraw(question.id()));
     }
 
     @Test
-    void itsOwnFinishedActionLetsTheNextBegin() {
+    void aLocalSuccessUnblocksTheNextAction() {
         story.configure(primitive("web"));
         story.adopt(fresh(start("n1", 1, "db")), fresh(start("n1", 1, "web"), 1));
-        node.look();
+        node.observeState();
 
         node.ended(1, ExitCode.OK);
 
@@ -249,10 +249,10 @@ class ActionStarterTest {
     }
 
     @Test
-    void itsOwnFailedActionDoesNot() {
+    void aLocalFailureBlocksTheNextAction() {
         story.configure(primitive("web"));
         story.adopt(fresh(start("n1", 1, "db")), fresh(start("n1", 1, "web"), 1));
-        node.look();
+        node.observeState();
 
         node.ended(1, ExitCode.ERROR);
         assertThat(node.begun()).isEmpty();
@@ -262,24 +262,24 @@ class ActionStarterTest {
     }
 
     @Test
-    void aFinishedActionOfAnotherCountsWhenTheLogSaysSo() {
+    void aRemoteSuccessCountsOnceItIsInTheLog() {
         story.adopt(fresh(probe("n2", 1, "db")), fresh(start("n1", 1, "db"), 1));
-        node.look();
+        node.observeState();
         assertThat(node.begun()).isEmpty();
 
         story.ended(1, 7);
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEqualTo("start db");
     }
 
     @Test
-    void whatAnEarlierLifeLeftIsLookedAtBeforeAnythingStarts() {
+    void leftoversAreProbedBeforeAnyStart() {
         var restarted = OneNode.member(Leftover.GUARDED_RESOURCES);
         restarted.story.configure(primitive("web"));
         restarted.story.adopt(fresh(probe("n1", 1, "db")), fresh(probe("n1", 1, "web")),
                 fresh(start("n1", 1, "web"), 2));
-        restarted.look();
+        restarted.observeState();
 
         restarted.ended(2, ExitCode.NOT_RUNNING);
         restarted.commit();
@@ -287,29 +287,29 @@ class ActionStarterTest {
 
         restarted.ended(1, ExitCode.NOT_RUNNING);
         restarted.story.apply(restarted.submitted().getLast().command());
-        restarted.look();
+        restarted.observeState();
         assertThat(restarted.begun()).isEqualTo("start web");
     }
 
     @Test
-    void aResultIsOfferedUntilTheLogHasIt() {
+    void aResultIsSubmittedUntilTheLogHasIt() {
         story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
         var submit = node.submitted().getFirst();
 
         node.tell(new NodeEvent.NotAnswered(submit, "no leader"));
         node.renew();
-        assertThat(node.pass(Offers.RETRY)).contains(submit);
+        assertThat(node.pass(LogSubmissions.RETRY)).contains(submit);
         node.tell(new NodeEvent.NotAnswered(submit, "no leader"));
         node.renew();
-        assertThat(node.pass(Offers.RETRY)).doesNotContain(submit);
+        assertThat(node.pass(LogSubmissions.RETRY)).doesNotContain(submit);
         node.renew();
-        assertThat(node.pass(Offers.RETRY)).contains(submit);
+        assertThat(node.pass(LogSubmissions.RETRY)).contains(submit);
 
         node.tell(new NodeEvent.NotAnswered(submit, "late"));
         story.apply(submit.command());
-        node.look();
+        node.observeState();
         node.renew();
         assertThat(node.pass(Duration.ofSeconds(5))).doesNotContain(submit);
     }
@@ -317,7 +317,7 @@ class ActionStarterTest {
     private NodeEffect.Submit stoppedAndStartedAgain() {
         node.running("db");
         story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
         var stopped = node.submitted().getFirst();
         assertThat(node.begun()).isEqualTo("start db");
@@ -328,13 +328,13 @@ class ActionStarterTest {
 
     /** The last result in the log sets the state, so the order matters. */
     @Test
-    void ofAResourceOneResultAfterTheOtherIsTold() {
+    void resultsOfOneResourceAreSubmittedInOrder() {
         var stopped = stoppedAndStartedAgain();
 
         node.tell(new NodeEvent.NotAnswered(stopped, "no leader"));
         assertThat(node.commands()).isEmpty();
         node.renew();
-        assertThat(node.pass(Offers.RETRY)).contains(stopped);
+        assertThat(node.pass(LogSubmissions.RETRY)).contains(stopped);
         assertThat(node.submitted()).containsExactly(stopped);
 
         node.tell(new NodeEvent.Answered(stopped, story.ended(1, 0)));
@@ -345,11 +345,11 @@ class ActionStarterTest {
     }
 
     @Test
-    void theNextResultIsToldWhenTheLogHasTheOneBeforeThoughItsAnswerIsLost() {
+    void aCommittedResultUnblocksTheNextEvenIfItsAnswerIsLost() {
         stoppedAndStartedAgain();
         story.ended(1, 0);
 
-        node.look();
+        node.observeState();
 
         assertThat(node.commands()).singleElement().isInstanceOfSatisfying(Command.ActionResult.class,
                 result -> assertThat(result.action()).isEqualTo(story.action(2).id()));
@@ -359,7 +359,7 @@ class ActionStarterTest {
     void resultsOfOtherResourcesDoNotWait() {
         story.configure(primitive("web"));
         story.adopt(fresh(start("n1", 1, "db")), fresh(start("n1", 1, "web")));
-        node.look();
+        node.observeState();
 
         node.ended(1, ExitCode.OK);
         assertThat(node.commands()).hasSize(1);
@@ -368,9 +368,9 @@ class ActionStarterTest {
     }
 
     @Test
-    void aRefusedResultIsNotOfferedAgain() {
+    void aRefusedResultIsNotSubmittedAgain() {
         story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
         var submit = node.submitted().getFirst();
 
@@ -381,12 +381,12 @@ class ActionStarterTest {
     }
 
     @Test
-    void aLateEndOfASupersededActionIsNothing() {
+    void aLateResultOfASupersededActionIsIgnored() {
         story.adopt(fresh(probe("n1", 1, "db")));
-        node.look();
+        node.observeState();
         var old = story.action(1).id();
         story.adopt(fresh(probe("n2", 1, "db")));
-        node.look();
+        node.observeState();
 
         node.tell(new NodeEvent.ActionEnded(old, new org.quorate.agent.AgentOutcome.CouldNotRun("x"),
                 Duration.ZERO));

@@ -37,43 +37,43 @@ class CallsTest {
     }
 
     @Test
-    void anInstanceKnowsItsClone() {
+    void anInstanceGetsTheMetaAttributesOfItsClone() {
         cloned();
         node.story.adopt(fresh(start("n1", 1, "disk")));
 
-        node.look();
+        node.observeState();
 
         assertThat(told()).containsEntry("clone_max", "2").containsEntry("promoted_max", "1")
                 .containsEntry("notify", "true");
     }
 
     @Test
-    void anInstanceWhoseCloneWasDeletedStillKnowsIt() {
+    void anInstanceOfADeletedCloneKeepsItsMetaAttributes() {
         cloned();
         node.story.adopt(fresh(start("n1", 1, "disk")));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
         node.commit();
         node.story.delete("disks", "disk");
         node.story.adopt(fresh(stop("n1", 1, "disk")));
 
-        node.look();
+        node.observeState();
 
         assertThat(told()).containsEntry("clone_max", "2").containsEntry("promoted_max", "1");
     }
 
     /** Otherwise values that the agent never got would count as in force. */
     @Test
-    void whatCanBeReloadedIsKnownOfTheDefinitionThatItWasStartedWith() {
+    void reloadableParametersApplyOnlyToTheStartedDefinition() {
         node.story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
         assertThat(reloadable()).isEqualTo(Set.of("fake"));
 
         node.commit();
         node.story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
         node.story.configure(primitive("db").withParams(List.of(NvSet.of(Map.of("state", "/x")))));
-        node.look();
+        node.observeState();
         assertThat(reloadable()).isEmpty();
     }
 
@@ -88,10 +88,10 @@ class CallsTest {
     }
 
     @Test
-    void nothingIsSaidOfClonesToOthers() {
+    void aPlainPrimitiveGetsNoCloneMetaAttributes() {
         node.story.adopt(fresh(start("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
 
         assertThat(told()).doesNotContainKey("clone_max");
     }

@@ -22,7 +22,7 @@ class JoiningTest {
         story.apply(Story.joined("n1", 2));
         var node = OneNode.outside(story);
 
-        node.look();
+        node.observeState();
 
         assertThat(node.all(NodeEffect.TakeIncarnation.class))
                 .containsExactly(new NodeEffect.TakeIncarnation(i(3)));
@@ -31,7 +31,7 @@ class JoiningTest {
     }
 
     @Test
-    void isInWhenTheLogSaysSo() {
+    void becomesAMemberWhenTheJoinIsCommitted() {
         var node = OneNode.outside(new Story());
         node.tell(new NodeEvent.Woken());
 
@@ -41,7 +41,7 @@ class JoiningTest {
     }
 
     @Test
-    void theIncarnationOfAnotherLifeIsNotItsOwn() {
+    void doesNotAdoptTheIncarnationOfAnotherDaemon() {
         var story = new Story();
         story.apply(new Command.NodeJoined(n("n1"), i(1), "earlier", Story.TRAITS, Story.NOON));
         var node = OneNode.outside(new Story());
@@ -53,7 +53,7 @@ class JoiningTest {
     }
 
     @Test
-    void aRefusedJoinIsTriedAgainSoonWithWhatTheLogHasToldSince() {
+    void aRefusedJoinIsRetriedSoonWithTheNewerState() {
         var story = new Story();
         var node = OneNode.outside(story);
         node.tell(new NodeEvent.Woken());
@@ -61,7 +61,7 @@ class JoiningTest {
         story.apply(new Command.NodeJoined(n("n1"), i(1), "earlier", Story.TRAITS, Story.NOON));
 
         node.refused(first);
-        node.look();
+        node.observeState();
         assertThat(node.commands()).isEmpty();
         node.pass(Joining.AGAIN);
 
@@ -83,7 +83,7 @@ class JoiningTest {
     }
 
     @Test
-    void aLeaseToldWhileItJoinsCounts() {
+    void aLeaseReceivedWhileJoiningCounts() {
         var node = OneNode.outside(new Story());
         node.tell(new NodeEvent.Woken());
         node.renew();
@@ -91,25 +91,25 @@ class JoiningTest {
         node.story.configure(Story.primitive("db"));
         node.story.adopt(Story.fresh(Story.start("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEqualTo("start db");
     }
 
     @Test
-    void aLeaseOfAnotherIncarnationCountsForNothing() {
+    void aLeaseOfAnotherIncarnationIsIgnored() {
         var node = OneNode.member();
         node.now += OneNode.LEASE.toNanos();
         node.tell(new NodeEvent.LeaseHeld(i(2), node.now + OneNode.LEASE.toNanos()));
         node.story.adopt(Story.fresh(Story.start("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEmpty();
     }
 
     @Test
-    void whoLeavesBehindTheLogDoesNotAskAgainWithEachAnswer() {
+    void aLaggingNodeDoesNotRepeatItsLeaveRequest() {
         var node = OneNode.member().running("db");
         node.tell(new NodeEvent.LeaveAsked());
         var asked = node.submitted().getLast();
@@ -129,38 +129,38 @@ class JoiningTest {
         assertThat(node.commands()).isEmpty();
 
         node.story.adopt(Story.fresh(Story.stop("n1", 1, "db")));
-        node.look();
+        node.observeState();
         assertThat(node.begun()).isEqualTo("stop db");
         node.ended(1, org.quorate.agent.ExitCode.OK);
         node.story.apply(node.submitted().getLast().command());
-        node.look();
+        node.observeState();
         assertThat(node.commands()).singleElement().isInstanceOf(Command.NodeLeft.class);
         node.story.apply(node.submitted().getLast().command());
-        node.look();
+        node.observeState();
 
         assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
         assertThat(node.local.phase()).isEqualTo(new Phase.Gone());
     }
 
     @Test
-    void leavesWhenWhatRanWasDeletedAndStopped() {
+    void leavesOnceADeletedResourceHasStopped() {
         var node = OneNode.member().running("db");
         node.story.delete("db");
         node.story.adopt(Story.fresh(Story.stop("n1", 1, "db")));
-        node.look();
+        node.observeState();
         node.ended(1, org.quorate.agent.ExitCode.OK);
         node.commit();
 
         node.tell(new NodeEvent.LeaveAsked());
         node.story.apply(node.submitted().getLast().command());
-        node.look();
+        node.observeState();
 
         assertThat(node.commands()).singleElement().isInstanceOf(Command.NodeLeft.class);
     }
 
     /** The log answers before this node has applied the entry. The local state may lag for a long time. */
     @Test
-    void whatItHasAskedForIsNotAskedForAgainBeforeItsOwnStateShowsIt() {
+    void anAnsweredRequestIsNotRepeatedWhileTheLocalStateLags() {
         var node = OneNode.member();
         node.tell(new NodeEvent.LeaveAsked());
         var leaving = node.submitted().getLast();
@@ -171,17 +171,17 @@ class JoiningTest {
         node.renew();
         assertThat(node.commands()).isEmpty();
 
-        node.look();
+        node.observeState();
         var left = node.submitted().getLast();
         assertThat(left.command()).isInstanceOf(Command.NodeLeft.class);
         node.tell(new NodeEvent.Answered(left, node.story.apply(left.command())));
         assertThat(node.commands()).isEmpty();
-        node.look();
+        node.observeState();
         assertThat(node.local.phase()).isEqualTo(new Phase.Gone());
     }
 
     @Test
-    void aRestartThatWasNotAnsweredBeforeItWasIsNotAskedForAgain() {
+    void aRestartRequestIsNotRetriedAfterALateAnswer() {
         var node = OneNode.member();
         node.tell(new NodeEvent.RestartAsked());
         var submit = node.submitted().getLast();
@@ -190,10 +190,10 @@ class JoiningTest {
         node.tell(new NodeEvent.Answered(submit, node.story.apply(submit.command())));
         assertThat(node.commands()).isEmpty();
         node.renew();
-        node.pass(Offers.RETRY);
+        node.pass(LogSubmissions.RETRY);
         assertThat(node.commands()).isEmpty();
 
-        node.look();
+        node.observeState();
         assertThat(node.local.phase()).isEqualTo(new Phase.Away());
     }
 
@@ -206,7 +206,7 @@ class JoiningTest {
         assertThat(node.all(NodeEffect.Exit.class)).isEmpty();
         var submit = node.submitted().getLast();
         node.story.apply(submit.command());
-        node.look();
+        node.observeState();
 
         assertThat(node.guard())
                 .isEqualTo(node.now + OneNode.LEASE.plus(OneNode.BUDGET.multipliedBy(9).dividedBy(10))
@@ -221,11 +221,11 @@ class JoiningTest {
     void doesNotRestartInTheMiddleOfAnAction() {
         var node = OneNode.member();
         node.story.adopt(Story.fresh(Story.start("n1", 1, "db")));
-        node.look();
+        node.observeState();
 
         node.tell(new NodeEvent.RestartAsked());
         node.story.apply(node.submitted().getLast().command());
-        node.look();
+        node.observeState();
         assertThat(node.all(NodeEffect.Exit.class)).isEmpty();
 
         node.ended(1, org.quorate.agent.ExitCode.OK);
@@ -248,7 +248,7 @@ class JoiningTest {
     }
 
     @Test
-    void leavesWithoutAskingWhenNobodyCanBeAsked() {
+    void leavesOnItsOwnWithoutALease() {
         var node = OneNode.member();
         node.pass(OneNode.LEASE);
         assertThat(node.isIn(Intent.STAY)).isTrue();

@@ -40,7 +40,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void letsGoOfWhatMustNotRunTwiceBackwards() {
+    void isolatesAtMostOneResourcesInReverseOrder() {
         withGroupAndAddress();
 
         node.pass(OneNode.LEASE);
@@ -51,13 +51,13 @@ class LeaseEndTest {
 
     /** The membership layer may request the longer lease before the controller learns of the change. */
     @Test
-    void keepsWhatItHasWhenALongerLeaseComesBeforeTheChangeThatAllowsIt() {
+    void keepsResourcesIfALongerLeaseArrivesBeforeItsConfiguration() {
         node.running("db");
         story.apply(story.edit(property("failure-detection", "10s")));
         var longer = Duration.ofSeconds(6);
 
         node.tell(new NodeEvent.LeaseHeld(i(1), node.now + longer.toNanos(), longer));
-        node.look();
+        node.observeState();
         node.pass(longer.minusMillis(1));
 
         assertThat(node.isolated()).isEmpty();
@@ -66,7 +66,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void letsGoWhenToldThatTheLeaseEnded() {
+    void isolatesWhenTheLeaseEnds() {
         node.running("db");
 
         node.tell(new NodeEvent.LeaseEnded(i(1), "lost"));
@@ -75,7 +75,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void theEndOfAnotherLeaseIsNothing() {
+    void ignoresTheLeaseEndOfAnotherIncarnation() {
         node.running("db");
 
         node.tell(new NodeEvent.LeaseEnded(i(7), "lost"));
@@ -84,9 +84,9 @@ class LeaseEndTest {
     }
 
     @Test
-    void aStartUnderWayIsKilledAndLetGo() {
+    void killsARunningStartAndIsolatesItsResource() {
         story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
 
         node.pass(OneNode.LEASE);
 
@@ -96,9 +96,9 @@ class LeaseEndTest {
     }
 
     @Test
-    void aStartThatEndedAndIsNotInTheLogYetIsLetGo() {
+    void isolatesAResourceWhoseStartIsNotYetCommitted() {
         story.adopt(fresh(start("n1", 1, "db")));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
 
         node.pass(OneNode.LEASE);
@@ -107,13 +107,13 @@ class LeaseEndTest {
     }
 
     @Test
-    void afterALongPauseItLetsGoBeforeAnythingElse() {
+    void isolatesFirstAfterALongPause() {
         node.running("db");
         story.configure(primitive("web"));
         story.adopt(fresh(start("n1", 1, "web")));
         node.now += Duration.ofMinutes(1).toNanos();
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEmpty();
         assertThat(node.isolated()).isEqualTo("db");
@@ -132,7 +132,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void staysWhenThereIsNothingToLetGo() {
+    void staysAMemberIfThereIsNothingToIsolate() {
         node.pass(Duration.ofMinutes(1));
         assertThat(node.isIn(Intent.STAY)).isTrue();
 
@@ -141,10 +141,10 @@ class LeaseEndTest {
     }
 
     @Test
-    void whatStoppedIsNotLetGo() {
+    void doesNotIsolateAStoppedResource() {
         node.running("db");
         story.adopt(fresh(stop("n1", 1, "db")));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
         node.commit();
 
@@ -159,7 +159,7 @@ class LeaseEndTest {
     void keepsEverythingWhereThePolicySaysSo(String policy) {
         node.running("db");
         story.apply(story.edit(property("no-quorum-policy", policy)));
-        node.look();
+        node.observeState();
 
         node.pass(OneNode.LEASE);
 
@@ -167,7 +167,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void letsGoOfEverythingWhenDeclaredLost() {
+    void isolatesEverythingWhenDeclaredLost() {
         withGroupAndAddress();
 
         node.tell(new NodeEvent.DeclaredLost(i(1)));
@@ -176,36 +176,36 @@ class LeaseEndTest {
     }
 
     @Test
-    void letsGoOfEverythingWhenTheLogSaysThatItIsLost() {
+    void isolatesEverythingWhenTheLogShowsItLost() {
         withGroupAndAddress();
         story.apply(lost("n1", 1));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.isolated()).isEqualTo("db | vip | web ip");
     }
 
     @Test
-    void letsGoOfWhatItWasGivenBackTooWhenTheLogSaysThatItIsLost() {
+    void isolatesReattachedResourcesWhenTheLogShowsItLost() {
         story.adopt(fresh(probe("n1", 1, "db")));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
         node.commit();
         story.apply(lost("n1", 1));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.isolated()).isEqualTo("db");
     }
 
     @Test
-    void letsGoWhenAnotherLifeHasItsName() {
+    void isolatesWhenAnotherDaemonJoinsUnderItsName() {
         node.running("db");
         var before = story.state();
         story.apply(joined("n1", 2));
         assertThat(before.nodes()).isNotEqualTo(story.state().nodes());
 
-        node.look();
+        node.observeState();
 
         assertThat(node.local.phase()).isNotInstanceOf(Phase.In.class);
     }
@@ -216,7 +216,7 @@ class LeaseEndTest {
         node.pass(OneNode.LEASE);
 
         node.isolated("db");
-        node.look();
+        node.observeState();
         assertThat(node.local.phase()).isInstanceOf(Phase.Joining.class);
         node.pass(OneNode.LEASE.plus(OneNode.BUDGET).minusMillis(1));
         assertThat(node.commands()).isEmpty();
@@ -227,7 +227,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void leavesForGoodWhenItWasLeaving() {
+    void aLeavingNodeExitsAfterIsolation() {
         node.running("db");
         node.tell(new NodeEvent.LeaveAsked());
         node.pass(OneNode.LEASE);
@@ -242,7 +242,7 @@ class LeaseEndTest {
     void theGuardianIsSetBeforeTheStartRuns() {
         story.adopt(fresh(start("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.effects.getFirst()).isEqualTo(
                 new NodeEffect.GuardUntil(node.local.lease().untilBootNanos() + GUARD));
@@ -260,7 +260,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void theDeadlineDoesNotMoveWhileItLetsGo() {
+    void theDeadlineIsFixedDuringIsolation() {
         node.running("db");
         node.pass(OneNode.LEASE);
         assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
@@ -279,26 +279,26 @@ class LeaseEndTest {
 
         node.running("db");
         story.adopt(fresh(stop("n1", 1, "db")));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
         story.apply(node.submitted().getLast().command());
-        node.look();
+        node.observeState();
 
         assertThat(node.guard()).isEqualTo(NodeEffect.GuardUntil.NOTHING);
     }
 
     @Test
-    void whatRunsStaysGuardedWhenTheLogHasItsLastStopAfterItsStart() {
+    void aRunningResourceStaysGuardedIfAnOlderStopIsCommittedLate() {
         node.running("db");
         story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
         node.ended(2, ExitCode.OK);
 
         story.ended(2, 0);
-        node.look();
+        node.observeState();
         story.ended(1, 0);
-        node.look();
+        node.observeState();
 
         assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
         node.pass(OneNode.LEASE);
@@ -306,17 +306,17 @@ class LeaseEndTest {
     }
 
     @Test
-    void theDeadlineOfAnEarlierLifeIsUntouchedUntilAllHasBeenLookedAt() {
+    void theInheritedDeadlineStaysUntilAllProbesAreDone() {
         var restarted = OneNode.member(Leftover.GUARDED_RESOURCES);
         restarted.story.adopt(fresh(probe("n1", 1, "db")));
-        restarted.look();
+        restarted.observeState();
         restarted.renew();
         assertThat(restarted.all(NodeEffect.GuardUntil.class)).isEmpty();
 
         restarted.ended(1, ExitCode.OK);
         assertThat(restarted.all(NodeEffect.GuardUntil.class)).isEmpty();
         restarted.story.apply(restarted.submitted().getLast().command());
-        restarted.look();
+        restarted.observeState();
 
         assertThat(restarted.guard())
                 .isEqualTo(restarted.local.lease().untilBootNanos() + GUARD);
@@ -324,11 +324,11 @@ class LeaseEndTest {
 
     /** Found by the exhaustive search: n2 waits for the old deadline, and may start when that is over. */
     @Test
-    void theDeadlineOfAnEarlierLifeStandsForWhatWasGivenAwayUntilItIsStopped() {
+    void theInheritedDeadlineStaysUntilAReassignedLeftoverStops() {
         var restarted = OneNode.member(Leftover.GUARDED_RESOURCES);
         restarted.story.adopt(fresh(start("n2", 1, "db")));
         restarted.story.adopt(carried(restarted.story.action(1)), fresh(probe("n1", 1, "db")));
-        restarted.look();
+        restarted.observeState();
         restarted.ended(2, ExitCode.OK);
         restarted.commit();
 
@@ -337,7 +337,7 @@ class LeaseEndTest {
         assertThat(restarted.local.self().leftover()).isEqualTo(Leftover.GUARDED_RESOURCES);
 
         restarted.story.adopt(carried(restarted.story.action(1)), fresh(stop("n1", 1, "db")));
-        restarted.look();
+        restarted.observeState();
         restarted.ended(2, ExitCode.OK);
         restarted.commit();
 

@@ -35,7 +35,7 @@ class LeftoversTest {
         var restarted = OneNode.restarted(guardedUntil);
         restarted.story.configure(primitive("slow"));
         restarted.story.adopt(fresh(probe("n1", 1, "db")), fresh(probe("n1", 1, "slow")));
-        restarted.look();
+        restarted.observeState();
         return restarted;
     }
 
@@ -43,7 +43,7 @@ class LeftoversTest {
      * A takeover waits for this incarnation's lease and budget, not for the previous one's restart window.
      */
     @Test
-    void whatItFindsIsGuardedByItsOwnLeaseThoughMuchIsLeftOfAPlannedRestart() {
+    void aReattachedResourceIsGuardedByTheLeaseDespiteTheRestartWindow() {
         var restarted = withLeftovers(MINUTE);
 
         restarted.ended(1, ExitCode.OK);
@@ -57,7 +57,7 @@ class LeftoversTest {
     }
 
     @Test
-    void andNeverForLongerThanTheLifeBeforeLeftIt() {
+    void theDeadlineNeverExceedsTheInheritedOne() {
         var soon = 1_000_000_000L + OneNode.LEASE.toNanos() + GUARD + 50_000_000;
         var restarted = withLeftovers(soon);
         restarted.ended(1, ExitCode.OK);
@@ -72,7 +72,7 @@ class LeftoversTest {
     }
 
     @Test
-    void whileItHasFoundNothingTheOldDeadlineStands() {
+    void theInheritedDeadlineStaysWhileNothingIsFound() {
         var restarted = withLeftovers(MINUTE);
 
         restarted.renew();
@@ -82,11 +82,11 @@ class LeftoversTest {
 
     /** Clone instances need no takeover. They start right after their probe, in the same transition. */
     @Test
-    void aStartThatWaitsForALookIsNone() {
+    void aStartThatWaitsForItsProbeDoesNotCountAsProbed() {
         var restarted = OneNode.restarted(MINUTE);
 
         restarted.story.adopt(fresh(probe("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
-        restarted.look();
+        restarted.observeState();
 
         assertThat(restarted.local.self().leftover()).isEqualTo(Leftover.GUARDED_RESOURCES);
         assertThat(restarted.all(NodeEffect.GuardUntil.class)).isEmpty();
@@ -97,7 +97,7 @@ class LeftoversTest {
 
     /** The longer deadline would cover leftovers too, but the log extends only this incarnation's waits. */
     @Test
-    void asksForNoRestartBeforeItHasLookedAtEverything() {
+    void requestsNoRestartBeforeAllProbesAreDone() {
         var restarted = withLeftovers(MINUTE);
         restarted.ended(1, ExitCode.OK);
 
@@ -116,13 +116,13 @@ class LeftoversTest {
         restarted.story.adopt(fresh(start("n2", 1, "db")));
         restarted.story.adopt(carried(restarted.story.action(1)), fresh(probe("n1", 1, "db")),
                 fresh(probe("n1", 1, "slow")));
-        restarted.look();
+        restarted.observeState();
         restarted.ended(2, ExitCode.ERROR);
         restarted.commit();
         restarted.ended(3, ExitCode.NOT_RUNNING);
         restarted.commit();
         restarted.story.adopt(carried(restarted.story.action(1)), fresh(start("n1", 1, "slow")));
-        restarted.look();
+        restarted.observeState();
         return restarted;
     }
 
@@ -139,7 +139,7 @@ class LeftoversTest {
     }
 
     @Test
-    void endsWhatCannotBeToldWhenTheOldDeadlineIsLongOver() {
+    void isolatesUnresolvedLeftoversLongAfterTheInheritedDeadline() {
         var restarted = stuck();
         assertThat(restarted.begun()).isEmpty();
         passTheDeadline(restarted);
@@ -152,10 +152,10 @@ class LeftoversTest {
     }
 
     @Test
-    void alsoWhatItHasNotLookedAt() {
+    void isolatesUnprobedLeftoversToo() {
         var restarted = stuck();
         restarted.story.configure(primitive("web"));
-        restarted.look();
+        restarted.observeState();
 
         passTheDeadline(restarted);
 
@@ -164,19 +164,19 @@ class LeftoversTest {
 
     /** Killing processes does not demote a device. */
     @Test
-    void whatAnEarlierLifeMayHavePromotedIsDemoted() {
+    void aPossiblyPromotedLeftoverIsDemoted() {
         var restarted = OneNode.restarted(SOON);
         restarted.story.configure(primitive("disk"), Story.clone("disks", "disk", "promotable", "true"));
         var start = start("n1", 1, "disk");
         restarted.story.adopt(fresh(new Work.Run(start.node(), start.incarnation(), start.resource(),
                 Work.Task.PROMOTE, Duration.ZERO, Role.PROMOTED, start.timeout())));
         restarted.story.apply(lost("n1", 1));
-        var turn = new NodeStep(restarted.local.withCluster(restarted.story.state())
+        var step = new NodeStep(restarted.local.withCluster(restarted.story.state())
                 .withPhase(new LocalState.Phase.In(i(2), Intent.STAY)), new Now(Story.NOON, restarted.now));
 
-        Isolation.begin(turn, IsolationScope.OWNED_BY_ANY_LIFE, "its deadline is over");
+        IsolationPhase.begin(step, IsolationScope.OWNED_BY_ANY_LIFE, "its deadline is over");
 
-        assertThat(turn.effects()).filteredOn(NodeEffect.Isolate.class::isInstance).singleElement()
+        assertThat(step.effects()).filteredOn(NodeEffect.Isolate.class::isInstance).singleElement()
                 .asString().contains("resource=disk").contains("action=DEMOTE");
     }
 
@@ -186,7 +186,7 @@ class LeftoversTest {
         restarted.ended(1, ExitCode.NOT_RUNNING);
         restarted.commit();
         restarted.story.adopt(carried(restarted.story.action(2)), fresh(start("n1", 1, "db")));
-        restarted.look();
+        restarted.observeState();
 
         passTheDeadline(restarted);
         assertThat(restarted.isolated()).isEmpty();
@@ -197,10 +197,10 @@ class LeftoversTest {
     }
 
     @Test
-    void aRestartDoesNotWaitForeverForWhatCannotBeTold() {
+    void aRestartDoesNotWaitForeverForUnresolvedLeftovers() {
         var restarted = stuck();
         restarted.story.adopt(carried(restarted.story.action(1)));
-        restarted.look();
+        restarted.observeState();
         restarted.tell(new NodeEvent.RestartAsked());
         assertThat(restarted.isIn(LocalState.Intent.RESTART)).isTrue();
 
@@ -210,29 +210,29 @@ class LeftoversTest {
     }
 
     @Test
-    void aLeaseThatWasReckonedByLongerTimesCountsByThoseOfTheState() {
+    void aLongerLeaseIsCappedByTheConfiguredLength() {
         var node = OneNode.member();
         var lease = Duration.ofSeconds(6);
         node.tell(new NodeEvent.LeaseHeld(i(1), node.now + lease.toNanos(), lease));
         node.pass(OneNode.LEASE);
         node.story.adopt(fresh(start("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEmpty();
     }
 
     @Test
-    void aLeaseThatIsHeldBecomesShorterWithTheState() {
+    void aHeldLeaseShrinksWithTheConfiguration() {
         var node = OneNode.member();
         var lease = Duration.ofSeconds(6);
         node.story.apply(node.story.edit(property("failure-detection", "10s")));
-        node.look();
+        node.observeState();
         node.tell(new NodeEvent.LeaseHeld(i(1), node.now + lease.toNanos(), lease));
         assertThat(node.local.lease().untilBootNanos()).isEqualTo(node.now + lease.toNanos());
         node.story.apply(node.story.edit(property("failure-detection", "500ms")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.local.lease().untilBootNanos()).isEqualTo(node.now + OneNode.LEASE.toNanos());
     }

@@ -29,12 +29,12 @@ class MigratingTest {
     }
 
     @Test
-    void handsOverAndTellsTheAgentWhereTo() {
+    void migrateToGetsTheTargetNode() {
         node.running("db");
         story.adopt(fresh(half(Task.MIGRATE_TO, "n1", "n1", "n2")),
                 fresh(half(Task.MIGRATE_FROM, "n2", "n1", "n2"), 1));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEqualTo("migrate_to db");
         assertThat(node.all(NodeEffect.RunAction.class).getFirst().call().meta())
@@ -42,14 +42,14 @@ class MigratingTest {
     }
 
     @Test
-    void handsNothingOverToALifeThatIsGone() {
+    void doesNotMigrateToAnEndedIncarnation() {
         node.running("db");
         story.adopt(fresh(half(Task.MIGRATE_TO, "n1", "n1", "n2")),
                 fresh(half(Task.MIGRATE_FROM, "n2", "n1", "n2"), 1));
         story.apply(Story.lost("n2", 1));
         story.apply(Story.joined("n2", 2));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEmpty();
         assertThat(node.commands()).singleElement().isInstanceOfSatisfying(Command.ActionResult.class,
@@ -58,7 +58,7 @@ class MigratingTest {
 
     /** The source is an owner until its stop, which comes later. */
     @Test
-    void takesWhatAnotherNodeHasHandedOver() {
+    void runsMigrateFromAfterTheSourcesMigrateTo() {
         handedOver();
 
         assertThat(node.begun()).isEqualTo("migrate_from db");
@@ -68,19 +68,19 @@ class MigratingTest {
         story.started("n2", 1, "db");
         story.adopt(fresh(half(Task.MIGRATE_TO, "n2", "n2", "n1")),
                 fresh(half(Task.MIGRATE_FROM, "n1", "n2", "n1"), 1));
-        node.look();
+        node.observeState();
         assertThat(node.begun()).isEmpty();
 
         story.ended(1, 0);
-        node.look();
+        node.observeState();
     }
 
     @Test
-    void givesUpWhatMayHaveArrivedWhenItsLeaseEnds() {
+    void isolatesAnIncomingMigrationWhenTheLeaseEnds() {
         story.started("n2", 1, "db");
         story.adopt(fresh(half(Task.MIGRATE_TO, "n2", "n2", "n1")),
                 fresh(half(Task.MIGRATE_FROM, "n1", "n2", "n1"), 1));
-        node.look();
+        node.observeState();
 
         node.tell(new NodeEvent.LeaseEnded(i(1), "cut off"));
 
@@ -88,7 +88,7 @@ class MigratingTest {
     }
 
     @Test
-    void keepsServingWithWhatItHasTakenOver() {
+    void migrateFromRecordsTheParameterDigest() {
         handedOver();
 
         node.ended(2, ExitCode.OK);

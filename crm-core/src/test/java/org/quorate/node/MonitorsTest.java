@@ -38,7 +38,7 @@ class MonitorsTest {
     /** Starts a monitor of db, and returns its ticket. */
     private long begin() {
         story.adopt(fresh(monitor("n1", 1, "db")));
-        node.look();
+        node.observeState();
         var begun = node.all(NodeEffect.StartMonitor.class);
         assertThat(begun).hasSize(1);
         return begun.getFirst().ticket();
@@ -70,7 +70,7 @@ class MonitorsTest {
     }
 
     @Test
-    void aChangeIsTold() {
+    void aChangeIsReported() {
         var ticket = watched();
 
         reported(ticket, ExitCode.NOT_RUNNING);
@@ -80,7 +80,7 @@ class MonitorsTest {
     }
 
     @Test
-    void aChangeIsNotToldBeforeTheLogHasTheFirstResult() {
+    void aChangeIsNotReportedBeforeTheLogHasTheFirstResult() {
         var ticket = begin();
         reported(ticket, ExitCode.OK);
         var first = node.submitted().getFirst();
@@ -88,7 +88,7 @@ class MonitorsTest {
         reported(ticket, ExitCode.NOT_RUNNING);
         assertThat(node.commands()).isEmpty();
         story.apply(first.command());
-        node.look();
+        node.observeState();
 
         assertThat(node.commands()).singleElement().isInstanceOf(Command.MonitorChanged.class);
     }
@@ -104,14 +104,14 @@ class MonitorsTest {
         reported(second, ExitCode.NOT_RUNNING);
         assertThat(node.commands()).isEmpty();
         node.tell(new NodeEvent.Answered(first, story.apply(first.command())));
-        node.look();
+        node.observeState();
         node.commit();
 
         assertThat(activity()).isEqualTo(new Activity.Failing(Role.STARTED, "monitor_10000"));
     }
 
     @Test
-    void changesAreToldOneAfterTheOther() {
+    void changesAreReportedOneAfterTheOther() {
         var ticket = watched();
         reported(ticket, ExitCode.NOT_RUNNING);
         var failure = node.submitted().getFirst();
@@ -130,7 +130,7 @@ class MonitorsTest {
     }
 
     @Test
-    void ofManyChangesTheLastIsTold() {
+    void ofManyChangesTheLastIsReported() {
         var ticket = watched();
         reported(ticket, ExitCode.NOT_RUNNING);
 
@@ -144,12 +144,12 @@ class MonitorsTest {
     }
 
     @Test
-    void aMonitorThatBeginsAgainIsHeardAgain() {
+    void changesOfARestartedMonitorAreAccepted() {
         var first = watched();
         reported(first, ExitCode.NOT_RUNNING);
         node.commit();
         story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
-        node.look();
+        node.observeState();
         node.ended(1, ExitCode.OK);
         node.commit();
         node.ended(2, ExitCode.OK);
@@ -169,7 +169,7 @@ class MonitorsTest {
         var ticket = watched();
         story.adopt(fresh(stop("n1", 1, "db")));
 
-        node.look();
+        node.observeState();
         assertThat(node.all(NodeEffect.CancelMonitor.class))
                 .containsExactly(new NodeEffect.CancelMonitor(ticket));
 
@@ -183,11 +183,11 @@ class MonitorsTest {
         node.running("fs").running("web");
         story.adopt(fresh(monitor("n1", 1, "db")), fresh(monitor("n1", 1, "fs")),
                 fresh(monitor("n1", 1, "web")));
-        node.look();
+        node.observeState();
         var begun = node.all(NodeEffect.StartMonitor.class);
         story.adopt(fresh(stop("n1", 1, "fs")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.all(NodeEffect.CancelMonitor.class))
                 .containsExactly(new NodeEffect.CancelMonitor(begun.get(1).ticket()));
@@ -195,10 +195,10 @@ class MonitorsTest {
     }
 
     @Test
-    void aMonitorThatAStopEndedBeforeItsFirstResultBeginsNoMore() {
+    void aMonitorStoppedBeforeItsFirstResultIsNotRestarted() {
         begin();
         story.adopt(carried(story.action(1)), fresh(stop("n1", 1, "db")));
-        node.look();
+        node.observeState();
 
         node.ended(2, ExitCode.OK);
         node.commit();
@@ -213,7 +213,7 @@ class MonitorsTest {
         watched();
         story.adopt(fresh(new Work.Cancel(n("n1"), i(1), r("db"), "monitor_10000")));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.all(NodeEffect.CancelMonitor.class)).hasSize(1);
         assertThat(node.local.actions().failed()).isEmpty();
@@ -226,14 +226,14 @@ class MonitorsTest {
         var ticket = watched();
         story.apply(new Command.Forget("f", Command.What.REFRESH, List.of(r("db")), List.of(), Story.NOON));
 
-        node.look();
+        node.observeState();
 
         assertThat(node.all(NodeEffect.CancelMonitor.class))
                 .containsExactly(new NodeEffect.CancelMonitor(ticket));
     }
 
     @Test
-    void theDefinitionItRunsWithIsKeptWhenItsOutcomeChanges() {
+    void theDigestIsKeptWhenTheOutcomeChanges() {
         var ticket = watched();
         var digest = digest();
         assertThat(digest).isNotEmpty();

@@ -68,7 +68,7 @@ final class OneNode {
         }
         node.story.configure(Story.primitive("db"));
         var join = node.submitted().getFirst();
-        node.look();
+        node.observeState();
         node.tell(new NodeEvent.Answered(join, new Outcome.Accepted(1)));
         node.renew();
         return node;
@@ -83,7 +83,7 @@ final class OneNode {
     }
 
     /** Passes the story's current state to the controller. */
-    List<NodeEffect> look() {
+    List<NodeEffect> observeState() {
         return tell(new NodeEvent.Applied(story.state()));
     }
 
@@ -107,14 +107,14 @@ final class OneNode {
     void commit() {
         var submit = submitted().getLast();
         var outcome = story.apply(submit.command());
-        look();
+        observeState();
         tell(new NodeEvent.Answered(submit, outcome));
     }
 
     /** Makes the resource run here, with its start committed and no longer in the transition. */
     OneNode running(String resource) {
         story.adopt(Story.fresh(Story.start("n1", 1, resource)));
-        look();
+        observeState();
         ended(1, ExitCode.OK);
         commit();
         return this;

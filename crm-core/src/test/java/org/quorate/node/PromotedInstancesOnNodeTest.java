@@ -50,7 +50,7 @@ class PromotedInstancesOnNodeTest {
     void whenTheLeaseEndsThePromotedOneIsDemotedAndBothAreStopped() {
         var node = with(OneNode.member()).running("db:0").running("db:1");
         node.story.adopt(fresh(promote("n1", "db:0")));
-        node.look();
+        node.observeState();
         assertThat(node.begun()).isEqualTo("promote db:0");
 
         node.pass(OneNode.LEASE);
@@ -68,16 +68,16 @@ class PromotedInstancesOnNodeTest {
 
         node.story.adopt(fresh(run("n2", "db:1", Task.DEMOTE, Role.UNPROMOTED)),
                 fresh(promote("n1", "db:0"), 1));
-        node.look();
+        node.observeState();
         assertThat(node.begun()).isEmpty();
         node.story.ended(1, 0);
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEqualTo("promote db:0");
     }
 
     @Test
-    void aPromotionAsksForTheLostNodeThatHadAnotherPromoted() {
+    void aPromotionWaitsForALostNodeWithAnotherPromotedInstance() {
         var node = with(OneNode.member()).running("db:0");
         node.story.started("n2", 1, "db:1").started("n3", 1, "db:1");
         node.story.adopt(fresh(promote("n2", "db:1")));
@@ -85,7 +85,7 @@ class PromotedInstancesOnNodeTest {
         node.story.apply(lost("n2", 1));
 
         node.story.adopt(fresh(promote("n1", "db:0")));
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEmpty();
         var asked = node.all(NodeEffect.Ask.class);
@@ -94,27 +94,27 @@ class PromotedInstancesOnNodeTest {
     }
 
     @Test
-    void aStartAsksForNobodyElse() {
+    void aStartDoesNotWaitForOwnersOfOtherInstances() {
         var node = with(OneNode.member());
         node.story.started("n2", 1, "db:1");
         node.story.adopt(fresh(promote("n2", "db:1")));
         node.story.ended(1, 0);
 
         node.story.adopt(fresh(start("n1", 1, "db:0")));
-        node.look();
+        node.observeState();
 
         assertThat(node.begun()).isEqualTo("start db:0");
     }
 
     /** Another node waits only until the inherited deadline. */
     @Test
-    void whatAnEarlierLifeLeftPromotedKeepsItsDeadlineWhereAnotherIsPromoted() {
+    void aPromotedLeftoverKeepsItsDeadlineIfAnotherInstanceIsPromoted() {
         var restarted = with(OneNode.restarted(MINUTE));
         restarted.story.started("n2", 1, "db:1");
         restarted.story.adopt(fresh(promote("n2", "db:1")));
         restarted.story.ended(1, 0);
         restarted.story.adopt(fresh(probe("n1", 1, "db:0")), fresh(probe("n1", 1, "db:1")));
-        restarted.look();
+        restarted.observeState();
 
         restarted.ended(2, ExitCode.NOT_RUNNING);
         restarted.commit();

@@ -29,7 +29,7 @@ class ResultBatchesTest {
                 .toArray(Resource[]::new));
         node.story.adopt(IntStream.range(0, MANY)
                 .mapToObj(number -> fresh(Story.probe("n1", 1, "p" + number))).toArray(Story.Draft[]::new));
-        node.look();
+        node.observeState();
         var submitted = new ArrayList<Submit>();
         for (int number = 1; number <= MANY; number++) {
             node.ended(number, ExitCode.NOT_RUNNING);
@@ -39,26 +39,26 @@ class ResultBatchesTest {
     }
 
     @Test
-    void whatComesWhileOthersAreOnTheirWayIsToldTogether() {
+    void resultsAreBatchedWhileOthersArePending() {
         var apart = probed();
-        assertThat(apart).hasSize(Offers.MOST_APART).extracting(Submit::command)
+        assertThat(apart).hasSize(LogSubmissions.MOST_PENDING).extracting(Submit::command)
                 .allMatch(Command.ActionResult.class::isInstance);
 
         var outcome = node.story.apply(apart.getFirst().command());
         node.tell(new NodeEvent.Answered(apart.getFirst(), outcome));
 
         assertThat(node.commands()).singleElement().isInstanceOfSatisfying(Command.ActionResults.class,
-                together -> assertThat(together.results()).hasSize(MANY - Offers.MOST_APART));
+                together -> assertThat(together.results()).hasSize(MANY - LogSubmissions.MOST_PENDING));
         node.commit();
         apart.forEach(submit -> node.story.apply(submit.command()));
         assertThat(IntStream.range(0, MANY).mapToObj(number -> node.story.activity("p" + number, "n1")))
                 .allMatch(Activity.Inactive.class::isInstance);
-        node.look();
+        node.observeState();
         assertThat(node.local.outbox().open()).isEmpty();
     }
 
     @Test
-    void aNodeOfAnOlderVersionIsToldOneByOne() {
+    void resultsAreNotBatchedWithAnOlderNode() {
         var old = new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN,
                 FeatureLevel.RESULTS_TOGETHER - 1);
         node.story.apply(Story.joined("n4", 1, old));

@@ -30,7 +30,7 @@ class TinyClusterPropertyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {10, 20, 30, 40, 50, 60})
-    void runsOnceWhateverHappensAndAgainWhenItIsOver(long first) {
+    void resourcesNeverRunTwiceAndRecoverAfterTheFaults(long first) {
         for (var seed = first; seed < first + TRIES; seed++) {
             random = new Random(seed);
             cluster = new TinyCluster();

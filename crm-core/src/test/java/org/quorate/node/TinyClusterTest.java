@@ -78,7 +78,7 @@ class TinyClusterTest {
     }
 
     @Test
-    void theControllerDoesNotSitWhereTheServiceRuns() {
+    void theDcAvoidsTheNodeThatRunsTheService() {
         cluster.pass(Duration.ofSeconds(11));
 
         assertThat(cluster.leader()).isNotEqualTo(n(owner()));
@@ -162,7 +162,7 @@ class TinyClusterTest {
     }
 
     @Test
-    void aNodeThatIsCutOffLetsGoBeforeAnotherStarts() {
+    void aCutOffNodeIsolatesItselfBeforeAnotherStarts() {
         var from = owner();
 
         cluster.node(from).cut();
@@ -189,7 +189,7 @@ class TinyClusterTest {
     }
 
     @Test
-    void aNodeWithNothingToLoseStaysThroughAShortCut() {
+    void anIdleNodeStaysAMemberThroughABriefPartition() {
         var idle = other(owner());
 
         cluster.node(idle).cut();
@@ -211,7 +211,7 @@ class TinyClusterTest {
     }
 
     @Test
-    void aDaemonThatRestartsIsGivenBackWhatRuns() {
+    void aRestartedDaemonReattachesItsResources() {
         var node = owner();
 
         cluster.node(node).killDaemon();
@@ -236,7 +236,7 @@ class TinyClusterTest {
     }
 
     @Test
-    void aNodeLeavesInGoodOrder() {
+    void aNodeLeavesCleanly() {
         var from = owner();
 
         cluster.node(from).local(new NodeEvent.LeaveAsked());

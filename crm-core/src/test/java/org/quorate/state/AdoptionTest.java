@@ -32,7 +32,7 @@ class AdoptionTest {
     }
 
     @Test
-    void grantsWhatItStarts() {
+    void anAdoptedStartMakesAPossibleOwner() {
         assertThat(story.adopt(fresh(start("n1", 1, "db")))).isInstanceOf(Outcome.Accepted.class);
 
         assertThat(story.owners("db")).isEqualTo("n1#1");
@@ -40,7 +40,7 @@ class AdoptionTest {
     }
 
     @Test
-    void theSameTransitionAgainIsNothingNew() {
+    void aRepeatedTransitionIsADuplicate() {
         var next = story.next(fresh(start("n1", 1, "db")));
         story.apply(next);
 
@@ -104,7 +104,7 @@ class AdoptionTest {
     }
 
     @Test
-    void refusesActionsOfWhoIsNoMember() {
+    void refusesActionsForANonMember() {
         assertRefused(story.adopt(fresh(probe("n1", 2, "db"))), "not a member in incarnation 2");
 
         story.apply(lost("n2", 1));
@@ -113,7 +113,7 @@ class AdoptionTest {
     }
 
     @Test
-    void startsNothingBesideALivePossibleOwner() {
+    void refusesAStartWhileALiveNodeMayOwnTheResource() {
         story.started("n1", 1, "db");
 
         assertRefused(story.adopt(fresh(start("n2", 1, "db"))), "while it may still run on n1");
@@ -160,7 +160,7 @@ class AdoptionTest {
     }
 
     @Test
-    void startsBesideALostOwnerWhichTheNodeThenWaitsFor() {
+    void adoptsAStartWhoseOtherOwnerIsLost() {
         story.started("n1", 1, "db");
         story.apply(lost("n1", 1));
 
@@ -180,7 +180,7 @@ class AdoptionTest {
     }
 
     @Test
-    void aStatelessAddressMayStartBesideAnother() {
+    void aStatelessAddressMayStartOnASecondNode() {
         story.configure(primitive("db", "exclusivity", "at-least-one"));
         story.started("n1", 1, "db");
 
@@ -188,7 +188,7 @@ class AdoptionTest {
     }
 
     @Test
-    void whatRanAsAtLeastOneIsOwnedWhenItBecomesAtMostOne() {
+    void aRunningResourceHasAnOwnerWhenItBecomesAtMostOne() {
         story.configure(primitive("db", "exclusivity", "at-least-one"));
         story.started("n1", 1, "db");
         story.configure(primitive("db"));
@@ -209,14 +209,14 @@ class AdoptionTest {
     }
 
     @Test
-    void refusesToDropWhatMayHaveBegun() {
+    void refusesToDropAnActionThatMayHaveBegun() {
         story.adopt(fresh(start("n1", 1, "db")));
 
         assertRefused(story.adopt(fresh(probe("n2", 1, "db"))), "may have begun, but is left out");
     }
 
     @Test
-    void refusesToDropWhatBecameReadySince() {
+    void refusesToDropAnActionThatBecameReady() {
         story.adopt(fresh(probe("n1", 1, "db")), fresh(start("n2", 1, "db"), 1));
         var next = story.next(carried(story.action(1)));
         story.ended(1, 7);
@@ -235,7 +235,7 @@ class AdoptionTest {
     }
 
     @Test
-    void anOwnerWaitsForTheLongestTimesItWasGranted() {
+    void anOwnerKeepsItsLongestTakeoverWait() {
         story.started("n1", 1, "db");
 
         story.apply(story.edit(property("failure-detection", "2s")));
@@ -260,7 +260,7 @@ class AdoptionTest {
     }
 
     @Test
-    void aPolicyThatKeepsResourcesHoldsForThoseThatRun() {
+    void aPolicyThatKeepsResourcesAppliesToExistingOwners() {
         story.started("n1", 1, "db");
 
         story.apply(story.edit(property("no-quorum-policy", "ignore")));

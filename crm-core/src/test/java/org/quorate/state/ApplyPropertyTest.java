@@ -57,7 +57,7 @@ class ApplyPropertyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {700, 800, 900})
-    void whatTookEffectTakesNoneTheSecondTime(long first) {
+    void aRepeatedCommandHasNoEffect(long first) {
         for (var seed = first; seed < first + TRIES; seed++) {
             var state = ClusterState.EMPTY;
             for (var command : commands(seed)) {
@@ -78,7 +78,7 @@ class ApplyPropertyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1000, 1100, 1200})
-    void whatIsRefusedChangesNothingButTheIndex(long first) {
+    void aRefusedCommandChangesOnlyTheIndex(long first) {
         for (var seed = first; seed < first + TRIES; seed++) {
             var state = ClusterState.EMPTY;
             var refused = 0;
@@ -102,7 +102,7 @@ class ApplyPropertyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1300, 1400, 1500, 1600})
-    void noStartIsAdoptedBesideAnOwnerThatNothingEnds(long first) {
+    void noStartIsAdoptedWhileAnotherOwnerRemains(long first) {
         var adopted = 0;
         for (var seed = first; seed < first + 2 * TRIES; seed++) {
             var state = ClusterState.EMPTY;

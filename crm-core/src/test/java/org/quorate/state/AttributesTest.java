@@ -45,7 +45,7 @@ class AttributesTest {
     }
 
     @Test
-    void nodesThatChangeOneAfterTheOtherChangeTogether() {
+    void staggeredChangesTakeEffectTogether() {
         set(0, "n1", Map.of("ping", "100"), 0);
         set(0, "n2", Map.of("ping", "100"), 0);
 
@@ -57,7 +57,7 @@ class AttributesTest {
     }
 
     @Test
-    void whatCameIntoForceStaysWhateverChangesLaterElsewhere() {
+    void anEffectiveValueSurvivesLaterChangesOnOtherNodes() {
         set(10, "n1", Map.of("ping", "1"), 5);
         set(100, "n2", Map.of("ping", "2"), 5);
 
@@ -65,7 +65,7 @@ class AttributesTest {
     }
 
     @Test
-    void aValueThatComesBackInTimeHasNeverChanged() {
+    void aChangeRevertedWithinTheDelayHasNoEffect() {
         set(0, "n1", Map.of("ping", "100"), 0);
         set(10, "n1", Map.of("ping", "0"), 5);
         set(12, "n1", Map.of("ping", "100"), 5);
@@ -75,7 +75,7 @@ class AttributesTest {
     }
 
     @Test
-    void aNodeThatIsLostHoldsNobodyUp() {
+    void aLostNodeDoesNotDelayADampenedChange() {
         set(10, "n1", Map.of("ping", "1"), 5);
         set(14, "n2", Map.of("ping", "2"), 600);
         story.apply(lost("n2", 1));
@@ -103,7 +103,7 @@ class AttributesTest {
     }
 
     @Test
-    void readsNothingFromWhatSomebodyElseWroteThere() {
+    void ignoresAMalformedDampeningEntry() {
         set(0, "n1", Map.of("#dampened:ping", "5 x y", "ping", "1"), 0);
         set(0, "n2", Map.of("#dampened:ping", "", "ping", "1"), 5);
 

@@ -28,7 +28,7 @@ class ConfigurationChangeTest {
     }
 
     @Test
-    void keepsWhoWhenWhyAndWhat() {
+    void recordsOriginTimeMessageAndEdits() {
         edit(1, new PutResource(primitive("web")));
 
         assertThat(story.state().cib().version()).isEqualTo(2);
@@ -37,7 +37,7 @@ class ConfigurationChangeTest {
     }
 
     @Test
-    void theHistoryForgetsWhatIsSealed() {
+    void sealingRemovesTheClearValueFromTheHistory() {
         var password = new Parameter(primitive("web"), "community");
         story.apply(new Command.EditConfiguration("typed", NOON, ORIGIN, "primitive web community=geheim", -1,
                 List.of(new PutResource(password.set("geheim")))));
@@ -90,7 +90,7 @@ class ConfigurationChangeTest {
     }
 
     @Test
-    void keepsTheDefinitionOfWhatWasRemovedWhileItRuns() {
+    void keepsARemovedDefinitionWhileTheResourceRuns() {
         story.started("n1", 1, "db");
 
         story.delete("db");
@@ -100,7 +100,7 @@ class ConfigurationChangeTest {
     }
 
     @Test
-    void forgetsWhatWasRemovedWhenItHasStopped() {
+    void dropsARemovedResourceOnceItHasStopped() {
         story.started("n1", 1, "db");
         story.delete("db");
         story.adopt(fresh(stop("n1", 1, "db")));
@@ -112,7 +112,7 @@ class ConfigurationChangeTest {
     }
 
     @Test
-    void keepsTheDefinitionOfWhatWasRemovedWhileAnActionNeedsIt() {
+    void keepsARemovedDefinitionWhileAnActionNeedsIt() {
         story.adopt(fresh(probe("n1", 1, "db")));
 
         story.delete("db");
@@ -123,7 +123,7 @@ class ConfigurationChangeTest {
     }
 
     @Test
-    void whatWasRemovedAndFoundRunningIsStillKnown() {
+    void aRemovedResourceFoundRunningKeepsItsDefinition() {
         story.adopt(fresh(probe("n1", 1, "db")));
         story.delete("db");
 
@@ -134,7 +134,7 @@ class ConfigurationChangeTest {
     }
 
     @Test
-    void whatComesBackIsDefinedAnew() {
+    void aRecreatedResourceUsesItsNewDefinition() {
         story.started("n1", 1, "db");
         story.delete("db");
 
@@ -145,7 +145,7 @@ class ConfigurationChangeTest {
     }
 
     @Test
-    void noFailureDetectionMakesItFail() {
+    void noFailureDetectionValueMakesApplyThrow() {
         var beyond = new ConfigurationEdit.Replace(story.state().configuration()
                 .withProperties(List.of(org.quorate.model.NvSet.of(
                         java.util.Map.of("failure-detection", "1ms")))));

@@ -35,7 +35,7 @@ class LayoutChangeTest {
     }
 
     @Test
-    void withAnOlderNodeTheStateIsTheOneThatItComputes() {
+    void layoutsAreDroppedWhileAnOlderNodeRemains() {
         var newer = Story.ofMembers(3).configure(WRITTEN);
 
         assertThat(newer.state()).isEqualTo(Story.ofMembers(3).configure(PLAIN).state());

@@ -35,7 +35,7 @@ class MigrationTest {
     }
 
     @Test
-    void bothEndsMayHaveItUntilWhatIsLeftAtTheSourceIsStopped() {
+    void bothNodesAreOwnersUntilTheSourceStops() {
         migrate();
         assertThat(story.owners("db")).isEqualTo("n1#1 n2#1");
 
@@ -51,7 +51,7 @@ class MigrationTest {
     }
 
     @Test
-    void untilItIsTakenOnlyFencingEndsWhatMayHaveArrived() {
+    void onlyFencingClearsTheTargetBeforeMigrateFrom() {
         migrate();
         story.ended(1, 0);
         assertThat(isolationOfTheTarget()).isEqualTo(Isolation.ARRIVING);
@@ -68,19 +68,19 @@ class MigrationTest {
     }
 
     @Test
-    void nothingIsHandedOverToANodeThatDoesNotTakeIt() {
+    void refusesMigrateToWithoutMigrateFrom() {
         assertThat(story.adopt(fresh(half(Task.MIGRATE_TO, "n1")))).isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
-    void nothingIsTakenThatWasNotHandedOver() {
+    void refusesMigrateFromWithoutMigrateTo() {
         assertThat(story.adopt(fresh(half(Task.MIGRATE_FROM, "n2")))).isInstanceOf(Outcome.Refused.class);
         assertThat(story.adopt(fresh(half(Task.MIGRATE_TO, "n1")), fresh(half(Task.MIGRATE_FROM, "n2"), 1),
                 fresh(start("n3", 1, "db"), 1))).isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
-    void whatFailedHalfwayIsToBeRecovered() {
+    void aFailedMigrationNeedsRecovery() {
         migrate();
 
         story.ended(1, 1);
@@ -90,7 +90,7 @@ class MigrationTest {
     }
 
     @Test
-    void whatWasNeverBegunRunsOnAndIsWatchedAnew() {
+    void aMigrationThatNeverBeganLeavesTheResourceRunning() {
         story.adopt(fresh(monitor("n1", 1, "db")));
         story.ended(1, 0);
         migrate();

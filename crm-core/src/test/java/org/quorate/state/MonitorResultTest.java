@@ -66,7 +66,7 @@ class MonitorResultTest {
 
     /** A monitor reports only changes, so it would not repeat the failure. */
     @Test
-    void aProbeThatLookedBeforeDoesNotUndoAFailure() {
+    void anOlderProbeDoesNotUndoAFailure() {
         story.adopt(fresh(probe("n1", 1, "db")));
         changed(1, 7);
 
@@ -86,7 +86,7 @@ class MonitorResultTest {
     }
 
     @Test
-    void anOlderChangeThatComesLateCountsForNothing() {
+    void anOlderChangeThatComesLateIsIgnored() {
         changed(2, 0);
 
         assertThat(changed(1, 7)).isInstanceOf(Outcome.Duplicate.class);
@@ -103,7 +103,7 @@ class MonitorResultTest {
     }
 
     @Test
-    void onlyAMonitorThatRecursIsHeard() {
+    void onlyChangesOfARecurringMonitorCount() {
         story.adopt(fresh(stop("n1", 1, "db")));
         story.ended(1, 0);
 
@@ -113,7 +113,7 @@ class MonitorResultTest {
     }
 
     @Test
-    void anEarlierRunOfTheMonitorIsNotHeard() {
+    void anEarlierRunOfTheMonitorIsIgnored() {
         var earlier = begunBy;
         story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
         story.ended(1, 0);
@@ -128,7 +128,7 @@ class MonitorResultTest {
     }
 
     @Test
-    void aLostIncarnationIsNotHeard() {
+    void aLostIncarnationIsIgnored() {
         story.apply(lost("n1", 1));
 
         assertThat(changed(1, 7)).isInstanceOf(Outcome.Duplicate.class);
@@ -145,7 +145,7 @@ class MonitorResultTest {
     }
 
     @Test
-    void oneMonitorThatIsWellDoesNotHideAnotherThatIsNot() {
+    void aHealthyMonitorDoesNotHideAFailingOne() {
         var often = new Work.Run(n("n1"), i(1), r("db"), Work.Task.MONITOR, Duration.ofSeconds(1),
                 Role.STARTED, Story.TIMEOUT);
         story.adopt(fresh(often));

@@ -40,7 +40,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void whatWasStartedAtLeastOnceIsNotEndedByWaitingWhenItMayRunOnceOnly() {
+    void aChangeToAtMostOneMakesTheWaitEndless() {
         var story = Story.ofMembers(2).configure(primitive("db", "exclusivity", "at-least-one"))
                 .started("n1", 1, "db");
 
@@ -50,7 +50,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void nobodyKnowsWhenAnOwnerLearnsThatItMayKeepWhatItHas() {
+    void aChangeToAtLeastOneMakesTheWaitEndless() {
         var story = Story.ofMembers(2).started("n1", 1, "db");
 
         exclusivity(story, "at-least-one");
@@ -72,7 +72,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void whoStartedWithoutAskingHasNotClearedTheOthers() {
+    void anAtLeastOneStartClearsNoLostOwners() {
         var story = Story.ofMembers(2).configure(primitive("db", "exclusivity", "at-least-one"))
                 .started("n1", 1, "db");
         story.apply(lost("n1", 1));
@@ -84,7 +84,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void aNodeThatLooksMayNotKnowYetThatItMustLetGo() {
+    void aProbingNodeMayStillFollowTheOldQuorumPolicy() {
         var story = Story.ofMembers(2);
         set(story, "no-quorum-policy", "freeze");
         story.apply(joined("n1", 2));
@@ -98,7 +98,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void aNodeThatLooksMayNotKnowYetThatItsLeaseIsShorter() {
+    void aProbingNodeMayStillUseTheLongerLease() {
         var story = Story.ofMembers(2);
         set(story, "failure-detection", "2s");
         story.apply(joined("n1", 2));
@@ -111,7 +111,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void aNodeThatLooksMayNotKnowYetThatItMustRunOnceOnly() {
+    void aProbingNodeMayStillUseTheOldExclusivity() {
         var story = Story.ofMembers(2).configure(primitive("db", "exclusivity", "at-least-one"));
         story.apply(joined("n1", 2));
         story.adopt(fresh(probe("n1", 2, "db")));
@@ -123,7 +123,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void aNodeThatLooksAgainKeepsTheTermsThatItHas() {
+    void aRepeatedProbeKeepsTheOwnersWait() {
         var story = Story.ofMembers(2);
         set(story, "no-quorum-policy", "freeze");
         set(story, "no-quorum-policy", "stop");
@@ -137,7 +137,7 @@ class OwnerTermsTest {
 
     /** The node leaves before its probes, so it does not know what the previous incarnation left running. */
     @Test
-    void aLifeThatLeavesSpeaksForItselfAlone() {
+    void leavingDoesNotClearEarlierIncarnations() {
         var story = Story.ofMembers(2).started("n1", 1, "db");
         story.apply(joined("n1", 2));
         story.apply(new Command.NodeLeaving(n("n1"), i(2), NOON));
@@ -150,7 +150,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void aNextLifeIsUnderTheTermsSinceItJoined() {
+    void aNewIncarnationUsesOnlyTheTimingsSinceItsJoin() {
         var story = Story.ofMembers(2);
         set(story, "no-quorum-policy", "freeze");
         set(story, "no-quorum-policy", "stop");
@@ -173,7 +173,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void whatALostNodeKeepsWithoutQuorumItKeepsWhenFencingIsSwitchedOnLater() {
+    void enablingFencingMakesTheWaitForAFrozenLostNodeEndless() {
         var story = Story.ofMembers(2);
         set(story, "fencing-enabled", "false");
         set(story, "no-quorum-policy", "freeze");
@@ -186,7 +186,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void anAgentIsNotExchangedWhileWhatTheOldOneStartedMayRun() {
+    void theAgentCannotChangeWhileTheResourceMayRun() {
         var story = Story.ofMembers(2).started("n1", 1, "db");
         var other = new org.quorate.model.Resource.Primitive(r("db"),
                 new org.quorate.model.AgentName("ocf", "quorate", "Filesystem"), java.util.List.of(),
@@ -202,7 +202,7 @@ class OwnerTermsTest {
     }
 
     @Test
-    void norIsItWhenTheResourceWasDeletedAndComesBackUnderItsName() {
+    void theAgentCannotChangeByRecreatingARunningResource() {
         var story = Story.ofMembers(2).started("n1", 1, "db");
         story.delete("db");
         var other = new org.quorate.model.Resource.Primitive(r("db"),

@@ -55,7 +55,7 @@ class PresenceTest {
     }
 
     @Test
-    void joinsOnceHoweverOftenItIsSaid() {
+    void aRepeatedJoinCountsOnce() {
         var before = story.state();
 
         assertThat(story.apply(joined("n1", 1))).isInstanceOf(Outcome.Duplicate.class);
@@ -88,7 +88,7 @@ class PresenceTest {
     }
 
     @Test
-    void nothingIsLeftOfEarlierLivesOnAMachineStartedAnewSince() {
+    void aRebootClearsTheOwnershipsOfEarlierIncarnations() {
         var anew = Story.ofMembers(2);
         anew.apply(joinedIn("n1", 2, new Boot("machine 1", "first")));
         anew.started("n1", 2, "db");
@@ -101,7 +101,7 @@ class PresenceTest {
     }
 
     @Test
-    void anotherBootOfAnotherMachineOrOneThatIsNotKnownProvesNothing() {
+    void aForeignOrUnknownBootProvesNoReboot() {
         for (var next : List.of(Boot.UNKNOWN, new Boot("machine 2", "second"), new Boot("machine 1", ""),
                 new Boot("", "second"))) {
             var same = Story.ofMembers(2);
@@ -120,7 +120,7 @@ class PresenceTest {
     }
 
     @Test
-    void aLostNodeMayStillOwnWhatItWasGiven() {
+    void aLostNodeRemainsAPossibleOwner() {
         story.started("n1", 1, "db");
 
         story.apply(lost("n1", 1));
@@ -200,7 +200,7 @@ class PresenceTest {
 
     /** The confirmation arrives late. The machine was off, but its next incarnation may run the service. */
     @Test
-    void whatWasSaidOfOneLifeIsNotSaidOfTheNext() {
+    void confirmingAnIncarnationDeadDoesNotCoverTheNext() {
         story.apply(lost("n1", 1));
         story.apply(joined("n1", 2));
         story.started("n1", 2, "db");
@@ -227,7 +227,7 @@ class PresenceTest {
     }
 
     @Test
-    void whoTakesOverFromARestartingNodeWaitsForItsWindowToo() {
+    void aTakeoverAlsoWaitsForTheRestartWindow() {
         story.started("n1", 1, "db");
         var before = story.resource("db").owners().getFirst().takeoverWait();
 
@@ -264,7 +264,7 @@ class PresenceTest {
     }
 
     @Test
-    void fencingOfAnEarlierIncarnationEndsWhatThatOneHadAlone() {
+    void fencingAnEarlierIncarnationClearsOnlyItsOwnerships() {
         story.started("n1", 1, "db");
         story.apply(lost("n1", 1));
         story.adopt(fresh(fence("n1", 1, "n2")));
@@ -280,7 +280,7 @@ class PresenceTest {
     }
 
     @Test
-    void onlyTheNodeThatFencesCanTellOfIt() {
+    void onlyTheFencingNodeMayReportTheResult() {
         story.apply(lost("n1", 1));
         story.adopt(fresh(fence("n1", 1, "n2")));
         var told = new Command.ActionResult(story.action(1).id(), n("n3"), i(1),
@@ -313,7 +313,7 @@ class PresenceTest {
     }
 
     @Test
-    void attributesOfALifeVoidNoTransitionComputedBefore() {
+    void attributesWithAnIncarnationInvalidateNoTransition() {
         var relevant = story.state().position().relevant();
 
         story.apply(ofLife(1, Map.of("master-db", "100")));
@@ -337,7 +337,7 @@ class PresenceTest {
     }
 
     @Test
-    void aNodeKeepsNoMoreThanSoManyAttributes() {
+    void theNumberOfAttributesIsLimited() {
         var most = new TreeMap<String, String>();
         for (int i = 0; i < NodeStatus.MOST_ATTRIBUTES; i++) {
             most.put("a" + i, "1");

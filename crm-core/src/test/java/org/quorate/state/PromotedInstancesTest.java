@@ -76,7 +76,7 @@ class PromotedInstancesTest {
     }
 
     @Test
-    void fromTheAdoptionOfAPromotionOnNoOtherIsPromoted() {
+    void anAdoptedPromotionBlocksOtherPromotions() {
         story.adopt(fresh(promote("n1", "db:0")));
 
         assertThat(promoted()).isEqualTo("db:0@n1");
@@ -99,7 +99,7 @@ class PromotedInstancesTest {
     }
 
     @Test
-    void theOthersRunOnBesideIt() {
+    void unpromotedInstancesMayRunAlongsideThePromotedOne() {
         promoteTheFirst();
 
         assertThat(story.owners("db:1")).isEqualTo("n2#1");
@@ -149,7 +149,7 @@ class PromotedInstancesTest {
     }
 
     @Test
-    void whatALostNodeHadPromotedIsAskedForUntilAnotherHasBeenPromoted() {
+    void aLostNodesPromotionConflictsUntilAnotherSucceeds() {
         promoteTheFirst();
         story.apply(lost("n1", 1));
         assertThat(promoted()).isEqualTo("db:0@n1(lost)");
@@ -168,7 +168,7 @@ class PromotedInstancesTest {
     }
 
     @Test
-    void aNodeThatWasLostSinceTheAdoptionIsStillAskedFor() {
+    void anOwnerLostAfterTheAdoptionStillConflicts() {
         promoteTheFirst();
         story.adopt(fresh(demote("n1", "db:0")), fresh(promote("n2", "db:1"), 1));
         var promotion = story.action(2);
@@ -181,7 +181,7 @@ class PromotedInstancesTest {
     }
 
     @Test
-    void fencingEndsIt() {
+    void fencingEndsThePromotion() {
         promoteTheFirst();
         story.apply(lost("n1", 1));
 
@@ -230,7 +230,7 @@ class PromotedInstancesTest {
     }
 
     @Test
-    void oneThatIsConfiguredNoMoreIsStillInTheWay() {
+    void aRemovedInstanceStillBlocksAPromotion() {
         story.adopt(fresh(promote("n3", "db:2")));
         story.ended(1, 0);
 
@@ -240,7 +240,7 @@ class PromotedInstancesTest {
     }
 
     @Test
-    void whatRunsIsStoppedBeforeItsRolesChange() {
+    void aCloneMustStopBeforeItsRolesAreReconfigured() {
         assertThat(configure()).isInstanceOf(Outcome.Refused.class);
         assertThat(configure("promotable", "true", "promoted-max", "2", "exclusivity", "at-least-one"))
                 .isInstanceOf(Outcome.Refused.class);
@@ -257,7 +257,7 @@ class PromotedInstancesTest {
     }
 
     @Test
-    void nodesThatDoNotUnderstandItMustBeUpgradedFirst() {
+    void promotedInstancesRequireUpgradedNodes() {
         assertThat(FeatureLevel.neededFor(story.state().configuration()))
                 .isEqualTo(FeatureLevel.PROMOTED_INSTANCES);
     }

@@ -56,7 +56,7 @@ class RequestTest {
     }
 
     @Test
-    void aMoveEndsWhenItIsThere() {
+    void aMoveEndsWhenTheResourceRunsOnTheTarget() {
         move("db", "n2");
         assertThat(requests("db")).hasSize(1);
 
@@ -97,7 +97,7 @@ class RequestTest {
     }
 
     @Test
-    void aMemberMovesWithItsGroupWhichIsThereWhenAllAre() {
+    void movingAMemberMovesTheWholeGroup() {
         move("web", "n2");
         assertThat(requests("site")).hasSize(1);
 
@@ -168,7 +168,7 @@ class RequestTest {
     }
 
     @Test
-    void clearEndsWhatWasAsked() {
+    void clearEndsTheRequests() {
         move("web", "n2");
         restart("web");
 
@@ -191,7 +191,7 @@ class RequestTest {
     }
 
     @Test
-    void cleanupForgetsFailuresAndLooksAgainWhereItFailed() {
+    void cleanupClearsFailuresAndReprobesTheFailedNodes() {
         failed("n1", "db");
         story.adopt(fresh(stop("n1", 1, "db")));
         story.ended(1, 1);
@@ -215,7 +215,7 @@ class RequestTest {
     }
 
     @Test
-    void refreshForgetsWhatRuns() {
+    void refreshClearsTheStateOfARunningResource() {
         story.started("n1", 1, "db");
 
         forget(What.REFRESH, "db");

@@ -117,7 +117,7 @@ class ResultTest {
     }
 
     @Test
-    void aStopToldAfterTheStartThatFollowedItIsNoNews() {
+    void aStopReportedAfterTheNextStartIsIgnored() {
         story.started("n1", 1, "db");
         story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
 
@@ -131,7 +131,7 @@ class ResultTest {
     }
 
     @Test
-    void anEmptyProbeToldAfterTheStartThatFollowedItIsNoNews() {
+    void anEmptyProbeReportedAfterTheNextStartIsIgnored() {
         story.adopt(fresh(probe("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
 
         story.ended(2, 0);
@@ -143,7 +143,7 @@ class ResultTest {
     }
 
     @Test
-    void anAgentThatCannotLookSaysNothingRunsWhereItHasNotBeen() {
+    void anInconclusiveProbeMeansStoppedIfTheNodeNeverOwnedTheResource() {
         for (int blind : new int[]{2, 5}) {
             story.adopt(fresh(probe("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
 
@@ -155,7 +155,7 @@ class ResultTest {
     }
 
     @Test
-    void anAgentThatCannotLookDoesNotEndWhatAnEarlierLifeMayHave() {
+    void anInconclusiveProbeKeepsAnEarlierIncarnationAsOwner() {
         for (int blind : new int[]{2, 5}) {
             var told = Story.ofMembers(3).started("n1", 1, "db");
             told.apply(joined("n1", 2));
@@ -169,7 +169,7 @@ class ResultTest {
     }
 
     @Test
-    void anAgentThatCannotLookDoesNotEndWhatItsNodeHas() {
+    void anInconclusiveProbeKeepsItsNodeAsOwner() {
         story.started("n1", 1, "db");
         story.adopt(fresh(probe("n1", 1, "db")));
 
@@ -240,7 +240,7 @@ class ResultTest {
     }
 
     @Test
-    void whatWasReloadedIsAsIfItHadBeenStartedSo() {
+    void aReloadUpdatesTheDigestsOfTheStart() {
         story.started("n1", 1, "db");
         story.adopt(fresh(as(Task.RELOAD, Role.STARTED)));
         var reloadable = new Reloadable(new TreeSet<>(Set.of("a")), "others");
@@ -326,7 +326,7 @@ class ResultTest {
     }
 
     @Test
-    void whatALaterIncarnationFindsRunningIsGivenBack() {
+    void aResourceFoundByALaterIncarnationIsReattached() {
         story.started("n1", 1, "db");
         story.apply(joined("n1", 2));
         story.adopt(fresh(probe("n1", 2, "db")));
@@ -338,7 +338,7 @@ class ResultTest {
     }
 
     @Test
-    void whatIsFoundRunningIsNotGivenBackOnceAStartElsewhereWasAdopted() {
+    void aResourceIsNotReattachedAfterAStartElsewhereWasAdopted() {
         story.started("n1", 1, "db");
         story.apply(joined("n1", 2));
         story.adopt(fresh(start("n2", 1, "db")), fresh(probe("n1", 2, "db")));
@@ -350,7 +350,7 @@ class ResultTest {
     }
 
     @Test
-    void whatWaitsForAnInactiveResourceWaitsInVainWhenItIsFoundRunning() {
+    void aPositiveProbeBlocksActionsPlannedForAStoppedResource() {
         story.adopt(fresh(probe("n1", 1, "db")));
 
         story.ended(1, 0);
@@ -374,7 +374,7 @@ class ResultTest {
     }
 
     @Test
-    void aStartThatSucceededHadWaitedForTheLostOwners() {
+    void aSuccessfulStartClearsTheLostOwners() {
         story.started("n1", 1, "db");
         story.apply(lost("n1", 1));
         story.adopt(fresh(start("n2", 1, "db")));
@@ -385,7 +385,7 @@ class ResultTest {
     }
 
     @Test
-    void aStartHasNotWaitedForWhoWasLostLater() {
+    void aStartDoesNotClearAnOwnerLostLater() {
         story.started("n1", 1, "db");
         story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n2", 1, "db"), 1));
         story.apply(lost("n1", 1));
@@ -430,7 +430,7 @@ class ResultTest {
     }
 
     @Test
-    void aResultCountsFromTheNodeThatWasOrderedOnly() {
+    void onlyTheAssignedNodeMayReportAResult() {
         story.adopt(fresh(start("n1", 1, "db")));
         var id = story.action(1).id();
 
@@ -441,7 +441,7 @@ class ResultTest {
     }
 
     @Test
-    void aStartThatWasCarriedOnClearsWhoWasLostBeforeItWasAdopted() {
+    void aCarriedStartClearsOwnersLostBeforeItsAdoption() {
         story.started("n1", 1, "db");
         story.apply(lost("n1", 1));
         story.adopt(fresh(start("n2", 1, "db")));
@@ -457,7 +457,7 @@ class ResultTest {
      * The node may have begun the start before that loss, so its takeover question did not cover the owner.
      */
     @Test
-    void aStartThatWasCarriedOnDoesNotClearWhoWasLostAfterItWasAdopted() {
+    void aCarriedStartKeepsOwnersLostAfterItsAdoption() {
         story.started("n1", 1, "db");
         story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n2", 1, "db"), 1));
         story.apply(lost("n1", 1));
@@ -469,7 +469,7 @@ class ResultTest {
     }
 
     @Test
-    void severalToldTogetherCountAsOneAfterTheOther() {
+    void aBatchHasTheSameEffectAsSingleResults() {
         var story = Story.ofMembers(2).configure(Story.primitive("web"));
         story.adopt(fresh(Story.start("n1", 1, "db")), fresh(Story.start("n2", 1, "web")));
         var stale = new Command.ActionResult(new ActionId(99, 1), n("n1"), i(1),

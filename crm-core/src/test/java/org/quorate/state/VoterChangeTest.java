@@ -78,7 +78,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void whileTheLogSaysNothingTheListIsThatOfTheSettings() {
+    void theSettingsGiveTheListUntilTheLogHasOne() {
         var standings = MembershipFacts.standings(story.state(), new TreeSet<>(List.of(N1, N3)));
 
         assertThat(voters().areKnown()).isFalse();
@@ -88,7 +88,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void oneThatComesVotesOnlyWhenItsReplicaIsComplete() {
+    void aNewVoterVotesOnlyWhenItsReplicaIsComplete() {
         accepted(ask(add("n4")));
         assertThat(voters().version()).isEqualTo(1);
         assertThat(voters().names()).doesNotContain(N4);
@@ -144,7 +144,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void aSecondOneIsNotAwaitedBesideTheFirst() {
+    void onlyOneVoterIsAwaitedAtATime() {
         ask(add("n4"));
 
         assertThat(why(ask(add("n5")))).contains("n4 is still awaited");
@@ -152,7 +152,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void oneThatIsAwaitedCanBeGivenUpAndItsNumberIsUsedUp() {
+    void anAwaitedVoterCanBeRemovedAndItsNumberIsNotReused() {
         ask(add("n4"));
 
         accepted(ask(remove("n4")));
@@ -181,7 +181,7 @@ class VoterChangeTest {
 
     /** No takeover clears the owner of such a resource, so the lost node would stay one for ever. */
     @Test
-    void whatMayRunOnSeveralNodesKeepsNobody() {
+    void anAtLeastOneResourceDoesNotBlockARemoval() {
         story.started("n3", 1, "db");
         story.apply(story.edit(new ConfigurationEdit.SetMeta(new ResourceId("db"), "exclusivity",
                 "at-least-one")));
@@ -191,7 +191,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void oneThatWentVotesNoMoreAndCannotJoin() {
+    void aRemovedVoterCannotVoteOrJoin() {
         lose("n3");
 
         accepted(ask(remove("n3")));
@@ -202,7 +202,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void oneOfTwoCannotGoBecauseNobodyCouldSettleThat() {
+    void aListOfTwoCannotShrink() {
         lose("n3");
         ask(remove("n3"));
         settle();
@@ -214,7 +214,7 @@ class VoterChangeTest {
 
     /** A direct change from {1,2,3} to {1,2,3'} would allow the disjoint majorities {2,3} and {1,3'}. */
     @Test
-    void oneThatReturnsGoesFirstAndComesUnderTheNextNumberAfterThat() {
+    void aReplacedVoterIsRemovedAndThenAddedWithTheNextNumber() {
         lose("n3");
 
         accepted(ask(replace("n3")));
@@ -230,7 +230,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void oneThatIsAwaitedAndLostItsDataAgainReturnsUnderTheNumberAfter() {
+    void replacingAnAwaitedVoterUsesTheNextNumber() {
         lose("n3");
         ask(replace("n3"));
 
@@ -252,7 +252,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void oneThatReturnsElsewhereHasItsNewPlace() {
+    void aReplacedVoterCanGetNewAddresses() {
         lose("n3");
 
         ask(new VoterChange.Replace(N3, "10.0.0.33:7480", List.of("10.0.0.33:7481")));
@@ -261,7 +261,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void wrongPlacesAreNamedAllAtOnce() {
+    void allInvalidAddressesAreReportedTogether() {
         var outcome = ask(new VoterChange.Add(N4, Kind.NODE, "10.0.0.1:7480", List.of("somewhere", "x:1")));
 
         assertThat(why(outcome)).contains("'somewhere' is not an address")
@@ -270,12 +270,12 @@ class VoterChangeTest {
     }
 
     @Test
-    void anUnknownNameIsToldWithTheNearest() {
+    void anUnknownNameGetsASuggestion() {
         assertThat(why(ask(remove("n33")))).contains("is not among the voters").contains("n3");
     }
 
     @Test
-    void moreThanSevenAreNot() {
+    void moreThanSevenVotersAreRefused() {
         for (int i = 4; i <= 7; i++) {
             ask(add("n" + i));
             admit(new NodeName("n" + i), 1);
@@ -295,7 +295,7 @@ class VoterChangeTest {
 
     /** A planned restart lets a node keep its resources longer, so a voter change settles later too. */
     @Test
-    void aChangeSettlesOnlyAfterTheLongestThatSomebodyMayHoldSomething() {
+    void aChangeSettlesOnlyAfterTheLongestHoldTime() {
         story.started("n1", 1, "db");
         ask(add("n4"));
         var before = MembershipFacts.standings(story.state(), new TreeSet<>(List.of(N1))).list().settleWait();

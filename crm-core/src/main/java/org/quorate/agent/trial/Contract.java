@@ -17,7 +17,7 @@ public enum Contract {
     }
 
     /** The action that reports whether the resource runs. */
-    String look() {
+    String monitorAction() {
         return look;
     }
 

@@ -44,12 +44,12 @@ public final class Trial {
         var trial = new Trial(contract, subject, findings);
         if (manners == Manners.STOP_FIRST) {
             trial.mustEnd("stop before start", AgentAction.STOP, STOP_NEEDED);
-            trial.seesItStopped(contract.look() + " before start");
+            trial.seesItStopped(contract.monitorAction() + " before start");
         } else if (!trial.isFree()) {
             return;
         }
         if (trial.mustEnd("start", AgentAction.START, "with 0 once it runs")) {
-            trial.seesItRun(contract.look());
+            trial.seesItRun(contract.monitorAction());
             trial.mustEnd("start again", AgentAction.START,
                     "with 0, as it runs already: a cluster that lost the"
                             + " first answer asks again");
@@ -63,14 +63,14 @@ public final class Trial {
 
     /** Whether the resource is not running yet. */
     private boolean isFree() {
-        var step = contract.look() + " before start";
+        var step = contract.monitorAction() + " before start";
         if (subject.ask(AgentAction.MONITOR) instanceof Answer.Ended(int status, var said)
                 && (contract.isUp(status) || status == 8)) {
             findings.accept(TrialFinding.wrong(step, ended(status, said)
                     + ": it runs, though nothing was started. If"
                     + " it does, nothing was done to it: stop it first, or say 'crm -F ra ...' to have it"
                     + " stopped. If it does not, its "
-                    + contract.look() + " cannot fail, and the cluster would never notice that it is down. "
+                    + contract.monitorAction() + " cannot fail, and the cluster would never notice that it is down. "
                     + right("with " + contract.stopped() + " while it is stopped")));
             return false;
         }
@@ -105,21 +105,21 @@ public final class Trial {
 
     private void promoted() {
         if (mustEnd("promote", AgentAction.PROMOTE, "with 0 once it is promoted")) {
-            var step = contract.look() + " promoted";
+            var step = contract.monitorAction() + " promoted";
             var answer = subject.ask(AgentAction.MONITOR);
             findings.accept(answer instanceof Answer.Ended(int status, _) && (status == 8 || status == 191)
                     ? TrialFinding.right(step)
                     : TrialFinding.wrong(step, of(answer) + ". " + right("with 8 while it is promoted")));
         }
         mustEnd("demote", AgentAction.DEMOTE, "with 0 once it runs without being promoted");
-        seesItRun(contract.look() + " demoted");
+        seesItRun(contract.monitorAction() + " demoted");
     }
 
     private void killed() {
         if (subject.kill() == 0) {
             return;
         }
-        var step = contract.look() + " when killed";
+        var step = contract.monitorAction() + " when killed";
         var answer = subject.ask(AgentAction.MONITOR);
         boolean isMissed = answer instanceof Answer.Ended(int status, _) && (contract.isUp(status)
                 || status == 8);
@@ -131,7 +131,7 @@ public final class Trial {
         mustEnd("stop when killed", AgentAction.STOP, STOP_NEEDED);
         if (mustEnd("start when killed", AgentAction.START,
                 "with 0 once it runs, even if the killed process left files behind")) {
-            seesItRun(contract.look() + " when recovered");
+            seesItRun(contract.monitorAction() + " when recovered");
         }
     }
 
@@ -151,7 +151,7 @@ public final class Trial {
         mustEnd("stop again", AgentAction.STOP,
                 "with 0, as it is stopped already: else the cluster fences the"
                         + " node");
-        seesItStopped(contract.look() + " after stop");
+        seesItStopped(contract.monitorAction() + " after stop");
         var left = subject.running();
         if (!left.isEmpty()) {
             findings.accept(TrialFinding.wrong("nothing left", "stop left running: " + String.join(", ", left)
@@ -188,7 +188,7 @@ public final class Trial {
             case Answer.Ended(int status, var said) when contract.isDown(status) -> TrialFinding.odd(step,
                     ended(status, said) + ", which means that it died and left a file behind. " + right);
             case Answer.Ended(int status, _) when contract.isUp(status) -> TrialFinding.wrong(step, of(answer)
-                    + ", though it is stopped: its " + contract.look() + " cannot fail, and the cluster would"
+                    + ", though it is stopped: its " + contract.monitorAction() + " cannot fail, and the cluster would"
                     + " never notice that it is down. " + right);
             case Answer.Ended _,Answer.None _ -> TrialFinding.wrong(step, of(answer) + ". " + right);
         });

@@ -31,14 +31,14 @@ public final class CheckRunner {
      * @param subject anything but a script
      * @param cancelled whether the caller has cancelled
      */
-    public Finding look(String who, Subject subject, Duration timeout, BooleanSupplier cancelled) {
+    public Finding runAttempt(String who, Subject subject, Duration timeout, BooleanSupplier cancelled) {
         long end = System.nanoTime() + timeout.toNanos();
         var earlier = open.get(who);
         if (earlier != null && await(earlier, end, cancelled).isEmpty()) {
             return new Finding.Failed("an earlier check hangs");
         }
-        try (var look = new CheckAttempt(timeout)) {
-            var task = new FutureTask<>(() -> seen(subject, look));
+        try (var attempt = new CheckAttempt(timeout)) {
+            var task = new FutureTask<>(() -> seen(subject, attempt));
             open.put(who, task);
             var thread = maySleepInKernel(subject) ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
             thread.name("check-" + who).start(() -> {
@@ -89,16 +89,16 @@ public final class CheckRunner {
         return !host.contains(":") && !host.matches("[0-9.]+");
     }
 
-    private Finding seen(Subject subject, CheckAttempt look) throws IOException {
+    private Finding seen(Subject subject, CheckAttempt attempt) throws IOException {
         return switch (subject) {
-            case Subject.Tcp(var server) -> Servers.tcp(server, look);
-            case Subject.Http http -> WebServer.look(http, look);
-            case Subject.Smtp smtp -> Servers.smtp(smtp, look);
-            case Subject.Dns dns -> NameServer.look(dns, look);
-            case Subject.Udp udp -> Servers.udp(udp, look);
-            case Subject.Ping(var host) -> Servers.ping(host, look);
-            case Subject.Program program -> processes.look(program);
-            case Subject.File(var path) -> LocalTargets.file(path, look);
+            case Subject.Tcp(var server) -> Servers.tcp(server, attempt);
+            case Subject.Http http -> WebServer.runAttempt(http, attempt);
+            case Subject.Smtp smtp -> Servers.smtp(smtp, attempt);
+            case Subject.Dns dns -> NameServer.runAttempt(dns, attempt);
+            case Subject.Udp udp -> Servers.udp(udp, attempt);
+            case Subject.Ping(var host) -> Servers.ping(host, attempt);
+            case Subject.Program program -> processes.runAttempt(program);
+            case Subject.File(var path) -> LocalTargets.file(path, attempt);
             case Subject.Interface(var name) -> LocalTargets.networkInterface(name);
             case Subject.Script _ ->
                 throw new IllegalArgumentException("a script check must be run as a command");

@@ -17,8 +17,8 @@ final class LocalTargets {
     private LocalTargets() {}
 
     /** The number at the beginning of the file; an empty file has none, and counts as 0. */
-    static Finding file(String path, CheckAttempt look) throws IOException {
-        try (var file = look.opened(new FileInputStream(path))) {
+    static Finding file(String path, CheckAttempt attempt) throws IOException {
+        try (var file = attempt.opened(new FileInputStream(path))) {
             var text = new String(file.readNBytes(LONGEST), StandardCharsets.UTF_8);
             var number = NUMBER.matcher(text);
             return text.isBlank()

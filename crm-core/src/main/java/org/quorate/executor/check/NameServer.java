@@ -25,12 +25,12 @@ final class NameServer {
     private NameServer() {}
 
     /** Passes even if the name has no such record. Fails if the name does not exist. */
-    static Finding look(Subject.Dns dns, CheckAttempt look) {
+    static Finding runAttempt(Subject.Dns dns, CheckAttempt attempt) {
         var server = dns.server();
         int id = ThreadLocalRandom.current().nextInt(1 << 16);
         var question = question(id, dns);
-        try (var socket = look.opened(new DatagramSocket())) {
-            socket.setSoTimeout(look.limit());
+        try (var socket = attempt.opened(new DatagramSocket())) {
+            socket.setSoTimeout(attempt.limit());
             socket.connect(CheckAttempt.address(server));
             socket.send(new DatagramPacket(question, question.length));
             var answer = new DatagramPacket(new byte[LONGEST], LONGEST);

@@ -19,7 +19,7 @@ final class Processes {
 
     private final Map<Subject.Program, List<Path>> known = new ConcurrentHashMap<>();
 
-    Finding look(Subject.Program wanted) throws IOException {
+    Finding runAttempt(Subject.Program wanted) throws IOException {
         var running = known.getOrDefault(wanted, List.of()).stream().filter(process -> runs(process, wanted))
                 .toList();
         if (running.size() < wanted.least()) {

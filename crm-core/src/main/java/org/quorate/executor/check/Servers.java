@@ -25,8 +25,8 @@ final class Servers {
 
     private Servers() {}
 
-    static Finding tcp(HostPort server, CheckAttempt look) {
-        try (var _ = look.connect(server)) {
+    static Finding tcp(HostPort server, CheckAttempt attempt) {
+        try (var _ = attempt.connect(server)) {
             return new Finding.Passed();
         } catch (IOException e) {
             return CheckAttempt.failed(server, e);
@@ -34,8 +34,8 @@ final class Servers {
     }
 
     /** RFC 5321, section 3.1: a greeting, HELO, QUIT. */
-    static Finding smtp(Subject.Smtp smtp, CheckAttempt look) {
-        try (var socket = look.connect(smtp.server());
+    static Finding smtp(Subject.Smtp smtp, CheckAttempt attempt) {
+        try (var socket = attempt.connect(smtp.server());
                 var in = new BufferedReader(
                         new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))) {
             var out = socket.getOutputStream();
@@ -73,10 +73,10 @@ final class Servers {
         throw new IOException("it does not speak SMTP");
     }
 
-    static Finding udp(Subject.Udp udp, CheckAttempt look) {
+    static Finding udp(Subject.Udp udp, CheckAttempt attempt) {
         var payload = HexFormat.of().parseHex(udp.payload());
-        try (var socket = look.opened(new DatagramSocket())) {
-            socket.setSoTimeout(udp.reply() == Subject.Reply.NEEDED ? look.limit() : silence(look));
+        try (var socket = attempt.opened(new DatagramSocket())) {
+            socket.setSoTimeout(udp.reply() == Subject.Reply.NEEDED ? attempt.limit() : silence(attempt));
             socket.connect(CheckAttempt.address(udp.server()));
             socket.send(new DatagramPacket(payload, payload.length));
             socket.receive(new DatagramPacket(new byte[LONGEST_DATAGRAM], LONGEST_DATAGRAM));
@@ -93,13 +93,13 @@ final class Servers {
     }
 
     /** How long to wait for "port unreachable", in ms. It is shorter than the attempt's timeout. */
-    private static int silence(CheckAttempt look) {
-        return Math.max(1, Math.min(look.limit() / 2, 200));
+    private static int silence(CheckAttempt attempt) {
+        return Math.max(1, Math.min(attempt.limit() / 2, 200));
     }
 
-    static Finding ping(String host, CheckAttempt look) {
+    static Finding ping(String host, CheckAttempt attempt) {
         try {
-            return InetAddress.getByName(host).isReachable(look.limit())
+            return InetAddress.getByName(host).isReachable(attempt.limit())
                     ? new Finding.Passed()
                     : new Finding.Failed(host + " does not answer");
         } catch (UnknownHostException e) {

@@ -31,9 +31,9 @@ final class WebServer {
 
     private WebServer() {}
 
-    static Finding look(Subject.Http http, CheckAttempt look) {
+    static Finding runAttempt(Subject.Http http, CheckAttempt attempt) {
         // Close only the plain socket: closing the TLS socket would wait for the server.
-        try (var plain = look.connect(http.server())) {
+        try (var plain = attempt.connect(http.server())) {
             var socket = http.secure() == Subject.Transport.TLS ? secured(plain, http) : plain;
             socket.getOutputStream().write(("GET " + http.path() + " HTTP/1.0\r\nHost: " + host(http)
                     + "\r\nUser-Agent: quorate\r\nConnection: close\r\n\r\n")

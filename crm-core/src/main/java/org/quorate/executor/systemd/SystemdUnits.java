@@ -75,7 +75,7 @@ public final class SystemdUnits implements AutoCloseable {
         }
         try {
             return switch (call.action()) {
-                case MONITOR -> look(open, unit, wait);
+                case MONITOR -> monitor(open, unit, wait);
                 case START -> start(open, unit, wait);
                 case STOP -> stop(open, unit, wait);
                 case RELOAD, RELOAD_AGENT ->
@@ -115,7 +115,7 @@ public final class SystemdUnits implements AutoCloseable {
         return bus;
     }
 
-    private static AgentOutcome look(Bus bus, String unit, Wait wait) throws DBusException, Late {
+    private static AgentOutcome monitor(Bus bus, String unit, Wait wait) throws DBusException, Late {
         return wait.until(() -> bus.property(unit, "ActiveState"),
                 state -> !state.equals("activating") && !state.equals("deactivating"))
                 .matches("active|reloading")

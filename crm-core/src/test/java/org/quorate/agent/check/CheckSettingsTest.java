@@ -38,14 +38,14 @@ class CheckSettingsTest {
     }
 
     @Test
-    void mostIsSaidByTheKindAndTheTarget() {
+    void kindAndTargetSufficeWithDefaults() {
         assertThat(settings(Map.of("kind", "tcp", "target", "127.0.0.1:3306"))).isEqualTo(new CheckSettings(
                 new Subject.Tcp(new HostPort("127.0.0.1", 3306)), "web-check", Duration.ofSeconds(1), 1, 1, 0,
                 Beginning.UNDECIDED));
     }
 
     @Test
-    void aUrlSaysWhomToAskAndForWhat() {
+    void aUrlGivesTheServerAndThePath() {
         assertThat(subject("http", "http://127.0.0.1/health?deep=1"))
                 .isEqualTo(new Subject.Http(Transport.PLAIN, new HostPort("127.0.0.1", 80), "/health?deep=1",
                         "127.0.0.1", List.of(new Range(200, 299)), ""));
@@ -61,7 +61,7 @@ class CheckSettingsTest {
     }
 
     @Test
-    void serversOfOnePortNeedNone() {
+    void wellKnownPortsAreOptional() {
         assertThat(subject("dns", "10.0.0.53"))
                 .isEqualTo(new Subject.Dns(new HostPort("10.0.0.53", 53), ".", Subject.RecordType.SOA));
         assertThat(subject("smtp", "::1"))
@@ -75,12 +75,12 @@ class CheckSettingsTest {
             "tcp | web:0 | 'web:0' is not a host and port such as 127.0.0.1:3306 or [::1]:3306",
             "dns | dns:x | 'dns:x' is not a host such as 127.0.0.1:53 or [::1]:53",
             "http | 127.0.0.1/health | '127.0.0.1/health' is not a URL such as http://127.0.0.1/health"})
-    void aTargetOfAnotherFormIsRefused(String kind, String target, String problem) {
+    void aMalformedTargetIsRefused(String kind, String target, String problem) {
         assertThat(problems(Map.of("kind", kind, "target", target))).containsExactly("target: " + problem);
     }
 
     @Test
-    void allThatIsWrongIsSaidAtOnce() {
+    void allProblemsAreReportedTogether() {
         var parameters = new TreeMap<>(Map.of("kind", "tcp", "rise", "0", "fall", "many", "timeout", "soon",
                 "weight", "2000000", "name", "a b", "digest", "00"));
 

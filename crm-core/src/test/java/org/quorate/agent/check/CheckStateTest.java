@@ -31,13 +31,13 @@ class CheckStateTest {
     }
 
     @Test
-    void theFirstLookDecides() {
+    void theFirstAttemptSetsTheVerdict() {
         assertThat(after(GOOD).verdict()).isEqualTo(Verdict.PASSES);
         assertThat(after(BAD)).isEqualTo(new CheckState(Verdict.FAILS, 0, 0, "it refuses"));
     }
 
     @Test
-    void afterThatItTakesSomeInARow() {
+    void laterChangesNeedConsecutiveResults() {
         assertThat(after(GOOD, BAD, BAD).verdict()).isEqualTo(Verdict.PASSES);
         assertThat(after(GOOD, BAD, BAD, GOOD, BAD, BAD).verdict()).isEqualTo(Verdict.PASSES);
         assertThat(after(GOOD, BAD, BAD, BAD)).isEqualTo(after(BAD));
@@ -46,7 +46,7 @@ class CheckStateTest {
     }
 
     @Test
-    void orItBeginsAsFailed() {
+    void aCheckCanBeginAsFailed() {
         var settings = new CheckSettings(SERVER, "c", Duration.ofSeconds(1), 3, 1, 0, Beginning.FAILED);
         var standing = CheckState.first(GOOD, settings).after(GOOD, settings);
 
@@ -56,7 +56,7 @@ class CheckStateTest {
     }
 
     @Test
-    void whatChangesNothingIsTheSame() {
+    void aRepeatedResultLeavesTheStateUnchanged() {
         assertThat(after(BAD, new Finding.Failed("it is gone"))).isEqualTo(after(BAD));
         assertThat(after(GOOD, GOOD, GOOD)).isEqualTo(after(GOOD));
     }
@@ -72,14 +72,14 @@ class CheckStateTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0, 1", "0, 5, 0", "2, 5, 10", "-1, 5, -5", "3, 0, 0"})
-    void aNumberCountsTimesItsWeight(int weight, long number, String value) {
+    void aNumberIsMultipliedByTheWeight(int weight, long number, String value) {
         var settings = settings(new Subject.File("/f"), weight);
 
         assertThat(CheckState.first(new Finding.Counted(number), settings).value(settings)).isEqualTo(value);
     }
 
     @Test
-    void itIsKeptAsText() {
+    void theStateSurvivesARoundTripAsText() {
         var standing = new CheckState(Verdict.FAILS, 2, -3, "it ended with 1: no\nsuch thing");
 
         assertThat(CheckState.parse(standing.text() + "\n"))

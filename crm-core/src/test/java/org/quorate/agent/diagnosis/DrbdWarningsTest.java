@@ -53,13 +53,13 @@ class DrbdWarningsTest {
     }
 
     @Test
-    void theOtherOneSaysTheSame() {
+    void theUnpromotedPeerGivesTheSameAdvice() {
         assertThat(warning("n2", alone("Secondary", "UpToDate"), SPLIT))
                 .isEqualTo(warning("n1", alone("Primary", "UpToDate"), SPLIT));
     }
 
     @Test
-    void nineNamesTheOtherMachineAndConnectsToIt() {
+    void drbd9AdviceNamesThePeer() {
         var status = """
                 mysql node-id:0 role:Primary suspended:no
                   volume:0 minor:0 disk:UpToDate quorum:yes blocked:no
@@ -76,7 +76,7 @@ class DrbdWarningsTest {
     }
 
     @Test
-    void filesThatDifferAreToBeCompared() {
+    void advisesComparingMismatchedConfigurations() {
         var kernel = """
                 [  266.960000] drbd mysql: Handshake successful: Agreed network protocol version 101
                 [  266.960000] drbd mysql: incompatible protocol settings
@@ -91,7 +91,7 @@ class DrbdWarningsTest {
     }
 
     @Test
-    void anOldSplitBrainIsNoReasonForWhatSomebodyDisconnected() {
+    void aManualDisconnectIsNotBlamedOnAnOldSplitBrain() {
         var kernel = SPLIT + """
                 [  291.150000] drbd mysql: Handshake successful: Agreed network protocol version 101
                 [  300.000000] drbd mysql: conn( Connected -> Disconnecting )\s
@@ -103,7 +103,7 @@ class DrbdWarningsTest {
     }
 
     @Test
-    void aMachineThatDoesNotAnswerMayComeYet() {
+    void aSilentPeerMayBeTransient() {
         var status = alone("Primary", "UpToDate").strip() + "\n"
                 + "  peer connection:Connecting role:Unknown congested:no\n"
                 + "    volume:0 replication:Off peer-disk:DUnknown resync-suspended:no\n";
@@ -114,7 +114,7 @@ class DrbdWarningsTest {
     }
 
     @Test
-    void aDiskThatDoesNotWorkIsToldOfThoughTheOtherOneServes() {
+    void aFailedDiskIsReportedEvenIfThePeerServes() {
         var status = linked("Primary", "Diskless", "Established");
 
         assertThat(DrbdStatus.of(status).mayBeTransient()).isFalse();
@@ -123,21 +123,21 @@ class DrbdWarningsTest {
     }
 
     @Test
-    void aDiskWithoutAllDataSaysWhereTheyComeFrom() {
+    void adviceForAStaleDiskNamesTheDataSource() {
         assertThat(warning("n2", alone("Secondary", "Outdated"), "")).startsWith(
                 "the disk of n2 under DRBD mysql is Outdated and not UpToDate")
                 .contains("start n1, and they");
     }
 
     @Test
-    void aDiskThatIsBeingCopiedIsAsItShouldBe() {
+    void aResyncingDiskCausesNoWarning() {
         assertThat(DrbdStatus.of(linked("Secondary", "Inconsistent", "SyncTarget")).isSound()).isTrue();
         assertThat(DrbdStatus.of(linked("Primary", "UpToDate", "Established")).isSound()).isTrue();
         assertThat(DrbdStatus.of(linked("Secondary", "Inconsistent", "Established")).isSound()).isFalse();
     }
 
     @Test
-    void nothingIsMadeOfProgramsThatDoNotAnswer() {
+    void missingToolOutputCausesNoWarning() {
         assertThat(DrbdStatus.of("sh: drbdsetup: not found").isSound()).isTrue();
     }
 }

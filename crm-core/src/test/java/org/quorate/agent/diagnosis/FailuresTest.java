@@ -48,7 +48,7 @@ class FailuresTest {
     }
 
     @Test
-    void aDefinitionThatIsNotThereIsToBeCopied() {
+    void advisesCopyingAMissingDefinition() {
         var output = "ocf-exit-reason:DRBD resource mysql not found in configuration file /etc/drbd.conf.";
 
         assertThat(drbd(output, "'mysql' not defined in your config (for this host).")).contains(
@@ -67,13 +67,13 @@ class FailuresTest {
     }
 
     @Test
-    void aFileSystemOnADiskThatIsNotPromotedLacksItsConstraints() {
+    void aMountOfAnUnpromotedDiskSuggestsConstraints() {
         assertThat(files("mount: /srv/mysql: mount(2) system call failed: Wrong medium type."))
                 .startsWith("/dev/drbd0 is not promoted on n2").endsWith("'crm resource cleanup files n2'");
     }
 
     @Test
-    void whatIsNoFileSystemIsToBeLookedAt() {
+    void advisesInspectingADeviceWithoutAFileSystem() {
         assertThat(
                 files("mount: /srv/mysql: wrong fs type, bad option, bad superblock on /dev/drbd0, missing"))
                 .contains("no good file system ext4 on /dev/drbd0", "'blkid /dev/drbd0; fsck -n /dev/drbd0'");

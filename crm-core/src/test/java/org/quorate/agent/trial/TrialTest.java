@@ -96,7 +96,7 @@ class TrialTest {
 
     @ParameterizedTest
     @EnumSource
-    void findsNothingWrongWithWhatIsRight(Contract contract) {
+    void aCorrectAgentPasses(Contract contract) {
         var service = new Service(contract);
 
         Trial.run(contract, Roles.STARTED, Manners.LEAVE_ALONE, service, findings::add);
@@ -108,7 +108,7 @@ class TrialTest {
     }
 
     @Test
-    void leadsThroughTheRoles() {
+    void testsPromotionAndDemotion() {
         Trial.run(Contract.OCF, Roles.PROMOTED, Manners.LEAVE_ALONE, new Service(Contract.OCF),
                 findings::add);
 
@@ -124,7 +124,7 @@ class TrialTest {
             "STOP_LEAVES_ALL, nothing left, WRONG, 12 (web)",
             "ODD_STATUS, status after stop, ODD, with 3",
             "NEVER_STARTS, start, WRONG, no port"})
-    void tellsWhatIsWrong(Flaw flaw, String step, Mark mark, String says) {
+    void reportsEachFlaw(Flaw flaw, String step, Mark mark, String says) {
         var service = new Service(Contract.LSB, flaw);
 
         Trial.run(Contract.LSB, Roles.STARTED, Manners.LEAVE_ALONE, service, findings::add);
@@ -136,7 +136,7 @@ class TrialTest {
     }
 
     @Test
-    void leavesAloneWhatSeemsToRun() {
+    void leavesARunningResourceAlone() {
         var service = new Service(Contract.LSB, Flaw.STATUS_LIES);
 
         Trial.run(Contract.LSB, Roles.STARTED, Manners.LEAVE_ALONE, service, findings::add);
@@ -147,7 +147,7 @@ class TrialTest {
     }
 
     @Test
-    void findsAStatusThatCannotFailWhereItMayStop() {
+    void detectsAnAlwaysSuccessfulStatusIfAllowedToStop() {
         Trial.run(Contract.LSB, Roles.STARTED, Manners.STOP_FIRST,
                 new Service(Contract.LSB, Flaw.STATUS_LIES), findings::add);
 

@@ -144,7 +144,7 @@ class HistoryStoreTest {
     }
 
     @Test
-    void leavesANearlyFullDiskToTheLog() throws IOException {
+    void stopsWritingWhenTheDiskIsNearlyFull() throws IOException {
         limits = new HistoryLimits(1000, MONTH, 1 << 20, Long.MAX_VALUE, 1 << 20);
 
         var store = run(0);
@@ -191,7 +191,7 @@ class HistoryStoreTest {
     }
 
     @Test
-    void staysWithinItsBytes() throws IOException {
+    void staysWithinItsSizeLimit() throws IOException {
         limits = new HistoryLimits(1000, MONTH, 12_000, 0, 1 << 20);
         commits(200);
 

@@ -61,7 +61,7 @@ class CheckRunnerTest {
         }
     }
 
-    private Finding look(String kind, String target, String... more) {
+    private Finding runAttempt(String kind, String target, String... more) {
         var parameters = new TreeMap<>(Map.of("kind", kind, "target", target, "timeout", PATIENT));
         for (var parameter : more) {
             int equals = parameter.indexOf('=');
@@ -69,7 +69,7 @@ class CheckRunnerTest {
         }
         return switch (CheckSettings.read("c", parameters)) {
             case CheckSettings.Read.Settings(var settings) ->
-                checkRunner.look("c", settings.subject(), settings.timeout(), () -> false);
+                checkRunner.runAttempt("c", settings.subject(), settings.timeout(), () -> false);
             case CheckSettings.Read.Wrong(var problems) -> throw new AssertionError(problems);
         };
     }
@@ -108,11 +108,11 @@ class CheckRunnerTest {
     }
 
     @Test
-    void aPortListensOrNot() throws IOException {
-        assertThat(look("tcp", serve(_ -> {}))).isEqualTo(PASSED);
+    void aTcpCheckNeedsAListeningPort() throws IOException {
+        assertThat(runAttempt("tcp", serve(_ -> {}))).isEqualTo(PASSED);
         var nobody = unused();
-        assertThat(why(look("tcp", nobody))).isEqualTo(nobody + " refuses the connection");
-        assertThat(why(look("tcp", "no-such-host.invalid:80")))
+        assertThat(why(runAttempt("tcp", nobody))).isEqualTo(nobody + " refuses the connection");
+        assertThat(why(runAttempt("tcp", "no-such-host.invalid:80")))
                 .isEqualTo("there is no host 'no-such-host.invalid'");
     }
 
@@ -125,9 +125,9 @@ class CheckRunnerTest {
         server.start();
         var url = "http://127.0.0.1:" + server.getAddress().getPort();
 
-        assertThat(look("http", url + "/health")).isEqualTo(PASSED);
-        assertThat(why(look("http", url + "/ill"))).endsWith(" answers with status 503");
-        assertThat(look("http", url + "/ill", "status=200,500-599")).isEqualTo(PASSED);
+        assertThat(runAttempt("http", url + "/health")).isEqualTo(PASSED);
+        assertThat(why(runAttempt("http", url + "/ill"))).endsWith(" answers with status 503");
+        assertThat(runAttempt("http", url + "/ill", "status=200,500-599")).isEqualTo(PASSED);
     }
 
     private static void answer(HttpExchange exchange, int status, String text) throws IOException {
@@ -140,17 +140,17 @@ class CheckRunnerTest {
     void aWebServerIsJudgedByItsPage() throws IOException {
         var url = http("HTTP/1.1 200 OK\r\nServer: it\r\n\r\nhello");
 
-        assertThat(look("http", url, "digest=5D41402ABC4B2A76B9719D911017C592")).isEqualTo(PASSED);
-        assertThat(look("http", url,
+        assertThat(runAttempt("http", url, "digest=5D41402ABC4B2A76B9719D911017C592")).isEqualTo(PASSED);
+        assertThat(runAttempt("http", url,
                 "digest=2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824")).isEqualTo(PASSED);
-        assertThat(why(look("http", url, "digest=00000000000000000000000000000000")))
+        assertThat(why(runAttempt("http", url, "digest=00000000000000000000000000000000")))
                 .endsWith("has the digest 5d41402abc4b2a76b9719d911017c592");
-        assertThat(why(look("http", http("+OK POP3\r\n\r\n")))).endsWith("does not speak HTTP");
-        assertThat(why(look("http", http("")))).endsWith("does not speak HTTP");
+        assertThat(why(runAttempt("http", http("+OK POP3\r\n\r\n")))).endsWith("does not speak HTTP");
+        assertThat(why(runAttempt("http", http("")))).endsWith("does not speak HTTP");
     }
 
     @Test
-    void overTlsTheServerLearnsWhichNameIsMeant(@TempDir Path folder)
+    void anHttpsCheckSendsTheServerName(@TempDir Path folder)
             throws IOException, GeneralSecurityException, InterruptedException {
         var asked = new CopyOnWriteArrayList<String>();
         var server = HttpsServer.create(new InetSocketAddress(HERE, 0), 0);
@@ -165,9 +165,9 @@ class CheckRunnerTest {
         server.start();
         int port = server.getAddress().getPort();
 
-        assertThat(look("http", "https://127.0.0.1:" + port, "server_name=www.example.org"))
+        assertThat(runAttempt("http", "https://127.0.0.1:" + port, "server_name=www.example.org"))
                 .isEqualTo(PASSED);
-        assertThat(look("http", "https://127.0.0.1:" + port)).isEqualTo(PASSED);
+        assertThat(runAttempt("http", "https://127.0.0.1:" + port)).isEqualTo(PASSED);
 
         assertThat(asked).containsExactly(
                 "www.example.org:" + port + " [type=host_name (0), value=www.example.org]",
@@ -209,9 +209,9 @@ class CheckRunnerTest {
                 client -> client.getOutputStream()
                         .write("421 too busy\r\n".getBytes(StandardCharsets.UTF_8)));
 
-        assertThat(look("smtp", server, "helo=n1.example.org")).isEqualTo(PASSED);
+        assertThat(runAttempt("smtp", server, "helo=n1.example.org")).isEqualTo(PASSED);
         assertThat(heard).containsExactly("HELO n1.example.org\r\n");
-        assertThat(why(look("smtp", busy))).isEqualTo(busy + " answers '421 too busy'");
+        assertThat(why(runAttempt("smtp", busy))).isEqualTo(busy + " answers '421 too busy'");
     }
 
     /** Answers each datagram with the function's result, unless that is empty. */
@@ -239,7 +239,7 @@ class CheckRunnerTest {
     }
 
     @Test
-    void aNameServerKnowsANameOrNot() throws IOException {
+    void aDnsCheckNeedsAnExistingName() throws IOException {
         var server = datagrams(question -> {
             var asked = new String(question, 12, question.length - 12, StandardCharsets.ISO_8859_1);
             question[2] |= (byte) 0x80;
@@ -249,28 +249,28 @@ class CheckRunnerTest {
             return question;
         });
 
-        assertThat(look("dns", server, "query=www.example", "record=A")).isEqualTo(PASSED);
-        assertThat(why(look("dns", server, "query=ftp.example.", "record=A")))
+        assertThat(runAttempt("dns", server, "query=www.example", "record=A")).isEqualTo(PASSED);
+        assertThat(why(runAttempt("dns", server, "query=ftp.example.", "record=A")))
                 .isEqualTo(server + " knows no name 'ftp.example.'");
-        assertThat(why(look("dns", datagrams(_ -> new byte[1])))).endsWith("does not speak DNS");
+        assertThat(why(runAttempt("dns", datagrams(_ -> new byte[1])))).endsWith("does not speak DNS");
     }
 
     @Test
-    void aDatagramIsAnsweredWhereThatIsWanted() throws IOException {
+    void aUdpCheckCanRequireAReply() throws IOException {
         var echo = datagrams(question -> question);
         var silent = datagrams(_ -> new byte[0]);
         var nobody = unused();
 
-        assertThat(look("udp", echo, "require_reply=true", "payload=0aff")).isEqualTo(PASSED);
-        assertThat(look("udp", silent)).isEqualTo(PASSED);
-        assertThat(why(look("udp", silent, "require_reply=true", "timeout=50ms"))).contains("answer");
-        assertThat(why(look("udp", nobody))).isEqualTo("nothing listens at " + nobody);
+        assertThat(runAttempt("udp", echo, "require_reply=true", "payload=0aff")).isEqualTo(PASSED);
+        assertThat(runAttempt("udp", silent)).isEqualTo(PASSED);
+        assertThat(why(runAttempt("udp", silent, "require_reply=true", "timeout=50ms"))).contains("answer");
+        assertThat(why(runAttempt("udp", nobody))).isEqualTo("nothing listens at " + nobody);
     }
 
     @Test
-    void aHostAnswers() {
-        assertThat(look("ping", "127.0.0.1")).isEqualTo(PASSED);
-        assertThat(why(look("ping", "no-such-host.invalid")))
+    void aPingCheckPassesIfTheHostAnswers() {
+        assertThat(runAttempt("ping", "127.0.0.1")).isEqualTo(PASSED);
+        assertThat(why(runAttempt("ping", "no-such-host.invalid")))
                 .isEqualTo("there is no host 'no-such-host.invalid'");
     }
 
@@ -279,41 +279,41 @@ class CheckRunnerTest {
         var program = folder.resolve("a-server-with-a-long-name");
         Files.copy(Path.of("/bin/sleep"), program);
         assertThat(program.toFile().setExecutable(true)).isTrue();
-        assertThat(why(look("process", program.toString()))).isEqualTo("no process runs " + program);
+        assertThat(why(runAttempt("process", program.toString()))).isEqualTo("no process runs " + program);
         var process = new ProcessBuilder(program.toString(), "1000").start();
         try {
-            assertThat(look("process", program.toString())).isEqualTo(PASSED);
-            assertThat(look("process", "a-server-with-a-long-name")).isEqualTo(PASSED);
-            assertThat(why(look("process", program.toString(), "least=2")))
+            assertThat(runAttempt("process", program.toString())).isEqualTo(PASSED);
+            assertThat(runAttempt("process", "a-server-with-a-long-name")).isEqualTo(PASSED);
+            assertThat(why(runAttempt("process", program.toString(), "least=2")))
                     .isEqualTo("1 processes run " + program + ", and 2 should");
         } finally {
             process.destroyForcibly().waitFor();
         }
-        assertThat(why(look("process", program.toString()))).isEqualTo("no process runs " + program);
+        assertThat(why(runAttempt("process", program.toString()))).isEqualTo("no process runs " + program);
     }
 
     @Test
-    void aFileHoldsANumber(@TempDir Path folder) throws IOException {
+    void aFileCheckReadsANumber(@TempDir Path folder) throws IOException {
         var file = folder.resolve("load");
 
-        assertThat(look("file", file.toString())).isEqualTo(new Finding.Counted(0));
+        assertThat(runAttempt("file", file.toString())).isEqualTo(new Finding.Counted(0));
         Files.writeString(file, " -12 and more\n");
-        assertThat(look("file", file.toString())).isEqualTo(new Finding.Counted(-12));
+        assertThat(runAttempt("file", file.toString())).isEqualTo(new Finding.Counted(-12));
         Files.writeString(file, "");
-        assertThat(look("file", file.toString())).isEqualTo(new Finding.Counted(0));
+        assertThat(runAttempt("file", file.toString())).isEqualTo(new Finding.Counted(0));
         Files.writeString(file, "much");
-        assertThat(why(look("file", file.toString()))).isEqualTo(file + " does not begin with a number");
-        assertThat(why(look("file", folder.toString()))).contains(folder.toString());
+        assertThat(why(runAttempt("file", file.toString()))).isEqualTo(file + " does not begin with a number");
+        assertThat(why(runAttempt("file", folder.toString()))).contains(folder.toString());
     }
 
     @Test
-    void anInterfaceIsUp() {
-        assertThat(look("interface", "lo")).isEqualTo(PASSED);
-        assertThat(why(look("interface", "no0"))).isEqualTo("there is no interface no0");
+    void anInterfaceCheckPassesIfTheLinkIsUp() {
+        assertThat(runAttempt("interface", "lo")).isEqualTo(PASSED);
+        assertThat(why(runAttempt("interface", "no0"))).isEqualTo("there is no interface no0");
     }
 
     @Test
-    void whatHangsOrNeverEndsHasFailedInTime() throws IOException {
+    void aHangingOrEndlessAttemptTimesOut() throws IOException {
         var silent = serve(client -> client.getInputStream().readAllBytes());
         var endless = serve(client -> {
             var lines = "HTTP/1.1 200 OK\r\n".repeat(4096).getBytes(StandardCharsets.UTF_8);
@@ -322,12 +322,12 @@ class CheckRunnerTest {
             }
         });
 
-        assertThat(why(look("http", "http://" + silent, "timeout=100ms"))).contains("answer");
-        assertThat(look("http", "http://" + endless, "status=200")).isEqualTo(PASSED);
-        assertThat(why(look("http", "http://" + endless, "digest=00000000000000000000000000000000")))
+        assertThat(why(runAttempt("http", "http://" + silent, "timeout=100ms"))).contains("answer");
+        assertThat(runAttempt("http", "http://" + endless, "status=200")).isEqualTo(PASSED);
+        assertThat(why(runAttempt("http", "http://" + endless, "digest=00000000000000000000000000000000")))
                 .isEqualTo("the page is longer than 16 MiB");
-        assertThat(why(look("smtp", endless))).contains("answers 'HTTP/1.1 200 OK'");
-        assertThat(why(checkRunner.look("c", new org.quorate.agent.check.Subject.Tcp(
+        assertThat(why(runAttempt("smtp", endless))).contains("answers 'HTTP/1.1 200 OK'");
+        assertThat(why(checkRunner.runAttempt("c", new org.quorate.agent.check.Subject.Tcp(
                 org.quorate.membership.HostPort.parse("127.0.0.1:1")), Duration.ofSeconds(20), () -> true)))
                 .as("nobody waits").isNotEmpty();
     }

@@ -30,14 +30,14 @@ class SystemdUnitsTest {
     private Path folder;
 
     @AutoClose
-    private PlayedSystemd systemd;
+    private FakeSystemd systemd;
 
     @AutoClose
     private SystemdUnits units;
 
     @BeforeEach
     void open() throws IOException, DBusException {
-        systemd = PlayedSystemd.start(folder);
+        systemd = FakeSystemd.start(folder);
         units = new SystemdUnits(systemd.address(), folder.resolve("units"));
         systemd.states.put("web.service", "inactive");
     }
@@ -52,7 +52,7 @@ class SystemdUnitsTest {
     }
 
     @Test
-    void startsLooksAfterAndStopsAUnit() {
+    void startsMonitorsAndStopsAUnit() {
         assertThat(run("web", MONITOR).code()).isEqualTo(ExitCode.NOT_RUNNING);
         assertThat(run("web", START).code()).isEqualTo(ExitCode.OK);
         assertThat(run("web.service", MONITOR).code()).isEqualTo(ExitCode.OK);
@@ -62,7 +62,7 @@ class SystemdUnitsTest {
 
     /** Otherwise systemd would restart a failed unit that the cluster recovers elsewhere. */
     @Test
-    void systemdDoesNotRestartWhatIsTheClusters() {
+    void systemdDoesNotRestartAClusterManagedUnit() {
         run("web", START);
         var dropIn = folder.resolve("units/web.service.d/50-quorate.conf");
         assertThat(dropIn).content().contains("Restart=no").contains("Before=quorated.service");
@@ -84,7 +84,7 @@ class SystemdUnitsTest {
 
     /** A reload is useless during shutdown, and would delay all other requests. */
     @Test
-    void systemdReadsNoFilesWhileTheMachineGoesDown() {
+    void systemdIsNotReloadedDuringShutdown() {
         run("web", START);
         systemd.states.put("", "stopping");
 
@@ -112,14 +112,14 @@ class SystemdUnitsTest {
 
     @Test
     void aJobThatDoesNotEndTakesTheTimeoutAndNoMore() {
-        systemd.results.put("web.service", PlayedSystemd.NEVER);
+        systemd.results.put("web.service", FakeSystemd.NEVER);
 
         var limit = Duration.ofMillis(200);
         assertThat(run("web", START, limit)).isEqualTo(new AgentOutcome.TimedOut(limit, ""));
     }
 
     @Test
-    void withoutABusTheReasonIsTold() {
+    void withoutABusTheReasonIsReported() {
         try (var nobody = new SystemdUnits("unix:path=" + folder.resolve("nobody"), folder)) {
             var call = new AgentCall("web", new AgentName("systemd", "", "web"), MONITOR, new TreeMap<>(),
                     new TreeMap<>(), Duration.ofSeconds(20));

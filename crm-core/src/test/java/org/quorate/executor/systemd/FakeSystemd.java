@@ -16,7 +16,7 @@ import org.freedesktop.dbus.types.UInt32;
 import org.freedesktop.dbus.types.Variant;
 
 /** A fake systemd on its own bus, with just what {@link SystemdUnits} needs. */
-final class PlayedSystemd implements Manager, Properties, AutoCloseable {
+final class FakeSystemd implements Manager, Properties, AutoCloseable {
 
     /** The result value for a job that never ends. */
     static final String NEVER = "";
@@ -34,7 +34,7 @@ final class PlayedSystemd implements Manager, Properties, AutoCloseable {
     private final String address;
     private final DBusConnection connection;
 
-    private PlayedSystemd(Process bus, String address) throws DBusException {
+    private FakeSystemd(Process bus, String address) throws DBusException {
         this.bus = bus;
         this.address = address;
         connection = DBusConnectionBuilder.forAddress(address).withShared(false).build();
@@ -42,13 +42,13 @@ final class PlayedSystemd implements Manager, Properties, AutoCloseable {
         connection.exportObject(PATH, this);
     }
 
-    static PlayedSystemd start(Path folder) throws IOException, DBusException {
+    static FakeSystemd start(Path folder) throws IOException, DBusException {
         var socket = folder.resolve("bus");
         var address = "unix:path=" + socket;
         var bus = new ProcessBuilder("dbus-daemon", "--session", "--nofork", "--nopidfile",
                 "--address=" + address).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         Awaitility.await("the bus").until(() -> Files.exists(socket));
-        return new PlayedSystemd(bus, address);
+        return new FakeSystemd(bus, address);
     }
 
     String address() {

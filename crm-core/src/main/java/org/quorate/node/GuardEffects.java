@@ -6,9 +6,9 @@ import org.quorate.node.LocalState.Phase;
 import org.quorate.state.Owners;
 
 /** Computes the deadline that the guardian enforces if this daemon cannot act. */
-final class Guard {
+final class GuardEffects {
 
-    private Guard() {}
+    private GuardEffects() {}
 
     /**
      * Adds an effect if the deadline changes. A new deadline goes before the other effects, and its removal

@@ -14,15 +14,15 @@ import org.quorate.state.Boot;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Story;
 
-class SolitudeTest {
+class QuorumLossRecordTest {
 
     private static final ResourceId DB = new ResourceId("db");
 
     private final Story story = Story.ofMembers(2).started("n1", 1, "db");
     private final ClusterState agreed = story.state();
 
-    private Solitude.Self self(String life) {
-        return new Solitude.Self(n("n1"), life, Boot.UNKNOWN);
+    private QuorumLossRecord.Self self(String life) {
+        return new QuorumLossRecord.Self(n("n1"), life, Boot.UNKNOWN);
     }
 
     private String thisLife() {
@@ -34,29 +34,29 @@ class SolitudeTest {
     }
 
     @Test
-    void whatThisNodeHasLetGoDoesNotRunHereWhateverTheLogSays() {
-        var alone = Solitude.NONE.lost(NOON).letGo(new Incarnation(1), DB, "stopped");
+    void aReleasedResourceShowsAsStoppedDespiteTheLog() {
+        var alone = QuorumLossRecord.NONE.lost(NOON).letGo(new Incarnation(1), DB, "stopped");
 
-        assertThat(here(Solitude.NONE.of(agreed, self(thisLife()))))
+        assertThat(here(QuorumLossRecord.NONE.of(agreed, self(thisLife()))))
                 .isEqualTo(new Activity.Active(Role.STARTED));
         assertThat(here(alone.of(agreed, self(thisLife())))).isEqualTo(new Activity.Inactive());
-        assertThat(here(Solitude.NONE.letGo(new Incarnation(1), DB, "demoted").of(agreed, self(thisLife()))))
+        assertThat(here(QuorumLossRecord.NONE.letGo(new Incarnation(1), DB, "demoted").of(agreed, self(thisLife()))))
                 .isEqualTo(new Activity.Active(Role.UNPROMOTED));
     }
 
     @Test
-    void whatAnEarlierIncarnationLetGoTheLogKnows() {
-        var earlier = Solitude.NONE.lost(NOON).letGo(new Incarnation(0), DB, "stopped");
+    void releasesOfAnEarlierIncarnationDoNotOverrideTheLog() {
+        var earlier = QuorumLossRecord.NONE.lost(NOON).letGo(new Incarnation(0), DB, "stopped");
 
         assertThat(here(earlier.of(agreed, self(thisLife())))).isEqualTo(new Activity.Active(Role.STARTED));
     }
 
     @Test
-    void aNewLifeKnowsWhatRunsOnlyWhereTheMachineWasStartedAnew() {
+    void aRestartedDaemonKnowsItsResourcesOnlyAfterAReboot() {
         var state = agreed.with(n("n1"), Story.onMachine(story.node("n1"), new Boot("m", "1")));
 
-        var restarted = Solitude.NONE.of(state, new Solitude.Self(n("n1"), "next", new Boot("m", "1")));
-        var rebooted = Solitude.NONE.of(state, new Solitude.Self(n("n1"), "next", new Boot("m", "2")));
+        var restarted = QuorumLossRecord.NONE.of(state, new QuorumLossRecord.Self(n("n1"), "next", new Boot("m", "1")));
+        var rebooted = QuorumLossRecord.NONE.of(state, new QuorumLossRecord.Self(n("n1"), "next", new Boot("m", "2")));
 
         assertThat(restarted.itself()).isEqualTo(Alone.Itself.AS_LAST_KNOWN);
         assertThat(rebooted.itself()).isEqualTo(Alone.Itself.KNOWN);
@@ -64,11 +64,11 @@ class SolitudeTest {
     }
 
     @Test
-    void itIsAloneSinceItsLeaseEndedOrSinceTheNewestThatWasAgreed() {
+    void quorumLossDatesFromTheLeaseEndOrTheNewestAgreedTime() {
         var later = NOON.plusSeconds(60);
 
-        assertThat(Solitude.NONE.of(agreed, self("x")).since()).isEqualTo(NOON);
-        assertThat(Solitude.NONE.lost(later).of(agreed, self("x")).since()).isEqualTo(later);
-        assertThat(Solitude.NONE.lost(later).held().of(agreed, self("x")).since()).isEqualTo(NOON);
+        assertThat(QuorumLossRecord.NONE.of(agreed, self("x")).since()).isEqualTo(NOON);
+        assertThat(QuorumLossRecord.NONE.lost(later).of(agreed, self("x")).since()).isEqualTo(later);
+        assertThat(QuorumLossRecord.NONE.lost(later).held().of(agreed, self("x")).since()).isEqualTo(NOON);
     }
 }

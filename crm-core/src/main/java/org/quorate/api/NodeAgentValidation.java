@@ -20,7 +20,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.FeatureLevel;
 
 /** Validates a configuration with the agents of every node that could run each resource. */
-final class NodeExamination {
+final class NodeAgentValidation {
 
     /** The number of calls that fit into one log entry, with their answer. */
     private static final int CALLS_AT_ONCE = 100;
@@ -38,15 +38,15 @@ final class NodeExamination {
 
     private record Asked(NodeName node, CompletionStage<Optional<List<Objection>>> answer) {}
 
-    private NodeExamination(ClusterControl control, Inquiries inquiries) {
+    private NodeAgentValidation(ClusterControl control, Inquiries inquiries) {
         this.control = control;
         this.inquiries = inquiries;
     }
 
     /** Adds the nodes' findings about new and changed primitives to the known findings. */
-    static Examination.Findings of(ClusterControl control, Configuration before, Configuration after,
-            Examination.Findings known, Instant now) {
-        var examination = new NodeExamination(control, new Inquiries(control.state(), after, now));
+    static EditValidation.Findings of(ClusterControl control, Configuration before, Configuration after,
+            EditValidation.Findings known, Instant now) {
+        var examination = new NodeAgentValidation(control, new Inquiries(control.state(), after, now));
         examination.problems.addAll(known.problems());
         examination.warnings.addAll(known.warnings());
         var asked = new ArrayList<Asked>();
@@ -56,7 +56,7 @@ final class NodeExamination {
                 .forEach((node, calls) -> asked.addAll(examination.ask(node, calls)));
         asked.forEach(one -> examination.doubt(one, after));
         asked.forEach(examination::hear);
-        return new Examination.Findings(List.copyOf(examination.problems), List.copyOf(examination.warnings));
+        return new EditValidation.Findings(List.copyOf(examination.problems), List.copyOf(examination.warnings));
     }
 
     private List<Asked> ask(NodeName node, List<AgentCall> calls) {

@@ -11,12 +11,12 @@ import org.quorate.model.Printable;
 import org.quorate.model.Secrets;
 
 /** Extracts the last output of a failed agent, for the log file and the history. */
-final class AgentWords {
+final class AgentOutputTail {
 
     private static final int MOST_LINES = 20;
     private static final int LONGEST_LINE = 500;
 
-    private AgentWords() {}
+    private AgentOutputTail() {}
 
     /**
      * The last lines, with secrets masked. None if the agent did not fail; "not running" is no failure of a

@@ -24,7 +24,7 @@ import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.executor.ExecutorSettings.Tracking;
 
 /** An executor in its own folder, with agents written by tests. Closing it kills all that it started. */
-final class Workshop implements AutoCloseable {
+final class ExecutorFixture implements AutoCloseable {
 
     static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
 
@@ -35,39 +35,39 @@ final class Workshop implements AutoCloseable {
     LocalExecutor executor;
     private long ticket;
 
-    private Workshop(ExecutorSettings settings) throws IOException {
+    private ExecutorFixture(ExecutorSettings settings) throws IOException {
         this.settings = settings;
         this.executor = open();
     }
 
-    static Workshop in(Path folder) throws IOException {
+    static ExecutorFixture in(Path folder) throws IOException {
         return in(folder, Tracking.MARKS);
     }
 
-    static Workshop in(Path folder, Tracking tracking) throws IOException {
+    static ExecutorFixture in(Path folder, Tracking tracking) throws IOException {
         return in(folder, Folders.DEFAULT_FENCE_AGENTS, tracking);
     }
 
-    static Workshop withFenceAgents(Path folder, Path fenceAgents) throws IOException {
+    static ExecutorFixture withFenceAgents(Path folder, Path fenceAgents) throws IOException {
         return in(folder, fenceAgents, Tracking.MARKS);
     }
 
-    static Workshop withOpenFiles(Path folder, String limit) throws IOException {
+    static ExecutorFixture withOpenFiles(Path folder, String limit) throws IOException {
         return in(folder, Folders.DEFAULT_FENCE_AGENTS, Tracking.MARKS, limit);
     }
 
-    private static Workshop in(Path folder, Path fenceAgents, Tracking tracking) throws IOException {
+    private static ExecutorFixture in(Path folder, Path fenceAgents, Tracking tracking) throws IOException {
         return in(folder, fenceAgents, tracking, "");
     }
 
-    private static Workshop in(Path folder, Path fenceAgents, Tracking tracking, String openFiles)
+    private static ExecutorFixture in(Path folder, Path fenceAgents, Tracking tracking, String openFiles)
             throws IOException {
         var folders = new Folders(Folders.DEFAULT_OCF_ROOT, folder.resolve("ocf"),
                 REPOSITORY.resolve("resource-agents/helpers"), fenceAgents, folder.resolve("state"),
                 folder.resolve("run"), folder.resolve("etc"));
         var settings = new ExecutorSettings(folders, "test-" + UUID.randomUUID(), 4, tracking, openFiles);
         Files.createDirectories(folder.resolve("ocf/quorate"));
-        return new Workshop(settings);
+        return new ExecutorFixture(settings);
     }
 
     private LocalExecutor open() throws IOException {

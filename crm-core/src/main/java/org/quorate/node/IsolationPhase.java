@@ -17,12 +17,12 @@ import org.quorate.node.isolation.IsolationScope;
 import org.quorate.state.Owners;
 
 /** Releases this node's resources when its lease has ended, without waiting for the cluster. */
-final class Isolation {
+final class IsolationPhase {
 
-    private Isolation() {}
+    private IsolationPhase() {}
 
     /** Begins an isolation if the node holds an at-most-one resource without a lease. */
-    static void look(NodeStep step) {
+    static void advance(NodeStep step) {
         if (step.state.phase() instanceof Phase.In && !step.holdsLease()
                 && step.state.holdings().endsWithTheLease()) {
             begin(step, IsolationScope.OWNED, "no lease is held");

@@ -12,7 +12,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.AgentName;
 
-class AgentWordsTest {
+class AgentOutputTailTest {
 
     private static AgentCall call(AgentAction action) {
         return new AgentCall("db", AgentName.parse("ocf:heartbeat:mysql").orElseThrow(), action,
@@ -21,27 +21,27 @@ class AgentWordsTest {
     }
 
     @Test
-    void whatAFailedAgentSaidIsToldWithoutItsSecrets() {
+    void masksSecretsInTheOutputOfAFailedAgent() {
         var failed = new AgentOutcome.Exited(ExitCode.ERROR, "", "mysql -p geheim\n\n\u001b[31mdenied\n");
 
-        assertThat(AgentWords.of(call(AgentAction.START), failed)).containsExactly("mysql -p ******",
+        assertThat(AgentOutputTail.of(call(AgentAction.START), failed)).containsExactly("mysql -p ******",
                 "\\x1b[31mdenied");
     }
 
     @Test
-    void theEndOfALongOutputIsTold() {
+    void keepsTheEndOfALongOutput() {
         var failed = new AgentOutcome.TimedOut(Duration.ofSeconds(1),
                 "first\n" + "line\n".repeat(50) + "last");
 
-        assertThat(AgentWords.of(call(AgentAction.START), failed)).hasSize(20).endsWith("last")
+        assertThat(AgentOutputTail.of(call(AgentAction.START), failed)).hasSize(20).endsWith("last")
                 .doesNotContain("first");
     }
 
     @Test
-    void aProbeThatFindsNothingHasNothingToSay() {
+    void ignoresTheOutputOfAProbeThatFindsNothing() {
         var absent = new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "", "not there\n");
 
-        assertThat(AgentWords.of(call(AgentAction.MONITOR), absent)).isEmpty();
-        assertThat(AgentWords.ofRecurring(call(AgentAction.MONITOR), absent)).containsExactly("not there");
+        assertThat(AgentOutputTail.of(call(AgentAction.MONITOR), absent)).isEmpty();
+        assertThat(AgentOutputTail.ofRecurring(call(AgentAction.MONITOR), absent)).containsExactly("not there");
     }
 }

@@ -7,9 +7,9 @@ import org.quorate.model.ResourceId;
  * Refuses a request that cannot be carried out on the resource now, so that it does not take effect later by
  * surprise.
  */
-final class Askable {
+final class RequestPreconditions {
 
-    private Askable() {}
+    private RequestPreconditions() {}
 
     static void toMove(ClusterSnapshot snapshot, ResourceId id) {
         snapshot.state().configuration().resource(id).filter(Resource.Clone.class::isInstance)

@@ -20,11 +20,11 @@ import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus.Kind;
 
 /** Validates a configuration by its own rules and by the metadata of this node's agents. */
-final class Examination {
+final class EditValidation {
 
     private final ClusterControl control;
 
-    Examination(ClusterControl control) {
+    EditValidation(ClusterControl control) {
         this.control = control;
     }
 
@@ -50,7 +50,7 @@ final class Examination {
         var problems = new ArrayList<>(Validation.problems(after));
         problems.addAll(LiveLimits.problems(after));
         problems.addAll(added(before, after, ControlCharacters::problems));
-        problems.addAll(added(before, after, this::closed));
+        problems.addAll(added(before, after, this::sealingProblems));
         ResetTimes.problem(control.state(), after).ifPresent(problems::add);
         var members = control.state().nodes().keySet();
         var warnings = new ArrayList<>(Validation.warnings(after, members));
@@ -89,7 +89,7 @@ final class Examination {
     }
 
     /** Finds sealed values that this cluster cannot unseal, or that it must read itself. */
-    private List<Problem> closed(Configuration configuration) {
+    private List<Problem> sealingProblems(Configuration configuration) {
         return SealedValues.of(configuration).stream()
                 .filter(place -> !Secrets.isForAgentAlone(place.name())
                         || control.vault().open(place.value()).isEmpty())

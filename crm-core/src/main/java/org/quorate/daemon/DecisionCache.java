@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.quorate.api.DecisionView;
-import org.quorate.api.Judgements;
+import org.quorate.api.DecisionViews;
 import org.quorate.decision.Scheduler;
 import org.quorate.state.ClusterState;
 import org.quorate.transition.Readiness;
@@ -15,7 +15,7 @@ import org.quorate.transition.Readiness;
  * reused for {@value #SHARE} times as long as it took to compute. Otherwise it is always that of the current
  * state.
  */
-final class Outlook {
+final class DecisionCache {
 
     private static final int SHARE = 20;
 
@@ -24,7 +24,7 @@ final class Outlook {
 
     private record Found(DecisionView decision, long at, long goodFor) {}
 
-    Outlook(LongSupplier nanoTime) {
+    DecisionCache(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
@@ -35,7 +35,7 @@ final class Outlook {
         if (isThis || (now - known.at() < known.goodFor() && !Readiness.isComplete(state.progress()))) {
             return known.decision();
         }
-        var fresh = Judgements.of(state, Scheduler.schedule(state, Instant.now()));
+        var fresh = DecisionViews.of(state, Scheduler.schedule(state, Instant.now()));
         long end = nanoTime.getAsLong();
         last = new Found(fresh, end, SHARE * (end - now));
         return fresh;

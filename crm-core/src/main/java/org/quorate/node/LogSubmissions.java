@@ -19,7 +19,7 @@ import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Outcome;
 
 /** Orders, batches and retries the commands that this node submits to the log. */
-final class Offers {
+final class LogSubmissions {
 
     /** The delay before the first retry of an unanswered command. */
     static final Duration RETRY = Duration.ofMillis(200);
@@ -28,15 +28,15 @@ final class Offers {
     static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
     /** The limit on pending submissions of results. Further results wait, and are sent as a batch. */
-    static final int MOST_APART = 2;
+    static final int MOST_PENDING = 2;
 
     /**
      * The limit on results per batch. Even with the longest exit reasons, a batch fits the entry limit of 1
      * MiB.
      */
-    static final int MOST_TOGETHER = 100;
+    static final int MOST_PER_BATCH = 100;
 
-    private Offers() {}
+    private LogSubmissions() {}
 
     /**
      * Submits the results of one resource one at a time, so that the log has them in order. The last result
@@ -52,7 +52,7 @@ final class Offers {
     }
 
     private static boolean isBusy(NodeStep step) {
-        return step.state.outbox().resultsOffered() >= MOST_APART && mayBatch(step);
+        return step.state.outbox().resultsOffered() >= MOST_PENDING && mayBatch(step);
     }
 
     private static boolean isBehindAnother(NodeStep step, Optional<ResourceId> resource) {
@@ -84,7 +84,7 @@ final class Offers {
             return;
         }
         boolean together = mayBatch(step);
-        if (together && outbox.resultsOffered() >= MOST_APART) {
+        if (together && outbox.resultsOffered() >= MOST_PENDING) {
             return;
         }
         var ready = ready(step, together);
@@ -116,7 +116,7 @@ final class Offers {
             if (isFree) {
                 ready.add(submit);
             }
-            if (together && ready.size() == MOST_TOGETHER) {
+            if (together && ready.size() == MOST_PER_BATCH) {
                 break;
             }
         }

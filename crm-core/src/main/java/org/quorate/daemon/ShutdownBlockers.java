@@ -7,9 +7,9 @@ import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 
 /** Describes the resources that a leaving node still waits for. */
-final class StillHere {
+final class ShutdownBlockers {
 
-    private StillHere() {}
+    private ShutdownBlockers() {}
 
     static List<String> of(ClusterState state, NodeName node) {
         var lines = new ArrayList<String>();

@@ -23,9 +23,9 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Reason;
 
 /** Converts a decision to the API's types. A group is represented by its first member. */
-public final class Judgements {
+public final class DecisionViews {
 
-    private Judgements() {}
+    private DecisionViews() {}
 
     public static DecisionView of(ClusterState state, Decision decision) {
         var resources = new TreeMap<ResourceId, Judgement>();

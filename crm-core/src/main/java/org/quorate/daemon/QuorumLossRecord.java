@@ -21,9 +21,9 @@ import org.quorate.state.ClusterState;
  * @param was the incarnation that released the resources
  * @param letGo how each resource was released, as text
  */
-record Solitude(Optional<Instant> lostAt, Incarnation was, Map<ResourceId, String> letGo) {
+record QuorumLossRecord(Optional<Instant> lostAt, Incarnation was, Map<ResourceId, String> letGo) {
 
-    static final Solitude NONE = new Solitude(Optional.empty(), Incarnation.NONE, Map.of());
+    static final QuorumLossRecord NONE = new QuorumLossRecord(Optional.empty(), Incarnation.NONE, Map.of());
 
     /** The text with which isolation reports that a resource was demoted and keeps running. */
     static final String DEMOTED = "demoted";
@@ -31,23 +31,23 @@ record Solitude(Optional<Instant> lostAt, Incarnation was, Map<ResourceId, Strin
     /** Identifies this daemon: its node, its run, and the machine's boot. */
     record Self(NodeName node, String life, Boot boot) {}
 
-    Solitude {
+    QuorumLossRecord {
         letGo = Map.copyOf(letGo);
     }
 
-    Solitude lost(Instant at) {
-        return new Solitude(Optional.of(at), was, letGo);
+    QuorumLossRecord lost(Instant at) {
+        return new QuorumLossRecord(Optional.of(at), was, letGo);
     }
 
     /** The lease is held again. The node has rejoined, so the log knows what it released. */
-    Solitude held() {
-        return lostAt.isEmpty() ? this : new Solitude(Optional.empty(), was, letGo);
+    QuorumLossRecord held() {
+        return lostAt.isEmpty() ? this : new QuorumLossRecord(Optional.empty(), was, letGo);
     }
 
-    Solitude letGo(Incarnation mine, ResourceId resource, String how) {
+    QuorumLossRecord letGo(Incarnation mine, ResourceId resource, String how) {
         var changed = new TreeMap<ResourceId, String>(mine.equals(was) ? letGo : Map.of());
         changed.put(resource, how);
-        return new Solitude(lostAt, mine, changed);
+        return new QuorumLossRecord(lostAt, mine, changed);
     }
 
     /** The last agreed state, corrected by this node's local knowledge. */

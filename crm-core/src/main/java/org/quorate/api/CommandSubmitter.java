@@ -9,7 +9,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 
 /** Submits commands to the log and waits for their outcome. */
-final class Submitting {
+final class CommandSubmitter {
 
     /** After this time the outcome is reported as unknown. */
     static final Duration LIMIT = Duration.ofSeconds(10);
@@ -20,7 +20,7 @@ final class Submitting {
 
     private final ClusterControl control;
 
-    Submitting(ClusterControl control) {
+    CommandSubmitter(ClusterControl control) {
         this.control = control;
     }
 
