@@ -1,11 +1,11 @@
 package org.quorate.node;
 
-import java.time.Duration;
 import java.util.List;
 import org.quorate.node.LocalState.Phase;
-import org.quorate.state.Owners;
+import org.quorate.node.isolation.GuardDeadline;
+import org.quorate.node.isolation.IsolationTimes;
 
-/** Computes the deadline that the guardian enforces if this daemon cannot act. */
+/** Reads the {@link GuardDeadline} from the controller's state, and turns its changes into effects. */
 final class GuardEffects {
 
     private GuardEffects() {}
@@ -15,40 +15,19 @@ final class GuardEffects {
      * after them.
      */
     static void extend(LocalState before, LocalState after, List<NodeEffect> effects) {
-        if (keepsDeadline(after)) {
-            shorten(before, after, effects);
-            return;
-        }
-        var was = keepsDeadline(before) ? Long.MAX_VALUE : until(before);
-        var is = until(after);
-        if (was == is) {
-            return;
-        }
-        var effect = new NodeEffect.GuardUntil(is);
-        if (is == NodeEffect.GuardUntil.NOTHING) {
-            effects.addLast(effect);
-        } else {
-            effects.addFirst(effect);
-        }
+        var deadline = deadline(after);
+        deadline.changeFrom(deadline(before)).ifPresent(until -> {
+            var effect = new NodeEffect.GuardUntil(until);
+            if (until == GuardDeadline.NONE && !deadline.isCapped()) {
+                effects.addLast(effect);
+            } else {
+                effects.addFirst(effect);
+            }
+        });
     }
 
-    /**
-     * While a node probes for leftovers, it keeps the previous daemon's deadline. After a planned restart
-     * that can be much later than its own lease allows. Once it owns a resource that it found, its own lease
-     * sets the deadline, but never later than the inherited one.
-     */
-    private static void shorten(LocalState before, LocalState after, List<NodeEffect> effects) {
-        long is = inherited(after);
-        if (is != inherited(before)) {
-            effects.addFirst(new NodeEffect.GuardUntil(is));
-        }
-    }
-
-    private static long inherited(LocalState state) {
-        long until = keepsDeadline(state) ? until(state) : NodeEffect.GuardUntil.NOTHING;
-        return until == NodeEffect.GuardUntil.NOTHING
-                ? state.self().guardedUntil()
-                : Math.min(until, state.self().guardedUntil());
+    private static GuardDeadline deadline(LocalState state) {
+        return new GuardDeadline(until(state), state.self().guardedUntil(), keepsDeadline(state));
     }
 
     /** A node never extends the deadline while it isolates itself or probes for leftovers. */
@@ -60,18 +39,11 @@ final class GuardEffects {
         };
     }
 
-    /**
-     * The time from the end of the lease until the guardian kills. The killing uses the rest of the budget.
-     */
-    static Duration untilKilling(LocalState state) {
-        return Owners.timings(state.cluster().configuration()).guarding();
-    }
-
     private static long until(LocalState state) {
         if (!(state.phase() instanceof Phase.In(var mine, _)) || !state.holdings().endsWithTheLease()
                 || !state.lease().mine().equals(mine)) {
-            return NodeEffect.GuardUntil.NOTHING;
+            return GuardDeadline.NONE;
         }
-        return state.lease().untilBootNanos() + untilKilling(state).toNanos();
+        return IsolationTimes.killDeadline(state.cluster().configuration(), state.lease().untilBootNanos());
     }
 }

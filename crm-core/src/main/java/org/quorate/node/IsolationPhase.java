@@ -1,22 +1,20 @@
 package org.quorate.node;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.agent.AgentCall;
 import org.quorate.membership.Incarnation;
-import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.LocalState.Phase;
-import org.quorate.node.isolation.Chains;
+import org.quorate.node.isolation.IsolationPlan;
 import org.quorate.node.isolation.IsolationScope;
-import org.quorate.state.Owners;
+import org.quorate.node.isolation.IsolationTimes;
 
-/** Releases this node's resources when its lease has ended, without waiting for the cluster. */
+/**
+ * Connects the node controller to the rules in {@code node.isolation}. It enters and leaves
+ * {@link Phase.Isolating}, and turns an {@link IsolationPlan} into effects.
+ */
 final class IsolationPhase {
 
     private IsolationPhase() {}
@@ -33,51 +31,30 @@ final class IsolationPhase {
         if (!(step.state.phase() instanceof Phase.In(var mine, var intent))) {
             return;
         }
-        var held = step.state.holdings().in(scope);
-        step.say("isolating resources=" + held + " why=\"" + why + "\"");
+        var plan = IsolationPlan.of(step.state.holdings(), scope,
+                (id, task) -> Calls.forIsolation(step.state, id, task));
+        step.say("isolating resources=" + plan.held() + " why=\"" + why + "\"");
         step.state.actions().begun().forEach(action -> step.add(new NodeEffect.KillAction(action)));
         step.state.monitors().keySet().forEach(ticket -> step.add(new NodeEffect.CancelMonitor(ticket)));
         step.state.actions().questions().values()
                 .forEach(asked -> step.add(new NodeEffect.Withdraw(asked.question())));
-        var deadline = deadline(step);
-        var chains = Chains.backwards(step.cluster().configuration(), held);
-        var calls = chains.stream().map(chain -> calls(step, chain, scope)).filter(chain -> !chain.isEmpty())
-                .toList();
-        var left = new TreeSet<ResourceId>();
-        calls.forEach(chain -> chain.forEach(call -> left.add(new ResourceId(call.resource()))));
-        if (!calls.isEmpty()) {
-            step.add(new NodeEffect.Isolate(calls, deadline));
+        if (!plan.chains().isEmpty()) {
+            step.add(new NodeEffect.Isolate(plan.chains(), deadline(step)));
         }
         var leftover = scope == IsolationScope.OWNED_BY_ANY_LIFE
                 ? Leftover.NOTHING
                 : step.state.self().leftover();
-        step.state = step.state.withPhase(new Phase.Isolating(mine, left, intent, leftover))
+        step.state = step.state.withPhase(new Phase.Isolating(mine, plan.awaited(), intent, leftover))
                 .withLease(LeaseClock.NONE)
                 .withActions(LocalActions.NONE).withMonitors(new TreeMap<>()).withOutbox(Outbox.EMPTY);
         finishIfDone(step);
     }
 
-    private static List<AgentCall> calls(NodeStep step, List<ResourceId> chain, IsolationScope scope) {
-        var calls = new ArrayList<AgentCall>();
-        for (var id : chain) {
-            for (var task : step.state.holdings().releasingTasks(id, scope)) {
-                Calls.forIsolation(step.state, id, task).ifPresent(calls::add);
-            }
-        }
-        return calls;
-    }
-
-    /**
-     * The deadline for the stops. They get a part of the isolation budget, and the rest is for killing. The
-     * budget counts from the end of the lease, even if that was noticed late.
-     */
     private static long deadline(NodeStep step) {
-        var stopping = Owners.timings(step.cluster().configuration()).stopping();
         var lease = step.state.lease();
-        var from = lease.mine().equals(step.mine())
-                ? Math.min(step.now.bootNanos(), lease.untilBootNanos())
-                : step.now.bootNanos();
-        return from + stopping.toNanos();
+        long now = step.now.bootNanos();
+        long leaseEnd = lease.mine().equals(step.mine()) ? lease.untilBootNanos() : now;
+        return IsolationTimes.stopDeadline(step.cluster().configuration(), leaseEnd, now);
     }
 
     static void isolated(NodeStep step, NodeEvent.Isolated isolated) {
@@ -104,13 +81,7 @@ final class IsolationPhase {
             step.add(new NodeEffect.Exit("nothing runs here any more"));
             return;
         }
-        step.state = step.state
-                .withPhase(new Phase.Joining(Incarnation.NONE, step.now.plus(holdOff(step.state))));
-    }
-
-    /** After an isolation, the node waits this long before it rejoins, so that the others can take over. */
-    static Duration holdOff(LocalState state) {
-        var timings = Owners.timings(state.cluster().configuration());
-        return timings.lease().plus(timings.isolationBudget());
+        var holdOff = IsolationTimes.holdOff(step.cluster().configuration());
+        step.state = step.state.withPhase(new Phase.Joining(Incarnation.NONE, step.now.plus(holdOff)));
     }
 }

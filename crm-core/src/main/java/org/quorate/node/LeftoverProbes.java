@@ -6,6 +6,7 @@ import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.IsolationScope;
+import org.quorate.node.isolation.IsolationTimes;
 import org.quorate.state.Activity;
 import org.quorate.state.OtherOwner;
 import org.quorate.state.Work;
@@ -59,7 +60,7 @@ final class LeftoverProbes {
         long deadline = state.self().guardedUntil();
         return state.phase() instanceof Phase.In && arePending(state)
                 && deadline != NodeEffect.GuardUntil.NOTHING
-                        ? OptionalLong.of(deadline + IsolationPhase.holdOff(state).toNanos())
+                        ? OptionalLong.of(deadline + IsolationTimes.holdOff(state.cluster().configuration()).toNanos())
                         : OptionalLong.empty();
     }
 

@@ -6,6 +6,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.GuardDeadline;
 import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 import org.quorate.state.Work;
@@ -43,7 +44,7 @@ public sealed interface NodeEffect {
      */
     record GuardUntil(long bootNanos) implements NodeEffect {
 
-        public static final long NOTHING = Long.MIN_VALUE;
+        public static final long NOTHING = GuardDeadline.NONE;
 
         /**
          * Whether it is too late to start a guarded action. This is checked again after the deadline is

@@ -2,6 +2,7 @@ package org.quorate.node;
 
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.IsolationTimes;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 
@@ -38,7 +39,8 @@ final class Restarting {
     }
 
     private static long deadline(NodeStep step) {
-        return step.state.lease().untilBootNanos()
-                + GuardEffects.untilKilling(step.state).plus(Command.NodeRestarting.WINDOW).toNanos();
+        long leaseEnd = step.state.lease().untilBootNanos();
+        return IsolationTimes.killDeadline(step.cluster().configuration(), leaseEnd)
+                + Command.NodeRestarting.WINDOW.toNanos();
     }
 }

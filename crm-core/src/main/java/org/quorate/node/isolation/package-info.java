@@ -1,5 +1,9 @@
 /**
- * What a node releases when it isolates itself: which resources, by which operations, in which order.
+ * The rules of isolation: which resources a node releases, by which operations, in which order and by which
+ * deadlines, including the guardian's.
+ *
+ * <p>This package computes values and does not depend on the node controller's state, events or effects.
+ * {@code node.IsolationPhase} and {@code node.GuardEffects} connect it to those.
  *
  * <p>Kind: pure.
  */
