@@ -4,13 +4,9 @@ import java.io.IOException;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,16 +16,13 @@ import org.quorate.api.RoleServer;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.dc.DcEvent;
 import org.quorate.dc.DcState;
-import org.quorate.executor.ExecutorSettings;
 import org.quorate.executor.GuardedWatchdog;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
-import org.quorate.history.HistoryEvent;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Membership;
 import org.quorate.membership.MembershipEvent;
-import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
@@ -94,7 +87,7 @@ final class Daemon implements AutoCloseable {
         secure(settings);
         var sink = new AtomicReference<Effects>();
         var vault = new ClusterVault(ClusterKey.read(settings.security(), settings.cluster()));
-        executor = LocalExecutor.open(executorSettings(settings), vault, new LocalExecutor.Reports(
+        executor = LocalExecutor.open(ExecutorSetUp.of(settings), vault, new LocalExecutor.Reports(
                 result -> with(sink, wired -> wired.agentEnded(result)),
                 result -> with(sink, wired -> wired.monitorEnded(result)),
                 (ticket, outcome) -> with(sink, wired -> wired.fenced(ticket, outcome))));
@@ -108,7 +101,7 @@ final class Daemon implements AutoCloseable {
                         settings.security(), detection.atStart()),
                 replicated, event -> listener().onEvent(event));
         watchdog = GuardedWatchdog.open(settings.folders().run(), settings.watchdog());
-        guardian = Guardian.start(executorSettings(settings),
+        guardian = Guardian.start(ExecutorSetUp.of(settings),
                 settings.folders().program().resolve("lib/guardian/quorate-guardian"));
         watchdog.awaitNotice();
         executor.relyOn(watchdog, new ResetNeeds(settings.node(), replicated::current)::of);
@@ -126,7 +119,7 @@ final class Daemon implements AutoCloseable {
         sink.set(effects);
         var self = self();
         loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
-        dc = new DcLoop(DcState.initial(settings.node()), replicated, effects, membership.clock());
+        dc = new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock());
         guardian.keep(loop::mustEnd);
         control = new Control(settings, new Control.Parts(replicated, membership,
                 new Control.Agents(executor.catalog(), vault, inquiries), toLoop, effects.ended(), places,
@@ -191,24 +184,6 @@ final class Daemon implements AutoCloseable {
         lock.channel().truncate(0);
         lock.channel().write(StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
         return lock;
-    }
-
-    private static ExecutorSettings executorSettings(Settings settings) {
-        var folders = settings.folders();
-        var usual = ExecutorSettings.Folders.usual(folders.program().resolve("lib"), folders.run());
-        var root = System.getenv("OCF_ROOT");
-        var ocfRoot = root == null ? usual.ocfRoot() : Path.of(root);
-        return new ExecutorSettings(
-                new ExecutorSettings.Folders(ocfRoot, usual.ourAgents(), usual.helpers(), usual.fenceAgents(),
-                        folders.run().resolve("agents"), folders.run()),
-                settings.cluster() + "/" + settings.node(), ExecutorSettings.defaultParallel(),
-                settings.tracking(), openFiles());
-    }
-
-    /** The open-file limit with which bin/quorated was started. The JVM raises its own. */
-    private static String openFiles() {
-        var told = System.getenv("QUORATE_OPEN_FILES");
-        return told == null ? "" : told;
     }
 
     private LocalState.Self self() {
@@ -286,8 +261,8 @@ final class Daemon implements AutoCloseable {
         /** The voters whose addresses were last given to membership; guarded by this. */
         private Voters announcedVoters = Voters.NONE;
 
-        /** Whether the lease was held at the last event. All events come from one thread. */
-        private boolean isQuorate;
+        private final MembershipRouter router = new MembershipRouter(settings.node(), replicated, history,
+                new MembershipRouter.Receivers(loop, dc, control, voterKeeper, effects));
 
         /**
          * Called by the log's thread, and once by the starting thread. The two may race, so each call reads
@@ -312,53 +287,9 @@ final class Daemon implements AutoCloseable {
             control.touch();
         }
 
-        private static String millis(Map<NodeName, Duration> times) {
-            var texts = new TreeMap<NodeName, String>();
-            times.forEach((node, time) -> texts.put(node, time.toMillis() + "ms"));
-            return texts.toString();
-        }
-
-        private void record(HistoryEvent.Kind kind, String text) {
-            history.recordLocal(HistoryEvent.of(replicated.current().position().index(), Instant.now(), kind,
-                    "node " + settings.node() + text).on(settings.node()));
-        }
-
         @Override
         public void onEvent(MembershipEvent event) {
-            switch (event) {
-                case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
-                    loop.offer(new NodeEvent.LeaseHeld(mine, until, lease));
-                    if (!isQuorate) {
-                        isQuorate = true;
-                        control.quorate(true);
-                        record(HistoryEvent.Kind.QUORUM_HELD, " has quorum");
-                    }
-                }
-                case MembershipEvent.LeaseEnded(var mine, var why) -> {
-                    LOG.warn("lease ended incarnation={} why=\"{}\"", mine, why);
-                    loop.offer(new NodeEvent.LeaseEnded(mine, why));
-                    isQuorate = false;
-                    control.quorate(false);
-                    record(HistoryEvent.Kind.QUORUM_LOST, " has no quorum, its lease ended: " + why);
-                }
-                case MembershipEvent.DeclaredLost(var mine) -> loop.offer(new NodeEvent.DeclaredLost(mine));
-                case MembershipEvent.LeadershipChanged(var leadership) -> {
-                    LOG.info("leadership {}", leadership);
-                    dc.offer(new DcEvent.LeadershipChanged(leadership));
-                    voterKeeper.update();
-                    control.touch();
-                }
-                case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
-                    dc.offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + millis(silentFor)));
-                case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stoodStill) ->
-                    dc.offer(new DcEvent.NodeSilent(node, incarnation, "its log stands at " + index + " for "
-                            + stoodStill.toMillis() + " ms"));
-                case MembershipEvent.ContactLost(var since) ->
-                    LOG.warn("contact with a majority lost since={}ms", since.toMillis());
-                case MembershipEvent.TakeoverCleared(var question) -> effects.takeoverCleared(question);
-                case MembershipEvent.Notice(var text) -> LOG.warn("{}", text);
-                case MembershipEvent.LogFailed(var why) -> loop.mustEnd("the log failed: " + why);
-            }
+            router.route(event);
         }
     }
 }

@@ -22,13 +22,13 @@ final class DcLoop implements AutoCloseable {
     private static final long LONGEST_SLEEP_MS = 86_400_000;
 
     private final ReplicatedState replicated;
-    private final Effects effects;
+    private final LogEffects effects;
     private final BootClock clock;
     private final AtomicBoolean stateWaits = new AtomicBoolean();
     private final EventThread<Runnable> thread;
     private DcState dc;
 
-    DcLoop(DcState dc, ReplicatedState replicated, Effects effects, BootClock clock) {
+    DcLoop(DcState dc, ReplicatedState replicated, LogEffects effects, BootClock clock) {
         this.dc = dc;
         this.replicated = replicated;
         this.effects = effects;

@@ -4,24 +4,17 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.FenceOutcome;
 import org.quorate.agent.Watchdog;
-import org.quorate.codec.CommandCodec;
-import org.quorate.codec.OutcomeCodec;
-import org.quorate.dc.DcEffect;
-import org.quorate.dc.DcEvent;
-import org.quorate.dc.DcEvent.Answer;
 import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
@@ -29,12 +22,9 @@ import org.quorate.history.EntryNotes;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.RecentWorst;
-import org.quorate.membership.Submission;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.ActionId;
-import org.quorate.state.Command;
-import org.quorate.state.Outcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,21 +36,12 @@ final class Effects {
 
     private static final Logger LOG = LoggerFactory.getLogger(Effects.class);
 
-    /**
-     * How long a command may take to be agreed. Until then it is forwarded to each new leader and applied
-     * once. An earlier retry would only add load.
-     */
-    private static final Duration SUBMIT_LIMIT = Duration.ofSeconds(30);
-
-    /** The limit for commands that are soon out of date. */
-    private static final Duration BRIEF_LIMIT = Duration.ofSeconds(3);
-
     /** The furthest possible deadline: the longest lease plus the longest budget. */
     private static final long LONGEST_GUARD = Duration.ofMinutes(11).toNanos();
 
     private final ReplicatedState replicated;
     private final Parts parts;
-    private final EntryNotes asDc;
+    private final LogEffects log;
     private final FailureOutputs outputs = new FailureOutputs();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final AtomicReference<String> failure = new AtomicReference<>("");
@@ -83,10 +64,15 @@ final class Effects {
     private record Running(ActionId action, long startedNanos, Optional<AgentCall> call) {}
 
     Effects(NodeName self, ReplicatedState replicated, Parts parts) {
-        asDc = new EntryNotes(self.value(), Map.of());
+        log = new LogEffects(self, parts.membership(), parts.admission(), parts.inbox(), outputs);
         this.replicated = replicated;
         this.parts = parts;
         guardUsed = new RecentWorst(parts.membership().clock().nanos());
+    }
+
+    /** The effects on the replicated log, which the DC's thread uses too. */
+    LogEffects log() {
+        return log;
     }
 
     /** Completes with the reason when the daemon is to end. */
@@ -109,42 +95,6 @@ final class Effects {
         ended.completeOnTimeout(why, 5, java.util.concurrent.TimeUnit.SECONDS);
     }
 
-    /** Runs on the DC's thread, as {@link #transfer} does. */
-    void propose(DcEffect.Propose propose, Consumer<DcEvent> answered) {
-        var number = propose.proposal();
-        parts.membership().log()
-                .submit(CommandCodec.encode(propose.command(), asDc), limit(propose.command()))
-                .whenComplete((submission, _) -> answered
-                        .accept(new DcEvent.ProposalEnded(number, answer(submission))));
-    }
-
-    private static Duration limit(Command command) {
-        return command.isOfTheMoment() ? BRIEF_LIMIT : SUBMIT_LIMIT;
-    }
-
-    private static Answer answer(Submission submission) {
-        return switch (submission) {
-            case Submission.Agreed(_, var reply) -> switch (OutcomeCodec.decode(reply)) {
-                case Outcome.Accepted _,Outcome.Duplicate _ -> Answer.TOOK_EFFECT;
-                case Outcome.Refused(var problems) -> {
-                    LOG.debug("proposal refused problems={}", problems);
-                    yield Answer.CAME_TO_NOTHING;
-                }
-            };
-            case Submission.Refused(var why) -> notAgreed(why);
-            case Submission.Unknown(var why) -> notAgreed(why);
-        };
-    }
-
-    private static Answer notAgreed(String why) {
-        LOG.warn("proposal not agreed why=\"{}\"", why);
-        return Answer.CAME_TO_NOTHING;
-    }
-
-    void transfer(NodeName to) {
-        parts.membership().handOver(to);
-    }
-
     void perform(NodeEffect effect) {
         switch (effect) {
             case NodeEffect.RunAction(var action, var call) -> run(action, call);
@@ -161,7 +111,7 @@ final class Effects {
                 monitors.remove(ticket);
                 parts.executor().monitors().cancel(ticket);
             }
-            case NodeEffect.Submit submit -> submit(submit);
+            case NodeEffect.Submit submit -> log.submit(submit);
             case NodeEffect.Ask(var action, var question) -> {
                 questions.put(question.id(), action);
                 parts.membership().ask(question);
@@ -301,36 +251,5 @@ final class Effects {
         if (action != null) {
             parts.inbox().accept(new NodeEvent.TakeoverCleared(action, question));
         }
-    }
-
-    private void submit(NodeEffect.Submit submit) {
-        if (submit.command() instanceof Command.NodeJoined) {
-            parts.admission().await(heard -> {
-                switch (heard) {
-                    case READY -> offer(submit);
-                    case NOT_READY ->
-                        parts.inbox().accept(new NodeEvent.NotAnswered(submit,
-                                "it hears no majority of voters, or is behind the log"));
-                }
-            });
-            return;
-        }
-        offer(submit);
-    }
-
-    private void offer(NodeEffect.Submit submit) {
-        var entry = CommandCodec.encode(submit.command(), outputs.notes(submit.command()));
-        parts.membership().log().submit(entry, limit(submit.command()))
-                .whenComplete((submission, _) -> parts.inbox()
-                        .accept(answered(submit, submission)));
-    }
-
-    private static NodeEvent answered(NodeEffect.Submit submit, Submission submission) {
-        return switch (submission) {
-            case Submission.Agreed(_, var reply) ->
-                new NodeEvent.Answered(submit, OutcomeCodec.decode(reply));
-            case Submission.Refused(var why) -> new NodeEvent.NotAnswered(submit, why);
-            case Submission.Unknown(var why) -> new NodeEvent.NotAnswered(submit, why);
-        };
     }
 }

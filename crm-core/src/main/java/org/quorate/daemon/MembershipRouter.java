@@ -1,0 +1,87 @@
+package org.quorate.daemon;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.quorate.daemon.journal.HistoryStore;
+import org.quorate.dc.DcEvent;
+import org.quorate.history.HistoryEvent;
+import org.quorate.membership.MembershipEvent;
+import org.quorate.membership.NodeName;
+import org.quorate.node.NodeEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes each membership event to the parts of the daemon that react to it. */
+final class MembershipRouter {
+
+    /** These lines appear under the name Daemon in the daemon's log file. */
+    private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
+
+    private final NodeName self;
+    private final ReplicatedState replicated;
+    private final HistoryStore history;
+    private final Receivers to;
+
+    /** Whether the lease was held at the last event. All events come from one thread. */
+    private boolean isQuorate;
+
+    /** The parts that react to membership events. */
+    record Receivers(Loop loop, DcLoop dc, Control control, VoterKeeper voterKeeper, Effects effects) {}
+
+    MembershipRouter(NodeName self, ReplicatedState replicated, HistoryStore history, Receivers to) {
+        this.self = self;
+        this.replicated = replicated;
+        this.history = history;
+        this.to = to;
+    }
+
+    private static String millis(Map<NodeName, Duration> times) {
+        var texts = new TreeMap<NodeName, String>();
+        times.forEach((node, time) -> texts.put(node, time.toMillis() + "ms"));
+        return texts.toString();
+    }
+
+    private void record(HistoryEvent.Kind kind, String text) {
+        history.recordLocal(HistoryEvent.of(replicated.current().position().index(), Instant.now(), kind,
+                "node " + self + text).on(self));
+    }
+
+    void route(MembershipEvent event) {
+        switch (event) {
+            case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
+                to.loop().offer(new NodeEvent.LeaseHeld(mine, until, lease));
+                if (!isQuorate) {
+                    isQuorate = true;
+                    to.control().quorate(true);
+                    record(HistoryEvent.Kind.QUORUM_HELD, " has quorum");
+                }
+            }
+            case MembershipEvent.LeaseEnded(var mine, var why) -> {
+                LOG.warn("lease ended incarnation={} why=\"{}\"", mine, why);
+                to.loop().offer(new NodeEvent.LeaseEnded(mine, why));
+                isQuorate = false;
+                to.control().quorate(false);
+                record(HistoryEvent.Kind.QUORUM_LOST, " has no quorum, its lease ended: " + why);
+            }
+            case MembershipEvent.DeclaredLost(var mine) -> to.loop().offer(new NodeEvent.DeclaredLost(mine));
+            case MembershipEvent.LeadershipChanged(var leadership) -> {
+                LOG.info("leadership {}", leadership);
+                to.dc().offer(new DcEvent.LeadershipChanged(leadership));
+                to.voterKeeper().update();
+                to.control().touch();
+            }
+            case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
+                to.dc().offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + millis(silentFor)));
+            case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stoodStill) ->
+                to.dc().offer(new DcEvent.NodeSilent(node, incarnation, "its log stands at " + index + " for "
+                        + stoodStill.toMillis() + " ms"));
+            case MembershipEvent.ContactLost(var since) ->
+                LOG.warn("contact with a majority lost since={}ms", since.toMillis());
+            case MembershipEvent.TakeoverCleared(var question) -> to.effects().takeoverCleared(question);
+            case MembershipEvent.Notice(var text) -> LOG.warn("{}", text);
+            case MembershipEvent.LogFailed(var why) -> to.loop().mustEnd("the log failed: " + why);
+        }
+    }
+}
