@@ -1,0 +1,72 @@
+package org.quorate.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.model.Role;
+import org.quorate.state.Activity;
+
+/** Tests the calls that manage nodes and voters. */
+class NodeAndVoterCallsTest extends RoutesFixture {
+
+    @Test
+    void aVoterThatIsAddedIsAwaitedAndShownInTheStatus() {
+        var reply = post("/v1/cluster/voters", """
+                {"key": "v1", "how": "add", "node": "n4", "kind": "arbiter", "log": "10.0.0.4:7480",
+                 "heartbeats": ["10.0.0.4:7481"]}""");
+
+        assertThat(reply.status()).isEqualTo(200);
+        assertThat(json(reply).field("awaited").items().getFirst().whole("number")).isEqualTo(1);
+        var quorum = json(get("/v1/status")).field("quorum");
+        assertThat(quorum.field("awaited").items().getFirst().text("kind")).isEqualTo("arbiter");
+        assertThat(quorum.flag("settling", false)).isFalse();
+    }
+
+    @Test
+    void aVoterThatStillRunsIsNotRemoved() {
+        var reply = post("/v1/cluster/voters", """
+                {"how": "remove", "node": "n2"}""");
+
+        assertThat(reply.status()).isEqualTo(409);
+        assertThat(reply.body().toString()).contains("is a member");
+    }
+
+    @Test
+    void anInvalidVoterChangeIsRefused() {
+        assertThat(post("/v1/cluster/voters", """
+                {"how": "ad", "node": "n2"}""").status()).isEqualTo(400);
+        assertThat(post("/v1/cluster/voters", """
+                {"how": "remove", "node": "n 2"}""").status()).isEqualTo(400);
+    }
+
+    @Test
+    void doesNotStopANodeWithSomethingUnmanagedOnIt() {
+        post("/v1/edit", PUT_WEB);
+        control.runs("web", FakeControl.N1, new Activity.Active(Role.STARTED));
+        post("/v1/edit",
+                """
+                {"edits": [{"edit": "set-meta", "resource": "web", "name": "maintenance",
+                "value": "true"}]}""");
+
+        var reply = post("/v1/cluster/stop", "{}");
+
+        assertThat(reply.status()).isEqualTo(409);
+        assertThat(problems(reply).getFirst()).startsWith("node n1: web runs here and is unmanaged");
+    }
+
+    @Test
+    void setsAttributesCleansUpAndLeaves() {
+        post("/v1/edit", PUT_WEB);
+
+        assertThat(post("/v1/node/attributes", "{\"node\": \"n1\", \"values\": {\"ping\": \"5\"}}").status())
+                .isEqualTo(200);
+        assertThat(control.state().nodes()).hasEntrySatisfying(FakeControl.N1,
+                node -> assertThat(node.attributes()).containsEntry("ping", "5"));
+        var forget = post("/v1/resource/forget", "{\"what\": \"refresh\", \"wait\": \"5s\"}");
+        assertThat(json(forget).text("ended")).isEqualTo("settled");
+        assertThat(post("/v1/resource/forget", "{\"what\": \"all\"}").status()).isEqualTo(400);
+        assertThat(post("/v1/node/confirm-dead", "{\"node\": \"n1\"}").status()).isEqualTo(409);
+        var stop = post("/v1/cluster/stop", "{\"message\": \"update\"}");
+        assertThat(json(stop).field("says").items().getFirst().text()).isEqualTo("update (ann)");
+    }
+}
