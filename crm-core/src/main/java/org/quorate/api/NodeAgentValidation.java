@@ -56,7 +56,8 @@ final class NodeAgentValidation {
                 .forEach((node, calls) -> asked.addAll(examination.ask(node, calls)));
         asked.forEach(one -> examination.doubt(one, after));
         asked.forEach(examination::hear);
-        return new EditValidation.Findings(List.copyOf(examination.problems), List.copyOf(examination.warnings));
+        return new EditValidation.Findings(List.copyOf(examination.problems),
+                List.copyOf(examination.warnings));
     }
 
     private List<Asked> ask(NodeName node, List<AgentCall> calls) {

@@ -67,7 +67,8 @@ final class ResourceCalls {
         var hasMoved = isOver && after.isAt(id, to);
         var how = hasMoved ? "moved" : isOver ? "failed" : "waiting";
         var says = hasMoved ? List.of(id + " runs on " + to) : troubles(after, id);
-        return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, how, says, began).put("to", to.value()));
+        return Reply
+                .ok(endedFields(CommandSubmitter.fields(effect), id, how, says, began).put("to", to.value()));
     }
 
     private static Json.Fields endedFields(Json.Fields fields, ResourceId id, String how, List<String> says,
@@ -156,7 +157,8 @@ final class ResourceCalls {
         var after = ClusterSnapshot.of(control);
         if (!isOver) {
             return Reply
-                    .ok(endedFields(CommandSubmitter.fields(effect), id, "waiting", troubles(after, id), began));
+                    .ok(endedFields(CommandSubmitter.fields(effect), id, "waiting", troubles(after, id),
+                            began));
         }
         boolean runs = after.primitives(id).stream().allMatch(after::isActiveAnywhere);
         return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, runs ? "restarted" : "failed",
@@ -199,7 +201,8 @@ final class ResourceCalls {
                 .submit(new Command.Forget(Call.key(body), what, resources, nodes, clock.instant()));
         if (wait.isZero()) {
             return Reply.ok(
-                    CommandSubmitter.fields(effect).put("ended", "accepted").put("says", Json.texts(List.of())));
+                    CommandSubmitter.fields(effect).put("ended", "accepted").put("says",
+                            Json.texts(List.of())));
         }
         long index = effect instanceof Effect.At(var at) ? at : 0;
         boolean settled = watch.until(() -> {
@@ -209,7 +212,8 @@ final class ResourceCalls {
         var says = new ArrayList<String>();
         ClusterSnapshot.of(control).open()
                 .forEach(action -> says.add(ActionWords.line(action.work()) + " has not ended"));
-        return Reply.ok(CommandSubmitter.fields(effect).put("ended", settled ? "settled" : "waiting").put("says",
-                Json.texts(settled ? List.of() : says)));
+        return Reply
+                .ok(CommandSubmitter.fields(effect).put("ended", settled ? "settled" : "waiting").put("says",
+                        Json.texts(settled ? List.of() : says)));
     }
 }

@@ -77,7 +77,8 @@ final class AttributeKeeper implements Bulletin, AutoCloseable {
     }
 
     /** The values that the state lacks. None while the node is not a member. */
-    static SortedMap<String, String> open(ClusterState state, NodeName node, SortedMap<String, String> wanted) {
+    static SortedMap<String, String> open(ClusterState state, NodeName node,
+            SortedMap<String, String> wanted) {
         var status = state.nodes().get(node);
         if (status == null || !status.isMember()) {
             return Collections.emptySortedMap();

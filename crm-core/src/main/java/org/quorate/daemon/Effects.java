@@ -212,7 +212,8 @@ final class Effects {
         }
         tickets.remove(running.action());
         running.call().ifPresent(
-                call -> recordOutput(EntryNotes.key(running.action()), call, AgentOutputTail.of(call, result.outcome())));
+                call -> recordOutput(EntryNotes.key(running.action()), call,
+                        AgentOutputTail.of(call, result.outcome())));
         parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), result.outcome(),
                 result.endedAt().minus(result.startedAt()), result.reloadable()));
     }

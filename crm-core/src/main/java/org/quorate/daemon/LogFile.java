@@ -157,8 +157,9 @@ final class LogFile extends OutputStream {
             isWritten = false;
             if (!isFailing) {
                 isFailing = true;
-                writeToConsole(text("quorated: the log " + path + " cannot be written, so it goes to standard output: "
-                        + e + "\n"));
+                writeToConsole(text(
+                        "quorated: the log " + path + " cannot be written, so it goes to standard output: "
+                                + e + "\n"));
             }
         }
         if ((isCopied || !isWritten) && !writeToConsole(lines) && !isWritten) {

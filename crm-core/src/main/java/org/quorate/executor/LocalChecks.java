@@ -133,7 +133,8 @@ final class LocalChecks implements Operations {
         }
     }
 
-    private CheckState runAttempt(AgentCall call, CheckSettings settings, AgentRun run, Optional<CheckState> before)
+    private CheckState runAttempt(AgentCall call, CheckSettings settings, AgentRun run,
+            Optional<CheckState> before)
             throws IOException {
         var timeout = settings.timeout().compareTo(call.timeout()) < 0 ? settings.timeout() : call.timeout();
         var finding = settings.subject() instanceof Subject.Script script

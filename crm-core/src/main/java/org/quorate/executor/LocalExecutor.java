@@ -84,7 +84,8 @@ public final class LocalExecutor implements AutoCloseable {
         runner = new ProcessAgentRunner(new Reloads(operations, catalog), jobs, monitors, traces,
                 reports.operations());
         fencing = new ProcessFenceRunner(attempts, reports.fencing());
-        var _ = timer.scheduleWithFixedDelay(throttle::update, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(throttle::update, SWEEP_SECONDS, SWEEP_SECONDS,
+                TimeUnit.SECONDS);
         var _ = timer.scheduleWithFixedDelay(output::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
     }
 

@@ -60,7 +60,8 @@ final class LeftoverProbes {
         long deadline = state.self().guardedUntil();
         return state.phase() instanceof Phase.In && arePending(state)
                 && deadline != NodeEffect.GuardUntil.NOTHING
-                        ? OptionalLong.of(deadline + IsolationTimes.holdOff(state.cluster().configuration()).toNanos())
+                        ? OptionalLong.of(
+                                deadline + IsolationTimes.holdOff(state.cluster().configuration()).toNanos())
                         : OptionalLong.empty();
     }
 

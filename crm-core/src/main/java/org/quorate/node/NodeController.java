@@ -81,7 +81,8 @@ public final class NodeController {
             }
             case NodeEvent.DeclaredLost(var mine) -> {
                 if (mine.equals(step.mine())) {
-                    IsolationPhase.begin(step, IsolationScope.EVERYTHING, "a voter says that this node is lost");
+                    IsolationPhase.begin(step, IsolationScope.EVERYTHING,
+                            "a voter says that this node is lost");
                 }
             }
             case NodeEvent.ActionEnded ended -> Reports.actionEnded(step, ended);

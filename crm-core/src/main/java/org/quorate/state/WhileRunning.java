@@ -61,7 +61,8 @@ final class WhileRunning {
     }
 
     /** A change of globally-unique would give a running service two names. */
-    private static Optional<Problem> uniquenessChange(ClusterState state, Configuration after, ResourceId id) {
+    private static Optional<Problem> uniquenessChange(ClusterState state, Configuration after,
+            ResourceId id) {
         var resource = id.resource();
         boolean isTheSame = after.primitivesOf(resource).getFirst().isInstance() == id.isInstance();
         return isTheSame || after.primitive(resource).isEmpty() || !mayRun(state.resource(id))

@@ -54,7 +54,7 @@ class CodecPropertyTest {
             flipped[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
 
             assertThat(isRefused(cut)).as("seed %d, try %d", seed, i).isTrue();
-            isRefused(flipped); // Damaged bytes may decode to another state, but may throw only CodecException.
+            isRefused(flipped); // may decode to another state, but may throw only CodecException
         }
     }
 

@@ -42,6 +42,7 @@ class AgentOutputTailTest {
         var absent = new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "", "not there\n");
 
         assertThat(AgentOutputTail.of(call(AgentAction.MONITOR), absent)).isEmpty();
-        assertThat(AgentOutputTail.ofRecurring(call(AgentAction.MONITOR), absent)).containsExactly("not there");
+        assertThat(AgentOutputTail.ofRecurring(call(AgentAction.MONITOR), absent))
+                .containsExactly("not there");
     }
 }

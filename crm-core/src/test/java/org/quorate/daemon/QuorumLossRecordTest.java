@@ -40,7 +40,8 @@ class QuorumLossRecordTest {
         assertThat(here(QuorumLossRecord.NONE.of(agreed, self(thisLife()))))
                 .isEqualTo(new Activity.Active(Role.STARTED));
         assertThat(here(alone.of(agreed, self(thisLife())))).isEqualTo(new Activity.Inactive());
-        assertThat(here(QuorumLossRecord.NONE.letGo(new Incarnation(1), DB, "demoted").of(agreed, self(thisLife()))))
+        assertThat(here(
+                QuorumLossRecord.NONE.letGo(new Incarnation(1), DB, "demoted").of(agreed, self(thisLife()))))
                 .isEqualTo(new Activity.Active(Role.UNPROMOTED));
     }
 
@@ -55,8 +56,10 @@ class QuorumLossRecordTest {
     void aRestartedDaemonKnowsItsResourcesOnlyAfterAReboot() {
         var state = agreed.with(n("n1"), Story.onMachine(story.node("n1"), new Boot("m", "1")));
 
-        var restarted = QuorumLossRecord.NONE.of(state, new QuorumLossRecord.Self(n("n1"), "next", new Boot("m", "1")));
-        var rebooted = QuorumLossRecord.NONE.of(state, new QuorumLossRecord.Self(n("n1"), "next", new Boot("m", "2")));
+        var restarted = QuorumLossRecord.NONE.of(state,
+                new QuorumLossRecord.Self(n("n1"), "next", new Boot("m", "1")));
+        var rebooted = QuorumLossRecord.NONE.of(state,
+                new QuorumLossRecord.Self(n("n1"), "next", new Boot("m", "2")));
 
         assertThat(restarted.itself()).isEqualTo(Alone.Itself.AS_LAST_KNOWN);
         assertThat(rebooted.itself()).isEqualTo(Alone.Itself.KNOWN);

@@ -16,7 +16,8 @@ class PidFilesTest {
     private static final Path STATE = Path.of("/run/agents");
 
     private static java.util.List<Path> of(String type, Map<String, String> parameters) {
-        return PidFiles.of(ExecutorFixture.call(AgentName.ocf("heartbeat", type), AgentAction.START, parameters),
+        return PidFiles.of(
+                ExecutorFixture.call(AgentName.ocf("heartbeat", type), AgentAction.START, parameters),
                 STATE);
     }
 

@@ -44,7 +44,8 @@ class RecurringMonitorsTest {
     }
 
     private void repeat() {
-        shop.executor.monitors().repeat(1, ExecutorFixture.call(agent, AgentAction.MONITOR, Map.of()), INTERVAL);
+        shop.executor.monitors().repeat(1, ExecutorFixture.call(agent, AgentAction.MONITOR, Map.of()),
+                INTERVAL);
     }
 
     @Test

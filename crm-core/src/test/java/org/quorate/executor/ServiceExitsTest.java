@@ -80,7 +80,8 @@ class ServiceExitsTest {
     void aRegularStopTriggersNoMonitor() throws IOException {
         var agent = agent("setsid sleep 1000 >/dev/null 2>&1 & echo $! >\"$pid\"");
         shop.run(agent, AgentAction.START);
-        shop.executor.monitors().repeat(1, ExecutorFixture.call(agent, AgentAction.MONITOR, Map.of()), INTERVAL);
+        shop.executor.monitors().repeat(1, ExecutorFixture.call(agent, AgentAction.MONITOR, Map.of()),
+                INTERVAL);
         await().atMost(LIMIT).until(() -> shop.monitored.size() == 1);
 
         assertThat(shop.run(agent, AgentAction.STOP).code()).isEqualTo(ExitCode.OK);

@@ -60,7 +60,8 @@ class UnsealingTest {
     void aForeignSealedValueBlocksAllButStop() throws IOException {
         var agent = shop.agent("login", "touch \"$HA_RSCTMP/ran\"");
 
-        var outcome = shop.run(ExecutorFixture.call(agent, AgentAction.START, Map.of("community", "sealed:?")));
+        var outcome = shop
+                .run(ExecutorFixture.call(agent, AgentAction.START, Map.of("community", "sealed:?")));
 
         assertThat(outcome).isInstanceOfSatisfying(AgentOutcome.CouldNotRun.class,
                 not -> assertThat(not.why()).startsWith("the value of community was sealed in another"));

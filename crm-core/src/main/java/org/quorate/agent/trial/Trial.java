@@ -70,7 +70,8 @@ public final class Trial {
                     + ": it runs, though nothing was started. If"
                     + " it does, nothing was done to it: stop it first, or say 'crm -F ra ...' to have it"
                     + " stopped. If it does not, its "
-                    + contract.monitorAction() + " cannot fail, and the cluster would never notice that it is down. "
+                    + contract.monitorAction()
+                    + " cannot fail, and the cluster would never notice that it is down. "
                     + right("with " + contract.stopped() + " while it is stopped")));
             return false;
         }
@@ -188,7 +189,8 @@ public final class Trial {
             case Answer.Ended(int status, var said) when contract.isDown(status) -> TrialFinding.odd(step,
                     ended(status, said) + ", which means that it died and left a file behind. " + right);
             case Answer.Ended(int status, _) when contract.isUp(status) -> TrialFinding.wrong(step, of(answer)
-                    + ", though it is stopped: its " + contract.monitorAction() + " cannot fail, and the cluster would"
+                    + ", though it is stopped: its " + contract.monitorAction()
+                    + " cannot fail, and the cluster would"
                     + " never notice that it is down. " + right);
             case Answer.Ended _,Answer.None _ -> TrialFinding.wrong(step, of(answer) + ". " + right);
         });

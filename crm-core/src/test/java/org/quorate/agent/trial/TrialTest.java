@@ -103,7 +103,7 @@ class TrialTest {
 
         assertThat(faults()).isEmpty();
         assertThat(findings).extracting(TrialFinding::step).contains("start again", "stop again",
-                contract.look() + " when killed", contract.look() + " after stop");
+                contract.monitorAction() + " when killed", contract.monitorAction() + " after stop");
         assertThat(service.isAlive).isFalse();
     }
 

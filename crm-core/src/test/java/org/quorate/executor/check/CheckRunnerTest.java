@@ -302,7 +302,8 @@ class CheckRunnerTest {
         Files.writeString(file, "");
         assertThat(runAttempt("file", file.toString())).isEqualTo(new Finding.Counted(0));
         Files.writeString(file, "much");
-        assertThat(why(runAttempt("file", file.toString()))).isEqualTo(file + " does not begin with a number");
+        assertThat(why(runAttempt("file", file.toString())))
+                .isEqualTo(file + " does not begin with a number");
         assertThat(why(runAttempt("file", folder.toString()))).contains(folder.toString());
     }
 
