@@ -38,7 +38,8 @@
     <pcollections.version>4.0.2</pcollections.version>
     <test.forks>2</test.forks>
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
-    <!-- A test without a limit of its own ends after this, on a thread of its own so that a hang cannot hold it. -->
+    <!-- The default test timeout. Each test runs on a separate thread, so that a hang cannot block the
+         timeout. -->
     <test.parameters>
       junit.jupiter.execution.timeout.default = 120 s
       junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
@@ -62,7 +63,7 @@
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.eclipse.elk</groupId><artifactId>org.eclipse.elk.alg.layered</artifactId><version>${elk.version}</version></dependency>
-      <!-- The layout kernel takes any version; one is chosen. -->
+      <!-- The Eclipse Layout Kernel accepts any version, so pin one. -->
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>${guava.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
@@ -90,7 +91,7 @@
             <fork>true</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <!-- A program that starts fast builds no call sites for +. -->
+            <!-- Inline string concatenation, because building its call sites slows start-up. -->
             <compilerArgument>-XDstringConcat=inline</compilerArgument>
           </configuration>
         </plugin>
@@ -179,8 +180,8 @@
   </build>
   <profiles>
     <profile>
-      <!-- "verify" with coverage: which branches the tests take. All modules write into one file, and
-           jacoco:report makes target/site/jacoco of a module from it. -->
+      <!-- Measures branch coverage for ./verify. All modules write to one file, from which jacoco:report
+           builds each module's target/site/jacoco. -->
       <id>coverage</id>
       <properties><coverage.file>${session.executionRootDirectory}/target/coverage.exec</coverage.file></properties>
       <build>
@@ -253,7 +254,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What bin/test compiles and runs with: a file per module and scope. -->
+      <!-- Writes the class paths for bin/test, one file per module and scope. -->
       <id>class-paths</id>
       <build>
         <plugins>
@@ -295,12 +296,13 @@
       </build>
     </profile>
     <profile>
-      <!-- "verify" with benchmark: how long decisions take. -->
+      <!-- Adds the decision benchmarks for ./verify. -->
       <id>benchmark</id>
       <modules><module>benchmarks</module></modules>
     </profile>
     <profile>
-      <!-- What ./crm builds: classes only, in a folder of their own so that no unchecked class is taken for a checked one. -->
+      <!-- The build of ./crm: classes only, in a separate folder so that they are not mistaken for checked
+           ones. -->
       <id>quick</id>
       <activation><property><name>quick</name></property></activation>
       <properties>

@@ -6,7 +6,7 @@
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <!-- Built by "verify" with benchmark alone (profile benchmark), so that no other build needs JMH. -->
+  <!-- Only the benchmark profile of ./verify builds this module, so that no other build needs JMH. -->
   <artifactId>benchmarks</artifactId>
   <packaging>jar</packaging>
   <properties><jmh.version>1.37</jmh.version></properties>

@@ -6,7 +6,7 @@
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <!-- What "verify" with test or quick runs instead of Maven. -->
+  <!-- The incremental build that replaces Maven in the test and quick modes of ./verify. -->
   <artifactId>build-tools</artifactId>
   <packaging>jar</packaging>
   <properties>
@@ -16,7 +16,7 @@
   <dependencies>
     <dependency><groupId>org.eclipse.jdt</groupId><artifactId>org.eclipse.jdt.core</artifactId><version>${jdt.version}</version></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
-    <!-- Checks what was edited, as the compiler plugin does in every other build. -->
+    <!-- Checks edited files, as the compiler plugin does in every other build. -->
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version><scope>runtime</scope></dependency>
   </dependencies>

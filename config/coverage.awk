@@ -1,4 +1,4 @@
-# Branches taken by tests, per package, from jacoco.csv of one or more modules; the packages that decide.
+# Prints branch coverage for the decision-making packages, from the jacoco.csv of one or more modules.
 BEGIN {
     FS = ","
     split("dc node state transition decision membership membership.lease", wanted, " ")

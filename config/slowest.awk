@@ -1,4 +1,5 @@
-# The ten slowest tests, from the XML reports of Surefire and Failsafe; a test with parameters counts as a whole.
+# Prints the ten slowest tests from the XML reports of Surefire and Failsafe. A parameterized test counts as
+# one.
 function attribute(name,    from) {
     from = index($0, " " name "=\"")
     if (!from) return ""

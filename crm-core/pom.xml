@@ -12,11 +12,11 @@
     <dependency><groupId>org.quorate</groupId><artifactId>crm-membership</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
-    <!-- The inputs of schedulers as Pacemaker saves them are packed by bzip2. -->
+    <!-- Pacemaker saves scheduler inputs compressed with bzip2. -->
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
-    <!-- Each entry of the log changes a few of thousands of resources: the next state shares the rest. -->
+    <!-- A log entry changes only a few of thousands of resources, so successive states share the rest. -->
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
-    <!-- To ask systemd for its units. -->
+    <!-- Queries systemd units over D-Bus. -->
     <dependency><groupId>com.github.hypfvieh</groupId><artifactId>dbus-java-core</artifactId></dependency>
     <dependency><groupId>com.github.hypfvieh</groupId><artifactId>dbus-java-transport-native-unixsocket</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

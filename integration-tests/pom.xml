@@ -13,7 +13,7 @@
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-core</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>crmsh</artifactId><scope>test</scope></dependency>
-    <!-- not for its classes: the distribution must be assembled before these tests start it -->
+    <!-- Only for build order: the distribution must be assembled before these tests start it. -->
     <dependency><groupId>org.quorate</groupId><artifactId>packaging</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>

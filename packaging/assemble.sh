@@ -1,8 +1,9 @@
 #!/bin/sh
-# Lays out the distribution from the jars in a class path: assemble.sh ROOT CLASSPATH-FILE [FOLDER]
-# Jars and start-up caches lie in a folder that no other build has: a running program has them open, and would not
-# survive a new version being copied over them.
-# It is target/quorate, or FOLDER, which gets no start-up caches: they take longer to make than tests to start.
+# Assembles the distribution from the jars in a class path: assemble.sh ROOT CLASSPATH-FILE [FOLDER]
+# The output is target/quorate, or FOLDER. FOLDER gets no start-up caches, because they cost tests more time
+# than they save.
+# Jars and caches go in a folder unique to this build. A running program has them open, and would crash if a
+# new version were copied over them.
 # The new tree is built beside the old one and swapped in, so that a running daemon keeps its files.
 set -eu
 root=$(cd "$1" && pwd -P)
@@ -17,8 +18,8 @@ find_jdk || {
     exit 1
 }
 
-# Gives each jar and start-up cache a hard link. cp -a replaces such a file instead of writing
-# into what a running program has open: so even the same build can be copied over itself.
+# Gives each jar and start-up cache a hard link. cp -a replaces such a file instead of overwriting it under a
+# running program. Even the same build can then be copied over itself.
 give_second_names() { # DISTRIBUTION
     if cp -al "$1/lib/$build" "$1/lib/$build.twins"; then
         mv "$1/lib/$build.twins" "$1/lib/$build/twins"
@@ -28,7 +29,7 @@ give_second_names() { # DISTRIBUTION
     fi
 }
 
-# Copies a folder's contents where it exists: some parts are optional.
+# Copies a folder's contents if the folder exists, because some parts are optional.
 copy_tree() { # FROM TO
     [ -d "$1" ] || return 0
     mkdir -p "$2"
@@ -42,8 +43,8 @@ echo "$build" >"$new/lib/build"
 copy_tree "$root/packaging/src/dist" "$new"
 chmod 755 "$new"/bin/*
 
-# The jars, and per program the list of those it needs: the shell speaks to a daemon through its socket,
-# so Ratis and the logging back end stay off its class path.
+# Copy the jars, and list those that each program needs. The shell talks to the daemon through its socket, so
+# Ratis and the logging back end stay off its class path.
 tr ':' '\n' <"$class_path_file" | while IFS= read -r jar; do
     [ -n "$jar" ] || continue
     name=${jar##*/}
@@ -76,14 +77,13 @@ if [ $# -ge 3 ]; then
     exit 0
 fi
 
-# Caches of loaded and linked classes (JEP 483, 514): one training run per program, through its launcher, so
-# that the flags are those of every later run. A program that cannot be trained still runs, only slower: that
-# is reported, and not fatal.
+# Builds a program's cache of loaded and linked classes (JEP 483, 514). The training run uses the launcher, so
+# that its flags match those of later runs. A failure is reported but not fatal: the program only runs slower.
 train() { # PROGRAM ARGUMENTS...
     program=$1
     shift
     tries=0
-    while [ ! -s "$dist/lib/$build/$program.aot" ] && [ $tries -lt 3 ]; do # a busy machine may have it miss its limits
+    while [ ! -s "$dist/lib/$build/$program.aot" ] && [ $tries -lt 3 ]; do # training may time out on a busy machine
         QUORATE_JAVA_OPTS="-XX:AOTCacheOutput=$dist/lib/$build/$program.aot" \
             timeout -k 5 180 "$dist/bin/$program" "$@" >"$root/target/train-$program.log" 2>&1 || :
         tries=$((tries + 1))
@@ -96,7 +96,7 @@ train() { # PROGRAM ARGUMENTS...
 # The shell is trained on a live one-node cluster on loopback; failing that, without a cluster.
 # The decision code is trained on a three-node CIB file with most kinds of objects.
 train_shell() {
-    work=$(mktemp -d) # short: the path of a socket may have 107 characters
+    work=$(mktemp -d) # short, because a socket path is limited to 107 characters
     daemon=
     if "$dist/bin/quorated" setup --cluster training --insecure --port $((20000 + $$ % 12000 * 2)) --out "$work" --run "$work/run" \
         --log "$work/log" t=127.0.0.1 >"$work/said" 2>&1; then

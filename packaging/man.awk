@@ -1,5 +1,5 @@
-# A page of docs/man for man(1): awk -f man.awk PAGE.md >PAGE.SECTION
-# Of Markdown it knows what the pages use: headings, verbatim lines, lists, tables, `code` and **bold**.
+# Converts a page of docs/man for man(1): awk -f man.awk PAGE.md >PAGE.SECTION
+# It supports the Markdown that the pages use: headings, verbatim lines, lists, tables, `code` and **bold**.
 
 function inline(text,    out, at, code) {
     gsub(/\\/, "\\e", text)
@@ -10,7 +10,7 @@ function inline(text,    out, at, code) {
         code = !code
     }
     text = out text (code ? "\\fR" : "")
-    while (match(text, /\[[^]]*\]\([^)]*\)/)) { # a link is its text
+    while (match(text, /\[[^]]*\]\([^)]*\)/)) { # keep only a link's text
         at = index(substr(text, RSTART), "](")
         text = substr(text, 1, RSTART - 1) substr(text, RSTART + 1, at - 2) substr(text, RSTART + RLENGTH)
     }
@@ -68,7 +68,7 @@ NR == 1 {
 }
 /^### / { print ".SS \"" inline(substr($0, 5)) "\""; next }
 /^## / { print ".SH \"" toupper(substr($0, 4)) "\""; next }
-/^\|[-|: ]*-[-|: ]*$/ { # what stands above is the heading of a table
+/^\|[-|: ]*-[-|: ]*$/ { # the previous line was a table's header
     split(held, cells, /[[:space:]]*\|[[:space:]]*/)
     second = cells[3]
     held = ""

@@ -1,10 +1,10 @@
 # Feeds this machine's watchdog, which otherwise resets the machine. It is armed only at the daemon's request.
 #
-# The run folder has
-#   watchdog       "SECONDS DEVICE": the timeout to ask the driver for, and where it is; no file where there is none
-#   watchdog-says  "ready NOTICE", "armed NUMBER NOTICE" with the number that the daemon gave, or "failed NUMBER WHY"; NOTICE is how
-#                  many ms before the reset the daemon must name a later time
-#   watchdog-on    while it runs, and the next guardian must go on feeding it
+# The run folder contains:
+#   watchdog       "SECONDS DEVICE": the timeout to request and the device; missing if there is no watchdog
+#   watchdog-says  "ready NOTICE", "armed NUMBER NOTICE" or "failed NUMBER WHY". NUMBER comes from the daemon.
+#                  The daemon must extend the deadline at least NOTICE ms before the reset.
+#   watchdog-on    exists while the watchdog runs, so that the next guardian keeps feeding it
 package Watchdog;
 use strict;
 use warnings;
@@ -68,7 +68,7 @@ sub turn_on {
     my $told = ioctl($handle, GET_TIMEOUT, $value);
     $notice = notice($told ? unpack('i', $value) : $seconds);
     open(my $on, '>', "$run/watchdog-on");
-    # If the kernel does not say whether it can be turned off, assume that it cannot.
+    # If the kernel does not say whether the watchdog can be turned off, assume that it cannot.
     my $name = $device eq '/dev/watchdog' ? 'watchdog0' : substr($device, rindex($device, '/') + 1);
     $stays_on = $told;
     if (open(my $file, '<', "/sys/class/watchdog/$name/nowayout")) {

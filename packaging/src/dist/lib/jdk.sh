@@ -17,7 +17,7 @@ is_wanted_jdk() {
     return 1
 }
 
-# Looks in QUORATE_JAVA_HOME, JAVA_HOME, `java` in PATH, and where systems keep their JDKs.
+# Searches QUORATE_JAVA_HOME, JAVA_HOME, `java` in PATH, and the usual JDK folders.
 find_jdk() {
     for jdk in "${QUORATE_JAVA_HOME:-}" "${JAVA_HOME:-}"; do
         if is_wanted_jdk "$jdk"; then return 0; fi
@@ -32,7 +32,7 @@ find_jdk() {
     return 1
 }
 
-# Says what is missing and how to mend it; the caller exits.
+# Reports the missing JDK and how to get one. The caller exits.
 explain_missing_jdk() {
     cat >&2 <<END
 quorate: no JDK $quorate_jdk_version found (looked at QUORATE_JAVA_HOME, JAVA_HOME, java in PATH, /usr/lib/jvm, /opt, ~/.jdks).

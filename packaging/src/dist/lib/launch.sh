@@ -1,6 +1,6 @@
-# Starts a Java program of this distribution in place of the calling shell. Sourced by bin/crm and
-# bin/quorated, which set `here` to their folder. The common path forks nothing: every millisecond here
-# is a millisecond of each `crm` command.
+# Replaces the calling shell with a Java program of this distribution. Sourced by bin/crm and bin/quorated,
+# which set `here` to their folder. The common path does not fork, because any delay slows every `crm`
+# command.
 # shellcheck shell=sh disable=SC2034
 
 # Sets `home`, the distribution's absolute path.
@@ -16,7 +16,7 @@ find_home() {
     esac
 }
 
-# Sets `jdk` and, where a cache made by that very JDK is there, `cache` (the flag naming it).
+# Sets `jdk`. If that same JDK built a start-up cache, sets `cache` to the flag that selects it.
 # $1 is the program's name.
 find_runtime() {
     cache=
@@ -39,9 +39,9 @@ find_runtime() {
     fi
 }
 
-# Java reads arguments, variables and names of files in the characters of the locale. Under C, which cron and ssh
-# leave, and under a locale that is not installed it loses all beyond ASCII; so it gets one that always has them.
-# Sets `ascii` (the flag) where the user asked for plain output.
+# Java decodes arguments, variables and file names with the locale's character set. It loses non-ASCII
+# characters under C (usual with cron and ssh) and under a locale that is not installed. So it gets a locale
+# that always has them. Sets `ascii` to a JVM flag if the user asked for plain output.
 find_characters() {
     ascii=
     case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in

@@ -70,12 +70,12 @@ final class Build {
         return all;
     }
 
-    /** Compiles a module's tests and all that they use. */
+    /** Compiles a module's tests and their dependencies. */
     void compileTests(Path module) throws IOException, Failed {
         compile(SourceSet.of(module, SourceSet.Scope.test));
     }
 
-    /** Compiles what the distribution consists of, and lays it out. */
+    /** Compiles the distribution's modules and assembles it. */
     Path assemble() throws IOException, InterruptedException, Failed {
         var distribution = new Distribution(root);
         for (var module : distribution.modules()) {

@@ -57,7 +57,7 @@ final class Compilation {
         return new Compilation(set, upstream).run();
     }
 
-    /** The shapes, and how many files were compiled; or errors. */
+    /** The result: the class shapes and the number of compiled files, or the compiler's errors. */
     record Outcome(Map<String, String> shapes, int compiled, List<String> errors) {}
 
     private Outcome run() throws IOException {
@@ -199,7 +199,7 @@ final class Compilation {
         return packages;
     }
 
-    /** Notes which classes are made of which source. */
+    /** Records which classes each source produces. */
     private static final class Outputs extends ForwardingJavaFileManager<StandardJavaFileManager> {
 
         private final Map<java.net.URI, Set<String>> made = new HashMap<>();

@@ -10,7 +10,7 @@ final class Folders {
 
     private Folders() {}
 
-    /** Deletes a folder of classes with all that is in it. */
+    /** Deletes a class folder recursively. */
     static void delete(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             try (var files = Files.walk(folder)) {

@@ -21,7 +21,7 @@ final class Made {
      * One source file as it was compiled.
      *
      * @param text digest of its text
-     * @param shape digest of what others see of it
+     * @param shape digest of its visible API
      * @param classes binary names of its classes
      * @param uses outermost classes of the project that it was compiled against
      */
@@ -41,7 +41,7 @@ final class Made {
         this.file = file;
     }
 
-    /** Reads it; an absent file is an empty record, so that all is compiled. */
+    /** Reads the record. A missing file gives an empty record, so that everything is compiled. */
     static Made read(Path file, String key) throws IOException {
         var made = new Made(file);
         if (!Files.exists(file)) {
@@ -100,7 +100,7 @@ final class Made {
         Files.move(next, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** The shape of each outermost class made here. */
+    /** The shape of each top-level class in this source set. */
     Map<String, String> ownShapes() {
         var own = new HashMap<String, String>();
         for (var source : sources.values()) {

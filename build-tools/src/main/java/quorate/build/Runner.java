@@ -24,8 +24,8 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Runs tests in a JVM with their class path. The arguments are a file of JUnit's parameters, a file for how
- * long each test took, and the tests.
+ * Runs tests in a JVM that has their class path. The arguments are a file with JUnit's parameters, an output
+ * file for test durations, and the test names.
  */
 final class Runner implements TestExecutionListener {
 
@@ -34,7 +34,7 @@ final class Runner implements TestExecutionListener {
 
     private final PrintStream out = System.out;
     private final Map<TestIdentifier, Long> started = new HashMap<>();
-    /** Milliseconds by class and method; a test with parameters counts as a whole. */
+    /** Milliseconds by class and method. A parameterized test counts as one. */
     private final Map<String, Long> times = new TreeMap<>();
     private int passed;
     private int skipped;

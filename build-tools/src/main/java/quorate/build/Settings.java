@@ -53,7 +53,7 @@ final class Settings {
         return parameters;
     }
 
-    /** Options with which the compiler also checks the code, as in Maven's profile {@code checks}. */
+    /** The compiler options that enable static checks, from Maven's profile {@code checks}. */
     static List<String> checks(Path root) throws IOException {
         var arguments = read(root.resolve("pom.xml")).getElementsByTagName("arg");
         return IntStream.range(0, arguments.getLength()).mapToObj(i -> arguments.item(i).getTextContent())

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The main or the test sources of a module, where their classes go, and what they may use. */
+/** A module's main or test sources, with their output folder and class path. */
 record SourceSet(Path module, Scope scope, List<Path> classPath) {
 
     /** The main and test parts of a module, named like Maven's folders, and its runtime class path. */

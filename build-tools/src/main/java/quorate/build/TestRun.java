@@ -69,7 +69,7 @@ final class TestRun {
         return status;
     }
 
-    /** The worst exit status. */
+    /** Waits for all JVMs and returns the worst exit status. */
     int await() throws InterruptedException {
         int worst = 0;
         for (var part : running) {
@@ -82,7 +82,7 @@ final class TestRun {
         return worst;
     }
 
-    /** The slowest tests that took long, a line each. */
+    /** One line for each of the slowest tests. Quick tests are left out. */
     List<String> slowest() throws IOException {
         var times = new TreeMap<String, Long>();
         for (int number = 1; number <= parts; number++) {

@@ -22,7 +22,7 @@ final class Tests {
     /** The packages that take minutes: simulations, and tests that start voters with real logs. */
     private static final List<String> SLOW = List.of(".simulation.", ".membership.assembly.");
 
-    /** Module by full name. */
+    /** Maps the full name of each test class to its module. */
     private final Map<String, Path> classes = new TreeMap<>();
 
     Tests(List<Path> modules) throws IOException {
@@ -40,7 +40,7 @@ final class Tests {
         }
     }
 
-    /** Why a name cannot be run, if it cannot. */
+    /** The reason why the named test cannot be run, if any. */
     Optional<String> problem(String asked) {
         var found = matches(asked);
         if (found.size() == 1) {

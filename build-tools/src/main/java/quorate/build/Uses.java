@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class Uses implements TaskListener {
 
     private final Trees trees;
-    /** Whether a package is of this project: libraries only change with the class path. */
+    /** Whether a package belongs to this project. Libraries change only with the class path. */
     private final Predicate<String> ours;
     private final Map<URI, Set<String>> found = new HashMap<>();
     private final Map<TypeElement, Set<String>> families = new HashMap<>();
@@ -44,7 +44,7 @@ final class Uses implements TaskListener {
         this.ours = ours;
     }
 
-    /** Names of outermost classes. */
+    /** The names of the top-level classes that a source depends on. */
     Set<String> of(URI source) {
         return found.getOrDefault(source, Set.of());
     }
@@ -77,7 +77,7 @@ final class Uses implements TaskListener {
             switch (tree.getKind()) {
                 case IDENTIFIER, MEMBER_SELECT, MEMBER_REFERENCE, NEW_CLASS -> add(trees.getElement(path));
                 default -> {
-                    // Has a type, and names nothing.
+                    // Other trees have a type but refer to no element.
                 }
             }
             return super.scan(tree, null);
@@ -130,7 +130,7 @@ final class Uses implements TaskListener {
         }
     }
 
-    /** The outermost classes of a type and of all it extends. */
+    /** The top-level classes of a type and of all its supertypes. */
     private Set<String> family(TypeElement type) {
         var known = families.get(type);
         if (known != null) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What {@code bin/test} starts: the arguments are the root of the checkout and the tests, or {@code
- * --quick} and modules.
+ * The entry point of {@code bin/test}. The first argument is the checkout's root. Test names follow, or
+ * {@code --quick} and module names.
  */
 final class Verify {
 

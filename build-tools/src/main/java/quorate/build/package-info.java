@@ -1,6 +1,6 @@
 /**
- * What {@code ./verify --test} and {@code ./verify --quick} run instead of Maven: formats what was edited,
- * compiles what is stale, runs the tests asked for.
+ * Replaces Maven for {@code ./verify --test} and {@code ./verify --quick}. It formats edited files, compiles
+ * stale ones, and runs the requested tests.
  *
  * <p>Kind: edge.
  */

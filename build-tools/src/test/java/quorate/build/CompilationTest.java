@@ -113,7 +113,7 @@ class CompilationTest {
         Files.writeString(set.sources().resolve(file), text);
     }
 
-    /** How many files of main and of test were compiled, or the errors. */
+    /** Compiles both source sets. Returns the number of compiled files in each, or the errors. */
     private String compile() throws IOException {
         var first = Compilation.of(main, Map.of());
         if (!first.errors().isEmpty()) {

@@ -23,8 +23,8 @@ import org.quorate.scale.Size;
 import org.quorate.scale.Variant;
 
 /**
- * {@code ./verify --benchmark [SIZE|proportion]}: a table of how long decisions take, beside
- * {@code crm_simulate}, and one of how that grows with the size of the cluster.
+ * Implements {@code ./verify --benchmark [SIZE|proportion]}. One table compares decision times with
+ * {@code crm_simulate}. Another shows how they grow with cluster size.
  */
 public final class Benchmark {
 
@@ -53,7 +53,9 @@ public final class Benchmark {
         this.crm = crm;
     }
 
-    /** @param words the folder for the generated files, the program crm, and perhaps a size or proportion */
+    /**
+     * @param words the folder for the generated files, the program crm, and optionally a size or proportion
+     */
     public static void main(String[] words) throws IOException, RunnerException {
         var out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         if (words.length > 2 && words[2].equals("proportion")) {

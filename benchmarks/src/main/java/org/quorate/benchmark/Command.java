@@ -27,7 +27,10 @@ record Command(List<String> words) {
      */
     record Took(double processor, double wall) {}
 
-    /** Empty if it fails or times out. The processor time comes from the shell's {@code times}. */
+    /**
+     * Runs the program once; empty if it fails or times out. The processor time comes from the shell's
+     * {@code times}.
+     */
     Optional<Took> run() throws IOException {
         var line = new ArrayList<>(List.of("timeout", Integer.toString(LIMIT_SECONDS), "sh", "-c",
                 "\"$@\" >/dev/null 2>&1 || exit 1; times", "sh"));

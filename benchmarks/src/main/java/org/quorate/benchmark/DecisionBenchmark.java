@@ -34,7 +34,7 @@ import org.quorate.scale.ScaleCib;
         "--sun-misc-unsafe-memory-access=allow"})
 public class DecisionBenchmark {
 
-    /** The file of the CIB. */
+    /** The path of the CIB file. */
     @Param("")
     public String file = "";
 

@@ -25,7 +25,7 @@ record Line(double fixed, double each, double record) {
         return best(points, IntStream.rangeClosed(0, STEPS).mapToDouble(step -> (double) step / STEPS));
     }
 
-    /** The same, if a recorded operation costs as much as any other object. */
+    /** Like {@link #nearest}, but assumes that a recorded operation costs as much as any other object. */
     static Line ofOnePrice(List<Point> points) {
         return best(points, DoubleStream.of(1));
     }

@@ -24,7 +24,10 @@ public final class ProcessorTime implements InternalProfiler {
 
     private long before;
 
-    /** In nanoseconds, over the Java threads. The JVM does not report its internal threads. */
+    /**
+     * The total processor time of the Java threads, in nanoseconds. The JVM does not report its internal
+     * threads.
+     */
     static long now() {
         var threads = ManagementFactory.getThreadMXBean();
         var nanos = 0L;

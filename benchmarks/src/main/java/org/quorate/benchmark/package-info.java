@@ -1,5 +1,6 @@
 /**
- * Measures how long decisions take, and compares with {@code crm_simulate} of Pacemaker where that is there.
+ * Measures how long decisions take, and compares that with Pacemaker's {@code crm_simulate} if it is
+ * installed.
  *
  * <p>Kind: edge.
  */

@@ -1,4 +1,4 @@
-/* Adds to the wall clock as many seconds as /run/wall-clock says at that moment; a preloaded library. */
+/* A preloaded library that shifts the wall clock by the number of seconds currently in /run/wall-clock. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>

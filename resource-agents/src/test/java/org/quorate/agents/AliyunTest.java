@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The address and the public address of Alibaba Cloud, against a fake of its command. */
+/** Tests the HaVip and EIP agents against a fake Alibaba Cloud command. */
 class AliyunTest {
 
     private static final String HA_VIP = "AliyunHaVip";

@@ -183,7 +183,7 @@ class AzureEndpointTest {
         assertThat(ended.text()).contains(why);
     }
 
-    /** Such as an arbiter, or a node outside the cloud. */
+    /** Examples are an arbiter and a node outside the cloud. */
     @Test
     void aNodeThatIsNoMachineOfTheCloudHasNothing() {
         assertThat(agent("n3", "monitor", kind("pool")).status()).isEqualTo(7);

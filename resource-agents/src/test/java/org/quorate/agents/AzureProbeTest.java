@@ -44,7 +44,7 @@ class AzureProbeTest {
         assertThat(node.run(ASK).status()).isEqualTo(9);
     }
 
-    /** A client that connects and says nothing must not keep the balancer from its answer. */
+    /** A client that connects and sends nothing must not block the answer to the load balancer. */
     @Test
     void answersBesideASilentClient() {
         node.agent("AzureProbe", "start", PORT);

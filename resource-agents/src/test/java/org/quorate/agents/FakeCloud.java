@@ -16,7 +16,7 @@ record FakeCloud(Path folder, String program) {
         return new FakeCloud(folder, program);
     }
 
-    /** The parameter by which an agent finds it. */
+    /** The agent parameter that selects this fake. */
     String command() {
         return "command=" + FAKES.resolve(program);
     }
@@ -31,7 +31,7 @@ record FakeCloud(Path folder, String program) {
         Files.deleteIfExists(folder.resolve(file));
     }
 
-    /** What was asked of it, oldest first. */
+    /** The calls that the fake has received, oldest first. */
     List<String> calls() throws IOException {
         var calls = folder.resolve("calls");
         return Files.exists(calls) ? Files.readAllLines(calls) : List.of();

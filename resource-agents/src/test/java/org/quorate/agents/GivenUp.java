@@ -18,9 +18,9 @@ import org.quorate.executor.LocalExecutor;
 import org.quorate.model.AgentName;
 
 /**
- * A program that starts resources with addresses and gives them up without asking their agents. Its arguments
- * are a folder and who gives them up, {@code daemon} or {@code guardian}; it writes the addresses that are
- * left to a file.
+ * A program that starts resources with addresses, then isolates the node without calling their agents. Its
+ * arguments are a folder and the isolating process, {@code daemon} or {@code guardian}. It writes the
+ * remaining addresses to a file.
  */
 final class GivenUp {
 
@@ -42,7 +42,7 @@ final class GivenUp {
                 new LocalExecutor.Reports(results::add, results::add, (_, _) -> {}));
     }
 
-    /** Debian's agents, and one of another provider. */
+    /** Creates an OCF root with Debian's agents and one from another provider. */
     private static Path ocfRoot(Path folder) throws Exception {
         var root = folder.resolve("ocf");
         var service = root.resolve("resource.d/acme/service");

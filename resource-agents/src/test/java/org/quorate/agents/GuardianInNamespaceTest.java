@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The guardian with a real address, which only a namespace can give. */
+/** Tests the guardian with a real address, which requires a network namespace. */
 class GuardianInNamespaceTest {
 
     @Test
@@ -44,7 +44,7 @@ class GuardianInNamespaceTest {
         }
     }
 
-    /** As lxcfs does in containers. */
+    /** Fakes /proc/uptime, as lxcfs does in containers. */
     @Test
     void actsWhereTheUptimeIsTheContainersOwn(@TempDir Path folder) throws IOException {
         try (var node = Namespace.in(folder)) {

@@ -38,7 +38,7 @@ final class Namespace implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** The options of unshare that make a namespace here, as root or not. */
+    /** The unshare command that creates the namespaces, for root or an ordinary user. */
     static List<String> unshare() {
         var command = new ArrayList<>(List.of("unshare", "--net", "--mount"));
         if (!"root".equals(System.getProperty("user.name"))) {
@@ -94,7 +94,7 @@ final class Namespace implements AutoCloseable {
         return run(command + MODULE.resolve("ocf/quorate").resolve(name).toString() + " " + action);
     }
 
-    /** Runs a shell command; its stdout and stderr together. */
+    /** Runs a shell command. The output combines stdout and stderr. */
     Ended run(String command) {
         var said = folder.resolve("said");
         try {
@@ -107,7 +107,7 @@ final class Namespace implements AutoCloseable {
         }
     }
 
-    /** Starts a command beside the shell, with its output in a file. */
+    /** Starts a command in the background, with its output in a file. */
     void background(String command, File file) {
         var started = run("setsid " + command + " >'" + file + "' 2>&1 &");
         if (started.status() != 0) {
@@ -138,7 +138,10 @@ final class Namespace implements AutoCloseable {
         }
     }
 
-    /** From now on agents find a fake attrd_updater, which keeps each attribute in a file of this folder. */
+    /**
+     * Installs a fake attrd_updater for later agent calls. Returns the folder in which it keeps a file per
+     * attribute.
+     */
     Path fakeAttributes() throws IOException {
         var folder = Files.createDirectories(state().resolve("attributes"));
         run("export FAKE_ATTRIBUTES='" + folder + "' PATH='" + MODULE.resolve("src/test/fakes")

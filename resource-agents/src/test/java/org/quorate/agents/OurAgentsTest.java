@@ -38,7 +38,7 @@ class OurAgentsTest {
         node.close();
     }
 
-    /** Names that begin with a dot are parts of agents. */
+    /** Lists our agents. Files that begin with a dot are support files. */
     static List<String> agents() throws IOException {
         try (var files = Files.list(Namespace.MODULE.resolve("ocf/quorate"))) {
             return files.map(file -> file.getFileName().toString()).filter(name -> !name.startsWith("."))

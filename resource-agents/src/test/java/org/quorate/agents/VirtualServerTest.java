@@ -48,7 +48,7 @@ class VirtualServerTest {
         return node.agent("VirtualServer", action, all.toArray(String[]::new));
     }
 
-    /** A real server, which answers every page. */
+    /** Starts a real server that answers every request. */
     private void serve(int port) {
         var file = node.state().resolve(port + ".server");
         node.run("setsid " + Namespace.MODULE.resolve("ocf/quorate/.probe") + " 127.0.0.1 " + port + " '"

@@ -1,4 +1,4 @@
-/** Drives our agents, and others, as a cluster would. */
+/** Runs our agents and third-party agents as a cluster would. */
 @NullMarked
 package org.quorate.agents;
 

@@ -9,7 +9,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.trial.TriedAgent;
 import org.quorate.executor.AgentBench;
 
-/** An agent of this machine, run as a cluster of one node would run it. */
+/** Runs a local agent as a one-node cluster would. */
 final class LocalSubject implements TriedAgent {
 
     /** The resource id that the agent sees. */

@@ -16,8 +16,8 @@ import org.quorate.codec.JsonAt;
 import org.quorate.model.Problem;
 
 /**
- * Calls the API of a daemon: HTTP/1.1 over its unix socket, one call at a time on a connection that is kept.
- * Not for use by several threads.
+ * Calls a daemon's API with HTTP/1.1 over its unix socket. Calls run one at a time on a persistent
+ * connection. Not thread-safe.
  */
 public final class ApiClient implements Api {
 
@@ -47,8 +47,8 @@ public final class ApiClient implements Api {
     private Reply call(String method, String path, byte[] body, Duration limit) {
         boolean wasKept = connection != null;
         var reply = once(method, path, body, limit);
-        // A kept connection may have been closed meanwhile as idle. Every call that changes something carries
-        // a key, so that sending it twice changes nothing the second time.
+        // The daemon may have closed an idle connection. Retrying is safe, because every modifying call
+        // carries an idempotency key.
         return wasKept && reply instanceof Reply.Broken ? once(method, path, body, limit) : reply;
     }
 

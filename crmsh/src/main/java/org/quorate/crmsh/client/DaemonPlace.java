@@ -10,10 +10,10 @@ import org.quorate.codec.CodecException;
 import org.quorate.codec.SavedFile;
 
 /**
- * Where the daemon of this node listens and logs.
+ * The socket and log paths of the local daemon.
  *
- * @param settings its settings file, whether or not it is there
- * @param cib the file that is worked on in place of a cluster ({@code CIB_file})
+ * @param settings the daemon's settings file, which need not exist
+ * @param cib the CIB file to use instead of a cluster ({@code CIB_file})
  */
 public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> cib) {
 
@@ -28,8 +28,8 @@ public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> c
     }
 
     /**
-     * The socket is the one asked for, else the one of the environment (QUORATE_SOCKET), else the one that
-     * the settings file leads to, else {@code /run/quorate/quorate.sock}.
+     * Locates the daemon. In order of precedence, the socket comes from the argument, QUORATE_SOCKET, or the
+     * settings file. The default is {@code /run/quorate/quorate.sock}.
      */
     public static DaemonPlace find(Optional<Path> settingsAskedFor, Optional<Path> socketAskedFor,
             Map<String, String> environment) {
@@ -43,7 +43,7 @@ public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> c
                 path(environment.get("CIB_file")));
     }
 
-    /** Its run folder. */
+    /** The daemon's run folder. */
     public Path run() {
         var folder = socket.toAbsolutePath().getParent();
         return folder == null ? Path.of(RUN) : folder;
@@ -53,7 +53,10 @@ public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> c
         return text == null || text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text));
     }
 
-    /** The lines {@code key = value}; none where the file cannot be read, which is the daemon's to report. */
+    /**
+     * Parses the {@code key = value} lines. An unreadable file gives no values; the daemon reports that
+     * error.
+     */
     public static Map<String, String> values(Path settings) {
         var values = new HashMap<String, String>();
         try {

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 
-/** One connection of HTTP/1.1: a request, its response, the next. Understands lengths and chunks. */
+/** An HTTP/1.1 connection for sequential requests. Supports Content-Length and chunked responses. */
 final class HttpConnection {
 
     private static final int LONGEST_LINE = 16_384;
@@ -141,7 +141,7 @@ final class HttpConnection {
         }
     }
 
-    /** Reads what is there, waiting for it; false at the end of the stream. */
+    /** Waits for data and reads it into the buffer. Returns false at the end of the stream. */
     private boolean fill() throws IOException {
         in.clear();
         try {
@@ -177,7 +177,7 @@ final class HttpConnection {
             selector.close();
             channel.close();
         } catch (IOException e) {
-            // It is gone either way.
+            // The connection is discarded anyway.
         }
     }
 }

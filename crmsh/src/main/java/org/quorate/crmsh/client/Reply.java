@@ -7,7 +7,7 @@ import org.quorate.model.Problem;
 /** The result of an API call. */
 public sealed interface Reply {
 
-    /** Done. */
+    /** The call succeeded. */
     record Done(JsonAt body) implements Reply {}
 
     /** The daemon refused, with its HTTP status (docs/api.md says what each means). */
@@ -18,10 +18,12 @@ public sealed interface Reply {
         }
     }
 
-    /** Nobody answers at the socket. */
+    /** No daemon answers on the socket. */
     record Unreachable(String why) implements Reply {}
 
-    /** The connection ended, or time ran out, before the answer was complete: it may have been done. */
+    /**
+     * The connection closed or timed out before the reply was complete. The request may have taken effect.
+     */
     record Broken(String why) implements Reply {}
 
     /** The user interrupted the wait. The request may have taken effect. */

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Copies of a configuration to work on, a file {@code shadow.NAME} each, in the folder that Pacemaker's
- * {@code CIB_shadow_dir} names, else in one of the user's own.
+ * Stores shadow CIBs as files named {@code shadow.NAME}. The folder is Pacemaker's {@code CIB_shadow_dir} if
+ * that is set, and a per-user folder otherwise.
  */
 public record ShadowCibs(Path folder) {
 
@@ -23,7 +23,7 @@ public record ShadowCibs(Path folder) {
                 named.isEmpty() ? StateFolder.of(environment).resolve("shadow") : Path.of(named));
     }
 
-    /** The path of its file, which need not exist; empty for an invalid name. */
+    /** The path of a shadow CIB's file, which need not exist; empty for an invalid name. */
     public Optional<Path> file(String name) {
         return name.matches(NAME) ? Optional.of(folder.resolve(PREFIX + name)) : Optional.empty();
     }
@@ -39,7 +39,10 @@ public record ShadowCibs(Path folder) {
         }
     }
 
-    /** It holds whatever passwords the configuration has. */
+    /**
+     * Writes a shadow CIB. A new file is private to its owner, because the configuration may contain
+     * passwords.
+     */
     public void write(Path file, String cib) throws IOException {
         Files.createDirectories(folder);
         if (!Files.exists(file)) {

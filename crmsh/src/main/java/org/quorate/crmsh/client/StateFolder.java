@@ -3,7 +3,7 @@ package org.quorate.crmsh.client;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Where the shell keeps what one user's sessions leave: {@code XDG_STATE_HOME/quorate}. */
+/** The folder for a user's persistent shell state: {@code XDG_STATE_HOME/quorate}. */
 public final class StateFolder {
 
     private StateFolder() {}

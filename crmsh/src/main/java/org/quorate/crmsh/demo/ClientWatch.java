@@ -53,7 +53,7 @@ final class ClientWatch {
         longest = silence.compareTo(longest) > 0 ? silence : longest;
     }
 
-    /** One line for the foot of the screen. */
+    /** The status line for the bottom of the screen. */
     String summary(long now) {
         var state = lastGood == 0
                 ? "no answer yet"

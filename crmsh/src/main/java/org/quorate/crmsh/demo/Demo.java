@@ -40,7 +40,7 @@ public final class Demo {
 
     private Demo() {}
 
-    /** Runs to its end and returns the exit code: 0 done, 1 failed, 2 usage. */
+    /** Runs the demo and returns the exit code: 0 for success, 1 for failure, 2 for wrong usage. */
     public static int run(List<String> arguments) {
         var isTerminal = isTerminal();
         try (var display = Display.open(false)) {

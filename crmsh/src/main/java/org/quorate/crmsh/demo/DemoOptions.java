@@ -10,7 +10,7 @@ sealed interface DemoOptions {
     int FEW_RUNS = 10;
     int MOST_RUNS = 1000;
 
-    /** What the cluster runs. */
+    /** The service that the cluster runs. */
     enum Subject {
         WEB, MYSQL
     }

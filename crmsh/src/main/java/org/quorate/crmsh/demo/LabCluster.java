@@ -24,8 +24,8 @@ import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.Output;
 
 /**
- * A cluster of real {@code quorated} processes, one per node of a lab. Each node's settings, keys and
- * data are in the folder {@code quorate} on its disk, its log beside them; its sockets are in its run
+ * A cluster of real {@code quorated} processes, one per lab node. A node's settings, keys and data are in the
+ * folder {@code quorate} on its disk. Its log file is next to that folder, and its sockets are in its run
  * folder.
  */
 public final class LabCluster {
@@ -108,7 +108,10 @@ public final class LabCluster {
         }
     }
 
-    /** {@code %n} is the node's name, which {@code quorated setup} puts in. */
+    /**
+     * The path of a file on a loopback node's disk. {@code quorated setup} replaces {@code %n} with the node
+     * name.
+     */
     private String loopback(String file) {
         return lab.client().disk().resolveSibling("%n").resolve(file).toString();
     }
@@ -197,7 +200,7 @@ public final class LabCluster {
         return isUp(node) ? get(node, "/v1/status") : Optional.empty();
     }
 
-    /** The status as the first daemon that answers sees it. */
+    /** The status from the first daemon that answers. */
     public Optional<JsonAt> status() {
         return up().stream().flatMap(node -> status(node).stream()).findFirst();
     }

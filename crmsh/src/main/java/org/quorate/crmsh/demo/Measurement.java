@@ -38,7 +38,10 @@ final class Measurement {
         this.runs = runs;
     }
 
-    /** Disks are folders beside the distribution, so that commits reach a real disk. */
+    /**
+     * Runs all measurements. Node disks are folders next to the distribution, so that commits reach a real
+     * disk.
+     */
     static void run(Display display, Path home, int runs) throws IOException {
         var disks = home.toAbsolutePath().resolveSibling("measure");
         delete(disks);
@@ -116,7 +119,7 @@ final class Measurement {
         return stage.poller().firstGoodSince(since).orElseThrow();
     }
 
-    /** All nodes are members, nothing is left to do, and the client has been served for a while. */
+    /** Waits until all nodes are members, the cluster is idle, and the client has been served for a while. */
     private void awaitSettled() throws IOException {
         stage.await("the cluster is settled and serves", LIMIT.multipliedBy(2), () -> stage.view().isSettled()
                 && stage.view().members() == stage.lab().nodes().size()
@@ -333,7 +336,7 @@ final class Measurement {
         return figures;
     }
 
-    /** Every file of every data folder, with its size and time of change. */
+    /** Maps every file in the data folders to its size and modification time. */
     private SortedMap<String, String> dataFolders() throws IOException {
         var files = new TreeMap<String, String>();
         for (var node : stage.lab().nodes()) {

@@ -177,7 +177,7 @@ public final class MysqlDrbd implements Service {
         return missing;
     }
 
-    /** Whether both machines are connected and have all data, seen from the one that serves. */
+    /** Whether the serving machine reports DRBD as connected, with both disks up to date. */
     public static boolean isAlike(MachineNode serves) throws IOException {
         return serves.exec("cat", "/proc/drbd").text()
                 .contains("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate ");

@@ -28,7 +28,7 @@ final class PlainDisplay implements Display {
         write(Display.stamped(start, who, what));
     }
 
-    /** A table that changes is no use in a file. */
+    /** Does nothing, because a file cannot show a live table. */
     @Override
     public void table(List<String> lines) {}
 

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 record ProcessFigures(long pssKib, Duration cpu, Duration childrenCpu, long writtenBytes) {
 
-    /** USER_HZ, the same on every Linux we run on. */
+    /** The clock tick (USER_HZ), which is the same on every supported Linux system. */
     private static final int TICK_MS = 10;
 
     static ProcessFigures of(long pid) throws IOException {

@@ -8,12 +8,12 @@ import java.util.TreeSet;
 import org.quorate.codec.JsonAt;
 
 /**
- * What the story needs of a cluster's status.
+ * The part of the cluster status that the demo uses.
  *
- * @param dc the node in charge; empty when none is known
- * @param presences node to {@code member}, {@code lost}, ...
- * @param places primitive to the node that runs it; absent while none does
- * @param promoted primitive to the node where it is promoted
+ * @param dc the DC; empty if none is known
+ * @param presences each node's state: {@code member}, {@code lost}, ...
+ * @param places the node of each running primitive
+ * @param promoted the node of each promoted primitive
  */
 public record View(boolean isQuorate, boolean isSettled, String dc, SortedMap<String, String> presences,
         SortedSet<String> standby, SortedMap<String, String> places,

@@ -43,7 +43,7 @@ public final class ConfigurationGraph {
         };
     }
 
-    /** The arrows lead from its first resource, through the constraint, to the others. */
+    /** Adds a constraint. Arrows lead from its first resource, through the constraint, to the others. */
     private void constraint(Constraint constraint) {
         box(constraint.id(), new Printer(AgentKnowledge.NONE).constraint(constraint).text()
                 .replace(" \\\n\t", "\n"), PlanGraph.Kind.POINT);

@@ -1,6 +1,6 @@
 package org.quorate.crmsh.drawing;
 
-/** A graph in the language of Graphviz. */
+/** Renders a graph in Graphviz's DOT language. */
 public final class DotDrawing {
 
     private DotDrawing() {}

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.quorate.policy.Plan;
 
 /**
- * A transition as a graph: its actions, and which comes before which.
+ * A transition as a graph of actions and their ordering.
  *
  * @param edges the ordering, without transitive edges
  */
@@ -26,7 +26,7 @@ public record PlanGraph(List<Box> boxes, List<Edge> edges) {
     /** An action. */
     public record Box(int id, String label, Kind kind) {}
 
-    /** One comes before another. */
+    /** Orders the action {@code from} before the action {@code to}. */
     public record Edge(int from, int to) {}
 
     public static PlanGraph of(Plan plan) {

@@ -19,12 +19,12 @@ import org.eclipse.elk.graph.util.ElkGraphUtil;
 import org.quorate.crmsh.drawing.PlanGraph.Box;
 import org.quorate.crmsh.drawing.PlanGraph.Kind;
 
-/** A graph as a picture: layers from top to bottom, laid out by the Eclipse Layout Kernel. */
+/** Renders a graph as SVG. The Eclipse Layout Kernel arranges it in layers from top to bottom. */
 public final class SvgDrawing {
 
     private static final double LINE = 16;
     private static final double PADDING = 8;
-    /** A character is about that wide at the size of the text. */
+    /** The approximate width of a character at the font size used. */
     private static final double CHARACTER = 7.2;
     private static final double MARGIN = 12;
 

@@ -1,5 +1,5 @@
 /**
- * Pictures of transitions. The only package that knows the Eclipse Layout Kernel.
+ * Draws transitions and configurations. No other package uses the Eclipse Layout Kernel.
  *
  * <p>Kind: edge.
  */

@@ -27,7 +27,8 @@ public final class Merge {
     /**
      * The outcome of a merge.
      *
-     * @param conflicts what both changed in different ways; the configuration has our version of each
+     * @param conflicts the items that both sides changed differently; the configuration has our version of
+     *     each
      */
     public record Merged(Configuration configuration, List<String> conflicts) {}
 
@@ -70,7 +71,10 @@ public final class Merge {
         return sides.ours().equals(sides.base()) ? sides.theirs() : sides.ours();
     }
 
-    /** The versions of each name, in their order followed by what only we have. Names may repeat. */
+    /**
+     * Groups the three sides' items by name, which need not be unique. The order is that of "theirs",
+     * followed by the names that only "ours" has.
+     */
     private static <T> Map<String, Sides<List<T>>> byName(Sides<List<T>> lists, Function<T, String> name) {
         Sides<Map<String, List<T>>> grouped = lists
                 .map(list -> list.stream().collect(Collectors.groupingBy(name)));
@@ -86,7 +90,9 @@ public final class Merge {
         return merged;
     }
 
-    /** Merges the contents of a container that both changed. A missing container counts as an empty one. */
+    /**
+     * Merges the contents of a container that both sides changed. A missing container counts as an empty one.
+     */
     private <T> List<T> containers(Sides<List<T>> lists, Function<T, String> name, UnaryOperator<T> emptied,
             Function<Sides<T>, T> contents) {
         var merged = new ArrayList<T>();

@@ -9,7 +9,7 @@ import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** Moves what primitives of one agent have in common into a resource template. */
+/** Moves the common settings of primitives with the same agent into a resource template. */
 public final class SharedTemplate {
 
     private SharedTemplate() {}
@@ -38,7 +38,7 @@ public final class SharedTemplate {
         return primitive.operations().stream().filter(operation -> operation.name().equals(name)).toList();
     }
 
-    /** Nothing is shared where rules, ids or several sets decide on a value. */
+    /** The values that all primitives share. Empty if a primitive uses rules, ids or several sets. */
     private static Map<String, String> shared(List<List<NvSet>> all) {
         if (!all.stream().allMatch(sets -> sets.size() == 1 && isPlain(sets.getFirst()))) {
             return Map.of();

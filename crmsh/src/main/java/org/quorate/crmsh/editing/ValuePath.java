@@ -23,12 +23,12 @@ public final class ValuePath {
 
     private ValuePath() {}
 
-    /** An attribute of an element, and the paths below its object that lead to it. */
+    /** An attribute of an element, and the paths that name it relative to its object. */
     private record Slot(Element element, String attribute, List<String> paths) {}
 
-    /** Impossible unless the path names exactly one value. The result is not validated. */
+    /** Sets the value without validating the result. Fails unless the path names exactly one value. */
     public static EditResult set(Element configuration, String path, String value) {
-        // Ids may hold dots, so the longest one that fits is meant.
+        // Ids may contain dots, so use the longest matching id.
         var object = all(configuration).filter(one -> !name(one).isEmpty() && !one.name().endsWith("_ref"))
                 .filter(one -> path.startsWith(name(one) + "."))
                 .max(Comparator.comparingInt(one -> name(one).length()));
@@ -96,7 +96,7 @@ public final class ValuePath {
                     element.children().stream().map(child -> replaced(child, slot, value)).toList());
         }
         var changed = element.with(slot.attribute(), value);
-        // The generated id of an operation holds its interval.
+        // An operation's generated id contains its interval, so it must be generated again.
         return slot.attribute().equals("interval") ? changed.without("id") : changed;
     }
 }

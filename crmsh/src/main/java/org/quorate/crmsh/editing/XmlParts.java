@@ -20,7 +20,9 @@ public final class XmlParts {
         chosen.forEach(entry -> (entry.keyword().equals("node") ? nodes : ids).add(entry.id()));
     }
 
-    /** Only the chosen objects. A member of a group or clone comes inside its outermost container. */
+    /**
+     * Extracts the chosen objects. A member of a group or clone is returned inside its outermost container.
+     */
     public Element chosen(Element configuration) {
         return configuration.withChildren(configuration.children().stream()
                 .map(section -> section.withChildren(
@@ -29,7 +31,7 @@ public final class XmlParts {
                 .toList());
     }
 
-    /** The configuration with the objects of another in place of the chosen ones. */
+    /** Replaces the chosen objects with those in {@code edited}. */
     public Element replaced(Element configuration, Element edited) {
         var sections = new LinkedHashMap<String, Element>();
         configuration.children().forEach(section -> sections.put(section.name(), section.withChildren(

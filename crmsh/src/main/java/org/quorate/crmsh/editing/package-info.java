@@ -1,4 +1,4 @@
-/** Changes of a configuration that shell commands compute, such as {@code set}. Kind: pure. */
+/** Computes configuration changes for shell commands such as {@code set}. Kind: pure. */
 @NullMarked
 package org.quorate.crmsh.editing;
 

@@ -46,7 +46,7 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
 
     private static final Map<String, String> ADVICE = advice();
 
-    /** Every directive. */
+    /** The names of all known directives. */
     static final Set<String> DIRECTIVES = directives();
 
     HaCf {
@@ -116,7 +116,7 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
             }
         }
 
-        /** Without a unit it is seconds. */
+        /** Converts a time to a crm duration. A bare number means seconds. */
         private static String seconds(List<Word> rest) {
             var said = rest.isEmpty() ? "10" : rest.getFirst().text();
             return said.matches("[0-9]+") ? said + "s" : said;

@@ -137,7 +137,10 @@ public final class Haresources {
         return Optional.of(node);
     }
 
-    /** An init script may serve two groups; an address or a disk with all its arguments may not. */
+    /**
+     * Refuses a duplicate entry. Two groups may share an init script, but not an address or a file system
+     * with identical arguments.
+     */
     private void refuseTwice(ResourceItem item) {
         if (item.arguments().isEmpty() || item.isDisk()) {
             return;

@@ -6,9 +6,9 @@ import java.util.List;
 import org.quorate.model.IpAddress;
 
 /**
- * A resource of a line of haresources: {@code SCRIPT::ARGUMENT::...}, or an address alone.
+ * One resource on a haresources line: {@code SCRIPT::ARGUMENT::...}, or a bare address.
  *
- * @param word as it stands in the file
+ * @param word the entry as written in the file
  */
 record ResourceItem(Word word, String script, List<String> arguments) {
 

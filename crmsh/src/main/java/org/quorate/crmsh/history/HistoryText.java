@@ -16,7 +16,7 @@ import org.quorate.model.Printable;
 /** Events, commits and incidents as text, for the screen and for reports. */
 public record HistoryText(TimeWords times) {
 
-    /** A page names so many outages, and shows the output of so many failures. */
+    /** Limits on the number of outages and failure outputs that a page shows. */
     private static final int MOST_OUTAGES = 20;
     private static final int MOST_OUTPUTS = 3;
     private static final int MOST_OBJECTS = 4;

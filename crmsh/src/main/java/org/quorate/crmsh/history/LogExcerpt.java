@@ -13,10 +13,10 @@ import java.util.Optional;
 /** Cuts a time frame out of a log file and its rotated predecessors. */
 public final class LogExcerpt {
 
-    /** The newest lines are kept, up to so many characters. */
+    /** The size limit of an excerpt. The newest lines are kept. */
     private static final int MOST_CHARACTERS = 8 << 20;
     private static final int ROTATED_FILES = 5;
-    /** Of each file only the end is read. */
+    /** Only this many bytes at the end of each file are read. */
     private static final int MOST_FILE_BYTES = 32 << 20;
 
     private final Instant from;

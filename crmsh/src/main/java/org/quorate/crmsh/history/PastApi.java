@@ -9,7 +9,7 @@ import org.quorate.crmsh.client.Reply;
 import org.quorate.model.Problem;
 
 /**
- * Answers the shell's usual questions from an earlier state, and refuses every change.
+ * Answers the shell's queries from an earlier cluster state, and refuses every change.
  *
  * @param moment the query that names the state: {@code at=TIME} or {@code index=NUMBER}
  */

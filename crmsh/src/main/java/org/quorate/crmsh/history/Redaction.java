@@ -9,10 +9,13 @@ import java.util.regex.Pattern;
 import org.quorate.codec.Json;
 import org.quorate.model.Secrets;
 
-/** Hides secrets in a report: by their names, and by their values wherever a text repeats them. */
+/**
+ * Hides secrets in a report. It recognizes them by name, and also hides their values wherever else they
+ * occur.
+ */
 public final class Redaction {
 
-    /** The objects whose fields are names that users choose. */
+    /** The JSON objects whose keys are user-defined names. */
     private static final Set<String> PAIRS = Set.of("values", "attributes", "transient", "options");
     /** The fields that hold free text. Ids and keywords stay as they are, so the JSON stays readable. */
     private static final Set<String> PROSE = Set.of("text", "output", "message", "why", "notes", "blocked",
@@ -60,7 +63,7 @@ public final class Redaction {
         }
         var result = Json.object();
         fields.forEach((name, inner) -> {
-            // An nvpair that is kept as XML has its name beside its value.
+            // An nvpair that is kept as XML stores its name in a sibling field.
             var key = name.equals("value") && fields.get("name") instanceof Json.Text(var own) ? own : name;
             result.put(name, PAIRS.contains(field) && inner instanceof Json.Text(var text)
                     ? Json.text(value(key, text))

@@ -18,7 +18,9 @@ import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** The files of a report, by their relative names, as a folder or as a tar archive (ustar) with gzip. */
+/**
+ * Reads and writes a report as a folder or a gzipped tar archive (ustar). Files are keyed by relative name.
+ */
 public final class ReportArchive {
 
     private static final int BLOCK = 512;
@@ -34,7 +36,7 @@ public final class ReportArchive {
 
     private ReportArchive() {}
 
-    /** Writes the archive, with all files under {@code top}. It appears whole, with mode 0600. */
+    /** Writes the archive atomically with mode 0600, with all files under {@code top}. */
     public static void pack(Path archive, String top, SortedMap<String, String> files, Instant at)
             throws IOException {
         var unfinished = Files.createTempFile(archive.toAbsolutePath().resolveSibling(""), ".report", "");
@@ -61,7 +63,8 @@ public final class ReportArchive {
         if (prefix.length > PREFIX_BYTES || name.length > NAME_BYTES) {
             throw new IOException("the name is too long for a tar archive: " + path);
         }
-        // Mode, user, group, size, time, room for the checksum, the type of a plain file, no link, the magic.
+        // The header fields: mode, user, group, size, time, blank checksum, type (plain file), empty link
+        // name, magic.
         var fields = String.format(Locale.ROOT, "0000600 0000000 0000000 %011o %011o %9s", size,
                 at.getEpochSecond(), "0") + "\0".repeat(NAME_BYTES) + "ustar\0" + "00";
         var header = ByteBuffer.allocate(BLOCK).put(0, name).put(PREFIX_AT, prefix).put(NAME_BYTES,

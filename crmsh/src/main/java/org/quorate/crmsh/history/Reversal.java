@@ -14,13 +14,16 @@ import org.quorate.codec.JsonAt;
 import org.quorate.model.Configuration;
 
 /**
- * Takes one commit back out of the current configuration and keeps the later ones. This is a three-way merge,
- * value by value, on the JSON form, so it covers every kind of object. JSON's null stands for "absent".
+ * Reverts one commit in the current configuration and keeps the later ones. This is a three-way merge, value
+ * by value, on the JSON form, so it covers every kind of object. JSON's null stands for "absent".
  */
 public final class Reversal {
 
     private static final Json ABSENT = Json.Word.NULL;
-    /** The items of these lists are valid only as a whole. Sets and nodes exist while they have a value. */
+    /**
+     * The items of these lists are added or removed only as a whole. In contrast, attribute sets and nodes
+     * exist as long as they have a value.
+     */
     private static final Set<String> WHOLE_ITEMS = Set.of("resources", "constraints", "ops", "rules", "sets",
             "fencing", "children", "and", "or");
 
@@ -29,7 +32,7 @@ public final class Reversal {
     /** The result. {@code conflicts} are places that a later commit changed too; they get the old value. */
     public record Reversed(Configuration configuration, List<String> conflicts) {}
 
-    /** One place: before the commit, after it, and now. */
+    /** One value in three versions: before the commit, after it, and now. */
     private record Three(Json before, Json after, Json now) {
 
         boolean areAll(Class<? extends Json> kind) {
@@ -68,14 +71,17 @@ public final class Reversal {
             return new Json.Obj(fields);
         }
         if (path.contains(" extras layout ")) {
-            // How something was written is not worth a refusal.
+            // A difference in layout alone is not a conflict.
             return three.now();
         }
         conflicts.add(path.strip());
         return three.before();
     }
 
-    /** A set or node that stays for the sake of a later value keeps its id, score and rules. */
+    /**
+     * Keeps the id, score and rules of a set or node that survives because it holds a value from a later
+     * commit.
+     */
     private static void keepIdentity(Json whole, SequencedMap<String, Json> fields) {
         parts(whole).forEach((name, value) -> {
             if (value instanceof Json.Text || name.equals("rules")) {

@@ -22,7 +22,7 @@ import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.Reply;
 import org.quorate.model.Problem;
 
-/** A report in the place of a daemon. It answers the calls about the past from its files. */
+/** Answers history queries from a saved report instead of a daemon. */
 public record SavedReport(SortedMap<String, String> files) implements Api {
 
     public static final String DESCRIPTION = "description.txt";

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads and writes times for people. A time without an offset is in {@code zone}. */
+/** Parses and formats human-readable times. A time without an offset is in {@code zone}. */
 public record TimeWords(Instant now, ZoneId zone) {
 
     public static final String FORMS = "10m or 2h (ago), 14:05, 2pm, 'yesterday 14:05:30', '2026-03-01 14:05'"
@@ -32,7 +32,7 @@ public record TimeWords(Instant now, ZoneId zone) {
         return new TimeWords(Instant.now(), ZoneId.systemDefault());
     }
 
-    /** Empty for what is no time. A time of day alone is its latest occurrence. */
+    /** Parses a time; empty if it is invalid. A time of day without a date means its latest occurrence. */
     public Optional<Instant> parse(String typed) {
         var text = typed.strip().toLowerCase(Locale.ROOT);
         if (text.equals("now")) {
@@ -88,7 +88,7 @@ public record TimeWords(Instant now, ZoneId zone) {
                         Integer.parseInt(numbers[2]));
     }
 
-    /** {@code 2026-03-01 14:05:30.120}. {@link #parse} reads it again. */
+    /** Formats a time as {@code 2026-03-01 14:05:30.120}, which {@link #parse} accepts. */
     public String text(Instant at) {
         return MILLIS.format(at.atZone(zone));
     }

@@ -1,5 +1,5 @@
 /**
- * The shell's side of the past: times as people type them, undo, incident pages, and report archives.
+ * The shell's history features: time parsing, undo, incident pages, and report archives.
  *
  * <p>Kind: edge.
  */

@@ -8,7 +8,10 @@ public final class AddressAgent {
 
     private AddressAgent() {}
 
-    /** Our agent sets no label or broadcast address, but the user's scripts may depend on them. */
+    /**
+     * Chooses IPaddr2 if a label or broadcast address is given. Ours sets neither, but the user's
+     * scripts may depend on them.
+     */
     public static AgentName of(Map<String, String> parameters) {
         return parameters.containsKey("iflabel") || parameters.containsKey("broadcast")
                 ? AgentName.ocf("heartbeat", "IPaddr2")

@@ -9,7 +9,7 @@ public record Word(String text, String file, int line) {
         return new Problem(place(), message);
     }
 
-    /** As {@code FILE, line 3}. */
+    /** The position, formatted as {@code FILE, line 3}. */
     public String place() {
         return file + ", line " + line;
     }

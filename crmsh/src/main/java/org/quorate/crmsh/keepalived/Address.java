@@ -9,7 +9,7 @@ import org.quorate.model.IpAddress;
 /**
  * A virtual address of one node.
  *
- * @param device where it is put; empty for the interface of the instance
+ * @param device the interface for the address; empty to use the instance's interface
  */
 record Address(Word word, String ip, String length, String device, String label, String broadcast,
         String scope) {

@@ -85,7 +85,7 @@ final class ConfText {
         line(new Line(joined.toString().strip(), file.name(), begun), depth);
     }
 
-    /** What follows {@code #} or {@code !} outside quotes is a comment, wherever it begins. */
+    /** Strips a comment. An unquoted {@code #} or {@code !} starts one anywhere in the line. */
     private static String withoutComment(String line) {
         char quote = 0;
         for (int i = 0; i < line.length(); i++) {

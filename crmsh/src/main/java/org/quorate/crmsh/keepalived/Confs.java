@@ -7,7 +7,7 @@ import org.quorate.crmsh.imported.SavedText;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 
-/** The files of all nodes, each as keepalived reads it there. */
+/** The parsed files of all nodes, each read as keepalived would read it on that node. */
 public final class Confs {
 
     private final List<NodeConf> machines = new ArrayList<>();

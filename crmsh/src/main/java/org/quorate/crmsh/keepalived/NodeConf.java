@@ -16,7 +16,10 @@ record NodeConf(NodeName node, String file, List<Statement> statements) {
         return statements.stream().filter(statement -> statement.is(keyword));
     }
 
-    /** The block of that keyword and name; newer versions drop the {@code vrrp_} of some keywords. */
+    /**
+     * Finds a block by keyword and name. The {@code vrrp_} prefix is optional, because newer keepalived
+     * versions drop it from some keywords.
+     */
     Optional<Statement> named(String keyword, String name) {
         return statements.stream()
                 .filter(statement -> statement.is(keyword) || ("vrrp_" + statement.keyword()).equals(keyword))

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.crmsh.imported.Word;
 
-/** A line of a configuration: a keyword, its arguments, and the lines of its block where it has one. */
+/** A configuration line: a keyword, its arguments, and the lines of its block, if any. */
 record Statement(Word keyword, List<Word> arguments, List<Statement> block) {
 
     Statement {
@@ -36,7 +36,7 @@ record Statement(Word keyword, List<Word> arguments, List<Statement> block) {
         return last(word).flatMap(line -> line.argument(0));
     }
 
-    /** Its arguments as one text. */
+    /** The arguments, joined by spaces. */
     String text() {
         return String.join(" ", arguments.stream().map(Word::text).toList());
     }
@@ -45,7 +45,7 @@ record Statement(Word keyword, List<Word> arguments, List<Statement> block) {
         return last(word).isPresent();
     }
 
-    /** All words of the line, for lists such as of addresses. */
+    /** All words of the line including the keyword, for lists such as address lists. */
     List<Word> words() {
         return Stream.concat(Stream.of(keyword), arguments.stream()).toList();
     }

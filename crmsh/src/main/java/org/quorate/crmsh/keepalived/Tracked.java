@@ -17,7 +17,7 @@ record Tracked(Kind kind, Word name, int weight, Sense sense) {
         PLAIN, REVERSE
     }
 
-    /** What can be tracked, with the keyword of its list and that of its definition. */
+    /** The kinds of tracked object, each with the keywords that list and define it. */
     enum Kind {
 
         INTERFACE("track_interface", ""), SCRIPT("track_script", "vrrp_script"), PROCESS("track_process",

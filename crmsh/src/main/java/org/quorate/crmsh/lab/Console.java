@@ -40,7 +40,7 @@ final class Console {
     private final Map<Integer, Call> calls = new ConcurrentHashMap<>();
     private final Deque<String> said = new ArrayDeque<>();
 
-    /** @param machine whose standard input and output are the console */
+    /** @param machine the process whose standard input and output are the console */
     Console(Process machine) {
         this.machine = machine;
         // Reading a pipe would block a virtual thread's carrier, and there is only one per processor.

@@ -16,8 +16,9 @@ public sealed interface Lab extends AutoCloseable permits NamespaceLab, Loopback
     }
 
     /**
-     * Opens the best lab this machine allows: namespaces, else processes on loopback.
+     * Opens a namespace lab if the host allows it, and a loopback lab otherwise.
      *
+     * @throws IOException with the failed step and the system's error; nothing is left running
      * @throws IOException saying which step failed and what the system answered; nothing is left running
      */
     static Lab open(LabPlan plan) throws IOException {
@@ -30,7 +31,7 @@ public sealed interface Lab extends AutoCloseable permits NamespaceLab, Loopback
         };
     }
 
-    /** What separates the nodes of this lab from this machine. */
+    /** How this lab's nodes are separated from the host. */
     Isolation isolation();
 
     /** The nodes, in the plan's order. */

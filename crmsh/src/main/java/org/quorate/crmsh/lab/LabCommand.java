@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A program to start in a node.
  *
- * @param words program and arguments; paths are those inside the node
- * @param environment added to a small, clean one (PATH, HOME, LANG)
- * @param log where output and errors go, appended; a path inside the node; absent: thrown away
+ * @param words the program and its arguments, with paths as seen inside the node
+ * @param environment variables added to a minimal environment (PATH, HOME, LANG)
+ * @param log the file inside the node to which stdout and stderr are appended; null to discard them
  */
 public record LabCommand(List<String> words, Map<String, String> environment, @Nullable Path log) {
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One machine of the lab. Its methods fail with an IOException that names the step and the system's answer.
+ * One machine of the lab. Its methods fail with an IOException that names the step and the system's error.
  */
 public sealed interface LabNode permits PluggedNode, LoopbackNode {
 
@@ -27,21 +27,24 @@ public sealed interface LabNode permits PluggedNode, LoopbackNode {
     /** Starts a long-running program; it lives until it ends, the node dies or the lab closes. */
     LabProcess start(LabCommand command) throws IOException;
 
-    /** Runs a short command to its end, 30 s at most, output and errors together. */
+    /** Runs a command with a 30 s timeout. The output combines stdout and stderr. */
     default Output exec(String... command) throws IOException {
         return exec(List.of(command), Duration.ofSeconds(30));
     }
 
-    /** Runs a command to its end; one that runs longer is killed and reported by an IOException. */
+    /** Runs a command to completion. On timeout it kills the command and throws an IOException. */
     Output exec(List<String> command, Duration limit) throws IOException;
 
-    /** Power off: every process of the node dies at once by SIGKILL, then its link goes. The disk stays. */
+    /**
+     * Simulates a power cut: kills all the node's processes at once with SIGKILL, then removes its link. The
+     * disk survives.
+     */
     void kill9() throws IOException;
 
-    /** Power on after {@link #kill9()}: the same name, address and disk, no processes. */
+    /** Powers the node on after {@link #kill9()}, with the same name, address and disk, and no processes. */
     void revive() throws IOException;
 
-    /** Takes the link down at the switch's side: the node sees its own end without carrier. */
+    /** Takes the link down at the switch, so that the node's interface loses its carrier. */
     void cutLink() throws IOException;
 
     void healLink() throws IOException;

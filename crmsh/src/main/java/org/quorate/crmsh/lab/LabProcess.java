@@ -32,7 +32,7 @@ public final class LabProcess {
         this.exit = exit;
     }
 
-    /** A program on a machine with a kernel of its own. */
+    /** A program on a virtual machine. */
     static LabProcess inMachine(Console console, Console.Call call) {
         return new LabProcess(new InMachine(console, call.pid()), call.exit());
     }
@@ -73,7 +73,8 @@ public final class LabProcess {
     }
 
     /**
-     * Sends a signal by name, {@code TERM}, {@code STOP}, {@code CONT}, {@code KILL}, to the program alone.
+     * Sends a named signal ({@code TERM}, {@code STOP}, {@code CONT}, {@code KILL}) to the program, but not
+     * to its children.
      */
     public void signal(String name) throws IOException {
         switch (place) {
@@ -82,7 +83,9 @@ public final class LabProcess {
         }
     }
 
-    /** Its exit status (128 + signal if killed), or empty if it still runs after the limit. */
+    /**
+     * Waits for the exit status (128 + signal if killed). Empty if the program still runs after the limit.
+     */
     public OptionalInt waitFor(Duration limit) throws IOException {
         var status = await(exit, limit);
         return status.isPresent() ? OptionalInt.of(status.get()) : OptionalInt.empty();

@@ -13,7 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A node that is only a set of processes with a loopback address; each is kept by a {@code keeper.pl}. */
+/**
+ * A node that is only a set of processes with a loopback address. A {@code keeper.pl} supervises each
+ * process.
+ */
 public final class LoopbackNode implements LabNode {
 
     /** The folder on a node's disk that replaces /run. */

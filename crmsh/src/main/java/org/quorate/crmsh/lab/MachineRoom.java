@@ -72,7 +72,7 @@ final class MachineRoom {
         return Installed.missing(wanted);
     }
 
-    /** Whether this processor has registers that User Mode Linux does not know: wide-registers.c. */
+    /** Whether this processor has registers that User Mode Linux does not support. See wide-registers.c. */
     private static boolean hasWideRegisters() {
         try (var lines = Files.lines(Path.of("/proc/cpuinfo"))) {
             return lines.filter(line -> line.startsWith("flags")).findFirst().orElse("")
@@ -82,7 +82,7 @@ final class MachineRoom {
         }
     }
 
-    /** The machine's end of its cable. */
+    /** The name of the machine's end of its network link. */
     static String plug(String name) {
         return "of-" + name;
     }
@@ -95,7 +95,7 @@ final class MachineRoom {
         return seenFromHere(name).resolve("calls");
     }
 
-    /** Boots a machine, as process 1 of a namespace that ends with it. */
+    /** The command that boots a machine as PID 1 of a new namespace, which ends with the machine. */
     List<String> command(PluggedNode.Place place) {
         var own = ROOM.resolve(place.name());
         var words = new ArrayList<>(
@@ -109,7 +109,7 @@ final class MachineRoom {
                 "ro", "init=" + ROOM.resolve("machine-init.sh"), "con=null", "con0=fd:0,fd:1",
                 "vec0:transport=raw,ifname=" + plug(place.name()) + ",depth=128,gro=1,mac=02:00:00:00:77:0"
                         + place.number(),
-                // A reboot powers it off, so that the lab's user decides when it returns.
+                // A reboot powers the machine off, so that the lab's user decides when it returns.
                 "noreboot", "panic=-1", "loglevel=7",
                 "lab_name=" + place.name(), "lab_number=" + place.number(), "lab_disk=" + place.disk(),
                 "lab_calls=" + own.resolve("calls"),

@@ -112,7 +112,7 @@ public final class NamespaceLab implements Lab {
                 STEP);
     }
 
-    /** Starts a world nested in this lab, as a child of the holder's process 1. */
+    /** Starts a world nested in this lab, as a child of the holder's PID 1. */
     World beginNode(String name, List<String> arguments) throws IOException {
         var command = new ArrayList<>(
                 List.of("unshare", "--net", "--mount", "--uts", "--ipc", "--pid", "--fork",

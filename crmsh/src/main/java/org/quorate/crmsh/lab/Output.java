@@ -1,6 +1,6 @@
 package org.quorate.crmsh.lab;
 
-/** How a command ended: its exit status (128 + signal if killed) and what it printed, output and errors. */
+/** A command's exit status (128 + signal if killed), and its combined stdout and stderr. */
 public record Output(int exit, String text) {
 
     public boolean succeeded() {

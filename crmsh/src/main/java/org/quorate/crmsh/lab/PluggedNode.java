@@ -8,7 +8,7 @@ import java.util.List;
 /** A node with a link to the lab's bridge and a disk in the lab's holder. */
 abstract sealed class PluggedNode implements LabNode permits NamespaceNode, MachineNode {
 
-    /** Where a node finds its disk. */
+    /** The path of the disk inside a node. */
     static final Path DISK = Path.of("/run/disk");
     /** An unused MAC address. Packets sent to it are silently lost. */
     private static final String NOWHERE = "02:00:00:00:00:fe";
@@ -42,7 +42,7 @@ abstract sealed class PluggedNode implements LabNode permits NamespaceNode, Mach
         return "10.77.0." + place.number();
     }
 
-    /** IPv6 on the same link. */
+    /** The node's IPv6 address on the same link. */
     public String address6() {
         return "fd77::" + place.number();
     }
@@ -52,12 +52,12 @@ abstract sealed class PluggedNode implements LabNode permits NamespaceNode, Mach
         return DISK;
     }
 
-    /** The disk as this JVM reaches it, also while the node is dead. */
+    /** The disk's path for this JVM. It stays valid while the node is dead. */
     Path diskFromHere() {
         return lab.holder().seenFromHere(place.disk());
     }
 
-    /** The switch's end of the cable. */
+    /** The name of the node's link at the switch. */
     String cable() {
         return "to-" + name();
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public final class Poller implements AutoCloseable {
 
-    /** Probes of one hour. */
+    /** The number of requests in one hour. */
     private static final int KEPT = 360_000;
     private static final int INTERVAL_MS = 10;
     private static final int LIMIT_MS = 1000;
@@ -25,7 +25,7 @@ public final class Poller implements AutoCloseable {
     /** A request's result: the first line of the body, or the error. */
     public record Answer(long nanos, boolean ok, String text) {}
 
-    /** A stretch without a good answer, between the two answers that bound it. */
+    /** A period without a good answer, bounded by two good answers. */
     public record Outage(Answer before, Answer after) {
 
         public Duration duration() {
@@ -53,7 +53,7 @@ public final class Poller implements AutoCloseable {
         return poller;
     }
 
-    /** The latest probe that has ended. */
+    /** The result of the most recently completed request. */
     public synchronized Optional<Answer> last() {
         return answers.isEmpty() ? Optional.empty() : Optional.of(answers.getLast());
     }
@@ -81,8 +81,8 @@ public final class Poller implements AutoCloseable {
     }
 
     /**
-     * The longest time between two good answers in a row, the second of them at or after the instant;
-     * empty until there are two.
+     * The longest gap between consecutive good answers that ends at or after the instant. Empty until there
+     * are two good answers.
      */
     public synchronized Optional<Outage> longestOutageSince(long nanos) {
         Optional<Outage> longest = Optional.empty();
@@ -131,7 +131,7 @@ public final class Poller implements AutoCloseable {
         good += answer.ok() ? 1 : 0;
     }
 
-    /** {@code 123456789 ok n1}: microseconds, verdict, text. */
+    /** Parses a line such as {@code 123456789 ok n1}: microseconds, verdict, text. */
     static Answer parse(String line) {
         var fields = line.split(" ", 3);
         return new Answer(Long.parseLong(fields[0]) * 1000, fields[1].equals("ok"),

@@ -26,7 +26,7 @@ final class ProcessTree {
         return OptionalLong.of(pid);
     }
 
-    /** Every process in the PID namespace of the given one, that one included; sorted. */
+    /** The sorted pids of all processes in the PID namespace of {@code init}, including itself. */
     static List<Long> inNamespaceOf(long init) throws IOException {
         var namespace = Files.readSymbolicLink(Path.of("/proc/" + init + "/ns/pid"));
         var found = new ArrayList<Long>();
@@ -57,7 +57,7 @@ final class ProcessTree {
         try {
             return Files.readSymbolicLink(process.resolve("ns/pid"));
         } catch (IOException _) {
-            return Path.of(""); // ended, or another user's
+            return Path.of(""); // The process has exited or belongs to another user.
         }
     }
 }

@@ -38,10 +38,10 @@ final class World implements AutoCloseable {
     }
 
     /**
-     * Starts process 1 and waits until it says "ready".
+     * Starts PID 1 and waits until it prints "ready".
      *
-     * @param command ends in the script that becomes process 1
-     * @param wrappers processes between what we start and process 1
+     * @param command ends with the script that becomes PID 1
+     * @param wrappers the number of processes between the started command and PID 1
      */
     static World begin(String what, List<String> command, int wrappers) throws IOException {
         var world = new World(Commands.builder(command, Map.of()).redirectErrorStream(true).start(), what);
@@ -56,7 +56,7 @@ final class World implements AutoCloseable {
         }
     }
 
-    /** Lets process 1 go on to its next step and waits until that is done. */
+    /** Tells PID 1 to run its next step, and waits until that is done. */
     void proceed() throws IOException {
         outer.getOutputStream().write('\n');
         outer.getOutputStream().flush();
@@ -91,12 +91,12 @@ final class World implements AutoCloseable {
         return words;
     }
 
-    /** A path of this world as this JVM reaches it, while process 1 lives. */
+    /** Translates a path inside this world for this JVM. The result is valid while PID 1 lives. */
     Path seenFromHere(Path inside) {
         return Path.of("/proc/" + init + "/root" + inside);
     }
 
-    /** SIGKILL to process 1: the kernel kills the rest. Returns when all of it is gone. */
+    /** Sends SIGKILL to PID 1, so that the kernel kills all other processes. Returns when they are gone. */
     void kill() throws IOException {
         ProcessHandle.of(init).ifPresent(ProcessHandle::destroyForcibly);
         if (!Commands.await(outer, LIMIT)) {

@@ -32,7 +32,7 @@ final class Additions {
         this.edits = edits;
     }
 
-    /** An alert or ACL object joins its section; any other element is kept as it is. */
+    /** Adds an alert or ACL object to its section. Any other element is kept unchanged. */
     void keep(Foreign element) {
         var whole = KeptObjects.section(element).map(name -> KeptObjects.with(section(name), element))
                 .orElse(element);
@@ -40,7 +40,7 @@ final class Additions {
                 && KeptObjects.SECTIONS.contains(other.name()) && other.name().equals(whole.name()));
     }
 
-    /** Whether it was an alert or ACL object, and has been removed. */
+    /** Removes the alert or ACL object with that id. Returns false if there is none. */
     boolean delete(ResourceId id) {
         if (base.get().resource(id).isPresent() || base.get().constraint(id).isPresent()) {
             return false;

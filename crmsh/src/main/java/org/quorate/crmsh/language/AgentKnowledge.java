@@ -9,7 +9,7 @@ import org.quorate.model.AgentName;
 /** The installed agents. The parser asks only when a statement needs them. */
 public interface AgentKnowledge {
 
-    /** Where no agents are known, as on a machine without a running daemon: nothing is checked. */
+    /** Knows no agents, so nothing is checked. Used, for example, on a machine without a running daemon. */
     AgentKnowledge NONE = new AgentKnowledge() {
 
         @Override
@@ -23,7 +23,7 @@ public interface AgentKnowledge {
         }
     };
 
-    /** Every agent found; empty when that is not known. */
+    /** All installed agents; empty if they are unknown. */
     SortedSet<AgentName> agents();
 
     /** The metadata of an agent; empty if it is unknown. */

@@ -8,9 +8,9 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Suggestion;
 
 /**
- * Finds the agent behind a word such as {@code IPaddr2}, {@code systemd:nginx} or {@code ocf:quorate:IPaddr}.
- * A bare type means {@code stonith} where it begins with {@code fence_}, else class ocf with provider
- * heartbeat where there is one, else pacemaker, else the first provider found (crmsh's rule).
+ * Resolves an agent name such as {@code IPaddr2}, {@code systemd:nginx} or {@code ocf:quorate:IPaddr}. A bare
+ * type that begins with {@code fence_} has class {@code stonith}. Any other bare type has class ocf. As in
+ * crmsh, the preferred provider is heartbeat, then pacemaker, then the first one found.
  */
 public final class AgentResolver {
 
@@ -47,7 +47,8 @@ public final class AgentResolver {
     }
 
     private Resolution checked(AgentName name) {
-        // A file may be meant for a cluster with other classes; there only a typing error is refused.
+        // A file may be meant for a cluster with other classes. If the agents are unknown, refuse only likely
+        // typos.
         if (!STANDARDS.contains(name.standard())
                 && (Suggestion.nearest(name.standard(), STANDARDS).isPresent()
                         || !agents.agents().isEmpty())) {
@@ -117,7 +118,7 @@ public final class AgentResolver {
         return List.of("there is no agent '" + name + "' here" + Suggestion.hint(name.toString(), names));
     }
 
-    /** The shortest word that {@link #resolve} reads as this agent: crmsh's way to print it. */
+    /** The shortest name that {@link #resolve} maps to this agent. crmsh prints agents this way. */
     public String shortest(AgentName name) {
         if (name.standard().equals("ocf") && name.provider().equals("heartbeat")
                 && !name.type().startsWith("fence_")

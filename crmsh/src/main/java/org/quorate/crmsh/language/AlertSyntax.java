@@ -15,7 +15,7 @@ import org.quorate.cib.ForeignCib;
 import org.quorate.model.Foreign;
 import org.quorate.model.NvSet;
 
-/** The statement {@code alert}, to its element and back. */
+/** Parses and prints the {@code alert} statement. */
 final class AlertSyntax {
 
     private static final Map<String, String> SETS = Map.of("attributes", "instance_attributes", "meta",
@@ -73,7 +73,7 @@ final class AlertSyntax {
 
     private Foreign set(String owner, List<Foreign> before) {
         var kind = SETS.getOrDefault(cursor.take().text().toLowerCase(Locale.ROOT), "");
-        // The earlier sets of the owner decide which id is generated.
+        // The generated id depends on the owner's earlier sets.
         var sets = new ArrayList<NvSet>();
         before.stream().filter(one -> one.name().equals(kind))
                 .forEach(one -> sets
@@ -108,7 +108,10 @@ final class AlertSyntax {
         return Foreign.of("select").withChildren(kinds);
     }
 
-    /** The head line, then one for each part. A recipient is in braces where sets of the alert follow. */
+    /**
+     * Prints the head line, then one line per part. A recipient gets braces if the alert's own sets follow
+     * it.
+     */
     static List<String> lines(Foreign alert, Predicate<String> isReferred) {
         var lines = new ArrayList<>(KeptObjects.head(
                 "alert " + KeptObjects.id(alert) + " " + Words.value(alert.attribute("path").orElse("")),

@@ -204,7 +204,10 @@ final class ConstraintParser {
         return constraint;
     }
 
-    /** Sets are in brackets, or more resources in a row than a pair has. */
+    /**
+     * Whether the items form resource sets: they use brackets, force the set form, or number more than
+     * {@code pair}.
+     */
     private static boolean isSet(List<Token> items, int pair) {
         return items.size() > pair || items.stream().anyMatch(SetsParser::isBracket)
                 || items.stream().anyMatch(item -> item.is(SetsParser.FORCED));

@@ -12,7 +12,7 @@ import org.quorate.model.Constraint.Subject;
 /** Prints constraints. Scores, roles and actions come from the XML, which has them as they were written. */
 final class ConstraintPrinter {
 
-    /** More resources than this in a row are a set. */
+    /** A list with more resources than this is a resource set. */
     private static final int PAIR = 2;
 
     private final Element element;

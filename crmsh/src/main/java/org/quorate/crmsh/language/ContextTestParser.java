@@ -17,9 +17,9 @@ import org.quorate.model.Instants;
 import org.quorate.model.Suggestion;
 
 /**
- * Reads the tests of a rule that look at the time, the agent or the operation: {@code date lt|gt DATE},
- * {@code date in start=DATE end=DATE} (or a duration such as {@code hours=2}), {@code date spec hours=9-16},
- * {@code agent class=ocf type=Dummy}, {@code operation monitor interval=10s}.
+ * Reads a rule's date, agent and operation expressions: {@code date lt|gt DATE}, {@code date in start=DATE
+ * end=DATE} (or a duration such as {@code hours=2}), {@code date spec hours=9-16}, {@code agent class=ocf
+ * type=Dummy}, {@code operation monitor interval=10s}.
  */
 final class ContextTestParser {
 

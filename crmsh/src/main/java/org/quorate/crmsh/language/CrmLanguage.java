@@ -29,7 +29,7 @@ import org.quorate.model.Suggestion;
  */
 public final class CrmLanguage {
 
-    /** The statements that are understood. */
+    /** The keywords of the supported statements. */
     public static final Set<String> STATEMENTS = Set.copyOf(List.of("node", "primitive", "rsc_template",
             "group", "clone", "ms", "master", "bundle", "tag", "location", "colocation", "collocation",
             "order", "rsc_ticket", "fencing_topology", "property", "rsc_defaults", "op_defaults", "xml",
@@ -39,7 +39,7 @@ public final class CrmLanguage {
     public enum Source {
         /** A file or an editor. No defaults are added. */
         TEXT,
-        /** A command that someone typed: bare numbers count seconds, and advertised operations are added. */
+        /** A typed command. Bare numbers mean seconds, and the agent's advertised operations are added. */
         TYPED
     }
 
@@ -83,14 +83,14 @@ public final class CrmLanguage {
         return language.parsed();
     }
 
-    /** Reads the print of one object, and leaves its references as they are. */
+    /** Parses one printed object without resolving its references. */
     static Parsed parseAlone(String text) {
         var language = new CrmLanguage(Source.TEXT, AgentKnowledge.NONE, () -> Configuration.EMPTY);
         language.statements(Lexer.lex(text));
         return new Parsed(language.nodes, language.edits, language.problems);
     }
 
-    /** A comment belongs to the statement below it or around it. */
+    /** Parses the statements. A comment belongs to the statement that follows or encloses it. */
     private void statements(Lexer.Lexed lexed) {
         problems.addAll(lexed.problems());
         int from = 0;
@@ -101,7 +101,7 @@ public final class CrmLanguage {
         }
     }
 
-    /** Reads one statement, of at least one word, that someone typed. */
+    /** Parses one typed statement, which must have at least one word. */
     public static Parsed parseTyped(List<Token> statement, AgentKnowledge agents,
             Supplier<Configuration> base) {
         var language = new CrmLanguage(Source.TYPED, agents, base);
@@ -215,7 +215,10 @@ public final class CrmLanguage {
         return id.map(name -> new Resource.Tag(name, objects, Extras.NONE));
     }
 
-    /** A name alone changes nothing: nodes join a cluster by themselves; see {@link Parsed#onFile}. */
+    /**
+     * Adds a node statement. A bare name makes no edit, because nodes join a cluster by themselves; see
+     * {@link Parsed#onFile}.
+     */
     private void node(NodeEntry node) {
         nodes.add(node);
         var values = node.attributes().values();
@@ -228,7 +231,7 @@ public final class CrmLanguage {
         }
     }
 
-    /** {@code description="..."}, where it is next. */
+    /** Adds {@code description="..."} to the extras if it comes next. */
     static Extras description(Cursor cursor, Extras extras) {
         return !cursor.atEnd() && cursor.peek().text().startsWith(DESCRIPTION)
                 ? extras.with("description", cursor.take().text().substring(DESCRIPTION.length()))
@@ -240,7 +243,7 @@ public final class CrmLanguage {
         var parser = new SetParser(cursor, Set.of());
         var set = source == Source.TYPED ? parser.readValues() : parser.read();
         if (set.saysNothing()) {
-            // crmsh prints a set that has become empty by its id alone.
+            // crmsh prints only the id of an empty set.
             if (id.isEmpty()) {
                 cursor.expected("NAME=VALUE");
             }

@@ -15,7 +15,7 @@ final class Cursor {
     private final List<Problem> problems;
     private int next;
 
-    /** @param words at least one: the keyword, which is taken already */
+    /** @param words the statement, starting with its keyword; the cursor starts after the keyword */
     Cursor(List<Token> words, List<Problem> problems) {
         this.words = new ArrayList<>(words);
         this.problems = problems;
@@ -80,7 +80,7 @@ final class Cursor {
         problems.add(at.problem(message));
     }
 
-    /** Complains after the last word when nothing is left, else about the next word. */
+    /** Reports that {@code what} was expected, at the next word or at the end of the statement. */
     void expected(String what) {
         if (atEnd()) {
             var last = words.getLast();
@@ -91,7 +91,7 @@ final class Cursor {
         }
     }
 
-    /** Takes an id; empty, with a problem, where there is none or it is malformed. */
+    /** Takes an id. A missing or malformed id is reported and gives an empty result. */
     Optional<ResourceId> takeId(String what) {
         if (atEnd()) {
             expected(what);
@@ -106,7 +106,7 @@ final class Cursor {
         return Optional.of(new ResourceId(token.text()));
     }
 
-    /** Names every word that is left over. */
+    /** Reports every remaining word as unexpected. */
     void expectEnd(Set<String> rightWords) {
         while (!atEnd()) {
             var token = take();
@@ -115,7 +115,7 @@ final class Cursor {
         }
     }
 
-    /** Takes any word; an empty text, with a problem, where none is left. */
+    /** Takes the next word. If none is left, reports a problem and returns an empty string. */
     String takeWord(String what) {
         if (atEnd()) {
             expected(what);

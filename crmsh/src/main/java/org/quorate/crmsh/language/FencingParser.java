@@ -10,9 +10,9 @@ import org.quorate.model.Layout;
 import org.quorate.model.NodeEntry;
 
 /**
- * Reads {@code fencing_topology {TARGET DEVICES ...}}, the target being {@code NODE:},
- * {@code pattern:REGEX} or {@code attr:NAME=VALUE}, and the devices of one level joined by commas. Levels
- * without a target are for every node that is known, or for whatever node there is.
+ * Reads {@code fencing_topology {TARGET DEVICES ...}}. The target is {@code NODE:}, {@code pattern:REGEX} or
+ * {@code attr:NAME=VALUE}. Commas separate the devices of one level. Levels without a target apply to every
+ * known node, or to any node if none is known.
  */
 final class FencingParser {
 

@@ -26,7 +26,7 @@ final class KeptObjects {
                 : Optional.of("acls").filter(_ -> object.name().startsWith("acl_"));
     }
 
-    /** The section with that object, in the place of one of its kind and id. */
+    /** Adds the object to the section, replacing any object of the same kind and id. */
     static Foreign with(Foreign section, Foreign object) {
         var children = new ArrayList<>(section.children());
         children.replaceAll(
@@ -57,7 +57,7 @@ final class KeptObjects {
                 .map(text -> element.with("description", text)).orElse(element);
     }
 
-    /** With a blank before it; nothing where there is none. */
+    /** Prints the description with a leading space; empty if there is none. */
     static String description(Foreign element) {
         return element.attribute("description").map(text -> " description=" + Words.value(text)).orElse("");
     }

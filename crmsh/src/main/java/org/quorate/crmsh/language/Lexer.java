@@ -9,17 +9,17 @@ import java.util.regex.Pattern;
 import org.quorate.model.Problem;
 
 /**
- * Splits text into logical lines and words: physical lines that end in {@code \} are joined, a line that
- * begins with {@code #} is a comment, and quotes and backslashes work as in a POSIX shell (in double quotes
- * a backslash protects only {@code "} and {@code \}). A quote may span lines. What follows the word
- * {@code xml} is one word, as it stands.
+ * Splits text into logical lines and words. A trailing {@code \} continues a line. A line that begins with
+ * {@code #} is a comment. Quotes and backslashes work as in a POSIX shell, but in double quotes a backslash
+ * escapes only {@code "} and {@code \}. A quote may span lines. The text after the keyword {@code xml} is one
+ * verbatim word.
  *
- * <p>Text that was pasted is read as it looks: {@link Typography} tells which characters are blanks, quotes
- * or nothing. Between quotes every character stands for itself. A prompt copied with its line is no word.
+ * <p>For pasted text, {@link Typography} defines which characters count as blanks or quotes, and which are
+ * ignored. Inside quotes every character is literal. A pasted prompt is skipped.
  */
 public final class Lexer {
 
-    /** {@code crm(live/n1)configure#}. */
+    /** Matches a prompt such as {@code crm(live/n1)configure#}. */
     private static final Pattern PROMPT = Pattern.compile("crm\\([\\w./@-]*\\)\\w*#");
 
     private static final Pattern ATTRIBUTE = Pattern
@@ -40,7 +40,7 @@ public final class Lexer {
     }
 
     /**
-     * What was read.
+     * The result of splitting a text.
      *
      * @param lines the logical lines, none of them empty
      * @param problems quotes that are never closed
@@ -62,7 +62,7 @@ public final class Lexer {
         return new Lexed(lexer.lines, lexer.problems, lexer.comments);
     }
 
-    /** Words that a shell has split already (the arguments of a command), as if typed with single blanks. */
+    /** Turns command-line arguments into tokens, with columns as if single spaces separated them. */
     public static List<Token> words(List<String> arguments) {
         var words = new ArrayList<Token>();
         int column = 1;
@@ -121,7 +121,10 @@ public final class Lexer {
         }
     }
 
-    /** Inside a statement: the first of its line, and no attribute of a rule such as {@code #uname}. */
+    /**
+     * Whether a {@code #} inside a statement starts a comment. It must come first on its line, and not be a
+     * rule attribute such as {@code #uname}.
+     */
     private boolean beginsComment() {
         boolean isFirst = text.substring(lineStart, at).chars().allMatch(c -> Typography.isBlank((char) c));
         boolean isTested = words.getLast().is("defined") || words.getLast().is("not_defined");

@@ -27,7 +27,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Part;
 import org.quorate.model.Resource;
 
-/** Prints single objects. It parses each print again, and falls back to XML if the meaning differs. */
+/** Prints single objects. It parses its own output, and falls back to XML if the meaning differs. */
 final class ObjectPrinter {
 
     private static final String FENCING = "fencing_topology";
@@ -36,7 +36,7 @@ final class ObjectPrinter {
     private final Arrangement arrangement;
     private final AgentResolver resolver;
 
-    /** Computed when the first id is met. Most configurations have none. */
+    /** The referenced ids. Computed lazily, because most configurations have no ids to print. */
     private @Nullable Set<String> referred;
 
     ObjectPrinter(Configuration configuration, Arrangement arrangement, AgentResolver resolver) {
@@ -115,7 +115,7 @@ final class ObjectPrinter {
                 () -> ConfigurationCib.element(constraint));
     }
 
-    /** The print leaves out the options of a resource set that have their default value. */
+    /** Removes the resource set options that have their default value, because the printer omits them. */
     private static Element withoutDefaults(Constraint constraint) {
         var element = ConfigurationCib.element(Layouts.REMOVED.in(constraint));
         return element.withChildren(element.children().stream()

@@ -18,9 +18,9 @@ import org.quorate.model.Resource;
 /**
  * The result of parsing a text in the crm language.
  *
- * @param nodes the nodes it defines; their attributes are among the edits as well
- * @param edits what it changes, in the order of the text
- * @param problems everything that is wrong with it; the rest is of use only when there are none
+ * @param nodes the defined nodes; their attributes are also among the edits
+ * @param edits the changes, in text order
+ * @param problems all errors; the other components are valid only if there are none
  */
 public record Parsed(List<NodeEntry> nodes, List<ConfigurationEdit> edits, List<Problem> problems) {
 
@@ -30,15 +30,15 @@ public record Parsed(List<NodeEntry> nodes, List<ConfigurationEdit> edits, List<
         problems = List.copyOf(problems);
     }
 
-    /** The result that parsing the print of this configuration would give. */
+    /** The result of printing this configuration and parsing it again. */
     public static Parsed of(Configuration configuration) {
         return new Parsed(configuration.nodes(),
                 Targets.ofOptions(XmlStatement.edits(configuration), () -> configuration), List.of());
     }
 
     /**
-     * What the text means for a CIB file, which lists all of its nodes: {@code node NAME} creates the node,
-     * and fencing levels without a target are written out for each node.
+     * Adapts the result to a CIB file, which lists all of its nodes. There, {@code node NAME} creates the
+     * node, and fencing levels without a target are expanded for each node.
      */
     public Parsed onFile(Configuration file) {
         var all = new ArrayList<ConfigurationEdit>();
@@ -55,7 +55,7 @@ public record Parsed(List<NodeEntry> nodes, List<ConfigurationEdit> edits, List<
         return new Parsed(nodes, all, problems);
     }
 
-    /** The configuration that consists of the definitions of this text and nothing else. */
+    /** A configuration with only the objects that this text defines. */
     public Configuration configuration() {
         var resources = new ArrayList<Resource>();
         var constraints = new ArrayList<org.quorate.model.Constraint>();

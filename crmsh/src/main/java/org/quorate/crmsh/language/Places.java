@@ -23,7 +23,7 @@ public final class Places {
         return new Places(Script.definitions(Lexer.lex(text).lines()));
     }
 
-    /** Whether a statement of the text defines that id, rightly or wrongly. */
+    /** Whether a statement defines that id, even if the statement is invalid. */
     public boolean define(String id) {
         return statements.stream().anyMatch(words -> words.size() > 1 && words.get(1).text().equals(id));
     }
@@ -40,7 +40,7 @@ public final class Places {
                 .map(word -> word.problem(problem.toString())).orElse(problem);
     }
 
-    /** Problems with a line in the order of the text, the others after them. */
+    /** Sorts problems by line. Those without a line come last. */
     public static List<Problem> inOrder(List<Problem> problems) {
         return problems.stream().sorted(Comparator.comparingInt(Places::line)).toList();
     }
@@ -70,7 +70,7 @@ public final class Places {
         return !blamed.isEmpty() && word.text().endsWith("=" + blamed);
     }
 
-    /** The word itself, or the name before its value. */
+    /** Whether the token is the wanted word, alone or followed by a value. */
     private static boolean says(Token word, String wanted) {
         return !wanted.isEmpty() && (word.text().equals(wanted) || word.text().startsWith(wanted + "=")
                 || word.text().startsWith(wanted + ":"));

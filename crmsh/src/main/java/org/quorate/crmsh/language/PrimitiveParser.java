@@ -26,8 +26,8 @@ import org.quorate.model.Role;
 import org.quorate.model.Suggestion;
 
 /**
- * Reads {@code primitive ID AGENT [[params] ...] {params|meta|utilization|op ...}}, with {@code @TEMPLATE}
- * for the agent where it comes from there, and {@code rsc_template} of the same form.
+ * Reads {@code primitive ID AGENT [[params] ...] {params|meta|utilization|op ...}}. {@code @TEMPLATE} can
+ * replace the agent. {@code rsc_template} has the same form.
  */
 final class PrimitiveParser {
 
@@ -112,7 +112,7 @@ final class PrimitiveParser {
         return Optional.of(Resource.Derived.of(new ResourceId(template), primitive(id, NO_AGENT)));
     }
 
-    /** An id; where someone typed {@code id=web}, {@code web}. */
+    /** Takes the id. A typed command may give {@code id=web} for {@code web}. */
     static Optional<ResourceId> id(Cursor cursor, Source source) {
         if (source == Source.TYPED && !cursor.atEnd() && cursor.peek().text().startsWith("id=")) {
             var token = cursor.take().from(3);
@@ -170,7 +170,7 @@ final class PrimitiveParser {
             return;
         }
         var action = cursor.take();
-        // An agent may have actions of its own, so only what looks like a mistake is refused.
+        // An agent may define custom actions, so refuse only likely mistakes.
         if (!ACTIONS.contains(action.text()) && !action.is("status")
                 && !SetParser.isName(action.text(), ACTIONS)) {
             cursor.problem(action, "'" + action + "' is not an action"

@@ -15,16 +15,16 @@ import org.quorate.model.ResourceId;
 
 /**
  * Prints the configuration in crmsh's form: a head line, then each child on a continuation line.
- * {@link CrmLanguage} reads the print back with the same meaning. An object that the language cannot express
+ * {@link CrmLanguage} reads the output back with the same meaning. An object that the language cannot express
  * is printed as XML.
  */
 public final class Printer {
 
-    /** In which order objects are printed. */
+    /** The order in which objects are printed. */
     public enum Arrangement {
-        /** As they were defined: for files that are loaded again. Ids that the user gave are printed. */
+        /** Definition order, for files that are loaded again. Ids that the user gave are printed. */
         AS_DEFINED,
-        /** By class, then by id: to be read. Only ids that something refers to are printed. */
+        /** Sorted by class and then by id, for display. Only referenced ids are printed. */
         SORTED
     }
 
@@ -36,7 +36,7 @@ public final class Printer {
 
     private final AgentResolver resolver;
 
-    /** Agents are asked for only where a short form could be mistaken. */
+    /** @param agents consulted only if a short agent name could be ambiguous */
     public Printer(AgentKnowledge agents) {
         this.resolver = new AgentResolver(agents);
     }
@@ -51,7 +51,9 @@ public final class Printer {
         return text.toString();
     }
 
-    /** Every object, each with its id (a node's name; a section's set id). */
+    /**
+     * Prints every object with its id. A node's id is its name; an option section's id is that of its set.
+     */
     public List<Entry> entries(Configuration configuration, Arrangement arrangement) {
         var objects = new ObjectPrinter(configuration, arrangement, resolver);
         var entries = new ArrayList<Entry>();
@@ -89,7 +91,7 @@ public final class Printer {
         });
     }
 
-    /** A container that is printed as XML holds its members. */
+    /** Prints the resources. The XML of a container includes its members, so they get no separate entries. */
     private static List<Entry> resources(Configuration configuration, ObjectPrinter objects) {
         var printed = new LinkedHashMap<ResourceId, Entry>();
         var inside = new HashSet<ResourceId>();
@@ -116,7 +118,7 @@ public final class Printer {
         return entry.text().startsWith("xml ");
     }
 
-    /** One constraint. */
+    /** Prints one constraint. */
     public Entry constraint(Constraint constraint) {
         return new ObjectPrinter(Configuration.EMPTY, Arrangement.AS_DEFINED, resolver)
                 .constraint(constraint);

@@ -6,7 +6,7 @@ import org.quorate.model.ResourceId;
 /** A resource with the role or action after its colon. The qualifier may be empty. */
 record Qualified(Token token, ResourceId id, String qualifier) {
 
-    /** Empty, with a problem, where it is not the id of a resource. */
+    /** Parses a token. An invalid resource id is reported and gives an empty result. */
     static Optional<Qualified> of(Cursor cursor, Token token) {
         int colon = token.text().indexOf(':');
         var id = colon < 0 ? token.text() : token.text().substring(0, colon);

@@ -116,7 +116,10 @@ final class RightsSyntax {
         return Map.entry("xpath", path.orElse(""));
     }
 
-    /** The text in another form, where it has the first. */
+    /**
+     * Rewrites a text that matches the template {@code form} with the template {@code other}; empty if it
+     * does not match.
+     */
     private static Stream<String> rewritten(String text, String form, String other) {
         var match = Pattern.compile(Pattern.quote(form).replaceAll("\\$\\d", "\\\\E([^:']+)\\\\Q"))
                 .matcher(text);

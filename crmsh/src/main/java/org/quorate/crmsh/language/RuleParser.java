@@ -16,8 +16,8 @@ import org.quorate.model.Score;
 import org.quorate.model.Suggestion;
 
 /**
- * Reads {@code rule [$id=ID] [SCORE:] EXPRESSION}. Expressions are tests joined by {@code and} or {@code or};
- * where both are needed, parentheses (words of their own) say which binds: {@code ( a and b ) or c}.
+ * Reads {@code rule [$id=ID] [SCORE:] EXPRESSION}. An expression consists of tests joined by {@code and} or
+ * {@code or}. Mixing the two requires parentheses, written as separate words: {@code ( a and b ) or c}.
  */
 final class RuleParser {
 
@@ -30,7 +30,7 @@ final class RuleParser {
         this.cursor = cursor;
     }
 
-    /** Reads rules as long as there are any. */
+    /** Reads all consecutive rules. */
     List<Rule> rules() {
         var rules = new ArrayList<Rule>();
         while (cursor.takeIf("rule")) {
@@ -138,7 +138,10 @@ final class RuleParser {
         return compare(token);
     }
 
-    /** Also an attribute may be called {@code date}: then an operator with a value of its own follows. */
+    /**
+     * Whether the token starts a date, agent or operation expression. If a comparison operator follows, the
+     * token names a node attribute instead, except in {@code date lt} and {@code date gt}.
+     */
     private boolean isTestOfContext(Token token) {
         if (!ContextTestParser.WORDS.contains(token.text().toLowerCase(Locale.ROOT))) {
             return false;

@@ -17,7 +17,7 @@ final class Scores {
         return token.text().substring(0, token.text().length() - 1);
     }
 
-    /** Empty where the word is no score but perhaps the name of an attribute that holds one. */
+    /** Parses a score. Empty if the word is not a score; it may then name a score attribute. */
     static Optional<Score> parse(Token token) {
         var word = Typography.withMinus(word(token)).toLowerCase(Locale.ROOT);
         return switch (word) {
@@ -27,7 +27,7 @@ final class Scores {
         };
     }
 
-    /** A valid score as the CIB has it. A plus sign stays. */
+    /** Converts a valid score to its CIB spelling, keeping a plus sign. */
     static String written(Token token) {
         var word = Typography.withMinus(word(token));
         return word.matches("[+-]?\\d+")

@@ -2,7 +2,7 @@ package org.quorate.crmsh.language;
 
 import org.quorate.model.ConfigurationEdit.Section;
 
-/** The words for the sections of options. */
+/** The keywords of the option sections. */
 public final class SectionNames {
 
     private SectionNames() {}

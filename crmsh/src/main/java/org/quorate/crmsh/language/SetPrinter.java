@@ -14,7 +14,7 @@ final class SetPrinter {
 
     private SetPrinter() {}
 
-    /** With a blank before each part. */
+    /** Prints a set, with a space before each part. */
     static String print(NvSet set, Predicate<String> showsId) {
         if (set.reference().isPresent()) {
             return " $id-ref=" + Words.value(set.reference().get());
@@ -45,14 +45,14 @@ final class SetPrinter {
         return items;
     }
 
-    /** A reference to another pair, or a name alone. */
+    /** Prints a pair without a value: a reference to another pair, or a bare name. */
     private static String withoutValue(Foreign pair) {
         var name = pair.attribute("name");
         return pair.attribute("id-ref").map(id -> "@" + id + name.map(own -> ":" + own).orElse(""))
                 .orElse(name.orElse(""));
     }
 
-    /** {@code name=value}, with a blank before each. */
+    /** Prints each pair as {@code name=value}, with a leading space. */
     static String pairs(Map<String, String> values) {
         var text = new StringBuilder();
         values.forEach((name, value) -> text.append(' ').append(name).append('=').append(Words.value(value)));

@@ -31,7 +31,7 @@ final class SetsParser {
     private char open = ' ';
 
     /**
-     * @param qualifier what stands behind a colon: {@code role} or {@code action}
+     * @param qualifier the meaning of the word after a colon: {@code role} or {@code action}
      * @param words the words that are valid there
      */
     SetsParser(Cursor cursor, String qualifier, List<String> words) {
@@ -41,8 +41,8 @@ final class SetsParser {
     }
 
     /**
-     * The words up to the end, to the next option of the constraint or to the last, brackets apart from the
-     * rest.
+     * Takes the words of the resource list, and splits brackets off as separate tokens. Stops before the next
+     * constraint option, or after a word that matches {@code isLast}.
      */
     static List<Token> items(Cursor cursor, Predicate<Token> isLast) {
         var items = new ArrayList<Token>();

@@ -3,13 +3,13 @@ package org.quorate.crmsh.language;
 import org.quorate.model.Problem;
 
 /**
- * A word of a line, unquoted, and where it began: both count from 1.
+ * An unquoted word and its starting position. Lines and columns count from 1.
  *
  * @param line 0 for an argument of a command, which has no line
  */
 public record Token(String text, int line, int column) {
 
-    /** A problem at the place of this word. */
+    /** Creates a problem at this word's position. */
     public Problem problem(String message) {
         return new Problem(place(), message);
     }

@@ -92,7 +92,10 @@ final class TypedDefaults {
         return operation.attributes().containsKey(name) ? operation : operation.with(name, value);
     }
 
-    /** A clone of a primitive is interleaved, and promotable if its agent can promote, unless it says not. */
+    /**
+     * Makes a clone of a primitive interleaved, and promotable if its agent can promote. Explicit settings
+     * take precedence.
+     */
     Resource completeClone(Resource.Clone clone, Configuration configuration) {
         var primitive = configuration.primitive(clone.member());
         if (primitive.isEmpty() || clone.form() == Resource.Clone.Form.MS) {

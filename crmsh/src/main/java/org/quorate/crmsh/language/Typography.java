@@ -12,12 +12,12 @@ final class Typography {
     private static final String DOUBLE = "\u201c\u201d\u201e\u201f";
     private static final String SINGLE = "\u2018\u2019\u201a\u201b";
     private static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2212";
-    /** Marks of where a line may break, and of the direction of writing. */
+    /** Line-break hints and text-direction marks. */
     private static final String INVISIBLE = "\u00ad\u200b\u200e\u200f\u2060\ufeff";
 
     private Typography() {}
 
-    /** Whether it separates words. Includes no-break spaces. */
+    /** Whether the character separates words. Includes no-break spaces. */
     static boolean isBlank(char c) {
         return Character.isWhitespace(c) || Character.isSpaceChar(c);
     }

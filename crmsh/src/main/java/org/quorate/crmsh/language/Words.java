@@ -5,12 +5,14 @@ final class Words {
 
     private Words() {}
 
-    /** A value: bare if it is letters, digits, {@code _ . -} and not empty, else in double quotes. */
+    /**
+     * Puts a value in double quotes, unless it is non-empty and has only letters, digits and {@code _ . -}.
+     */
     static String value(String value) {
         return isBare(value) ? value : quoted(value);
     }
 
-    /** Whether it can be written without quotes. */
+    /** Whether the value can be written without quotes. */
     static boolean isBare(String value) {
         boolean bare = !value.isEmpty();
         for (int i = 0; bare && i < value.length(); i++) {
@@ -20,7 +22,7 @@ final class Words {
         return bare;
     }
 
-    /** A word of a rule: as it is unless it would be read as several words, or as another. */
+    /** Quotes a word of a rule only if the lexer would otherwise split or change it. */
     static String raw(String word) {
         boolean bare = !word.isEmpty();
         for (int i = 0; bare && i < word.length(); i++) {

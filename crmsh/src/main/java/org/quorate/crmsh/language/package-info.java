@@ -1,5 +1,5 @@
 /**
- * The crm configure language: words to edits of the CIB, and back.
+ * Parses the crm configure language into CIB edits, and prints configurations in it.
  *
  * <p>Kind: pure.
  */

@@ -17,7 +17,7 @@ import org.quorate.model.Suggestion;
 /** Finds addresses that are invalid, outside every local network, or reserved by their network. */
 final class AddressRules {
 
-    /** Names under which agents take addresses. */
+    /** The names of agent parameters that hold addresses. */
     private static final Pattern ADDRESSES = Pattern
             .compile(
                     "(.*_)?(ip|addr|address|ipaddress|gateway|broadcast|source|destination|host_list)(_.*)?");
@@ -90,7 +90,7 @@ final class AddressRules {
                 .filter(text -> text.matches("[0-9]{1,3}")).map(Integer::parseInt)
                 .filter(number -> number <= ip.width());
         if (length.filter(number -> number == ip.width()).isPresent()) {
-            // An address by itself needs no network, as that of a load balancer.
+            // A host address with a full-length prefix, such as a load balancer's, needs no local network.
             return;
         }
         var here = interfaces.stream().flatMap(one -> one.networks().stream())
@@ -114,7 +114,7 @@ final class AddressRules {
                 : address.bits().equals(BigInteger.ONE);
     }
 
-    /** The first and the last address of an IPv4 network are no host's. */
+    /** Reports the first and last address of an IPv4 network, which no host may use. */
     private void reserved(IpAddress ip, int length) {
         int rest = ip.width() - length;
         var ones = BigInteger.ONE.shiftLeft(rest).subtract(BigInteger.ONE);

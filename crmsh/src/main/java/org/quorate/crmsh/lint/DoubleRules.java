@@ -26,8 +26,8 @@ final class DoubleRules {
             var parameters = Parameters.of(primitive);
             for (var name : IDENTITIES) {
                 var value = parameters.getOrDefault(name, "");
-                // A service at an address does not duplicate it, as an address has many ports. A route's
-                // interface is not a disk.
+                // Services may share an IP address, because it has many ports. Routes may share a device,
+                // because it is an interface and not a disk.
                 boolean isIdentity = !value.isEmpty() && (!name.equals("device") || value.contains("/"))
                         && (!name.equals("ip") || primitive.agent().type().startsWith("IPaddr"));
                 var before = isIdentity

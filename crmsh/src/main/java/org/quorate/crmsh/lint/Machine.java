@@ -35,7 +35,7 @@ public interface Machine {
     /** The result of looking at a path. */
     sealed interface Look {
 
-        /** A file; its text where it is a script of at most a megabyte. */
+        /** The file exists. Its text is included if it is a script of at most one megabyte. */
         record Found(Optional<String> script) implements Look {}
 
         /** The path does not exist. The names are the other files in its directory. */

@@ -26,7 +26,7 @@ final class Parameters {
         return new Problem("primitive " + primitive.id() + " params " + parameter, message);
     }
 
-    /** Whether several values of one set may hold at different times or places. */
+    /** Whether any set has rules, so that its values depend on the time or the node. */
     static boolean isConditional(List<NvSet> sets) {
         return sets.stream().anyMatch(set -> !set.rules().isEmpty());
     }

@@ -20,7 +20,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
 
-/** Preferences that prefer nothing, and weights that are too small to move anything. */
+/** Finds location scores that favour no node, and weights that are too small to move a resource. */
 final class PlacementRules {
 
     private static final String STICKINESS = "resource-stickiness";
@@ -113,7 +113,7 @@ final class PlacementRules {
         }
     }
 
-    /** Whether it tests something that can change at run time, unlike the node name. */
+    /** Whether the rule tests something that can change at run time, unlike the node name. */
     private static boolean testsAttribute(Rule rule) {
         return tests(rule.expression());
     }
@@ -128,7 +128,7 @@ final class PlacementRules {
         };
     }
 
-    /** Of a group, that of all its members together. */
+    /** The resource's stickiness. For a group it is the sum over all members. */
     private int stickiness(ResourceId resource) {
         var found = configuration.resource(resource);
         int members = found.map(one -> Math.max(1, one.members().size())).orElse(1);

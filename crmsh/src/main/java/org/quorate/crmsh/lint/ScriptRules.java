@@ -9,10 +9,10 @@ import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.Suggestion;
 
-/** Programs and files that are not there, and checks that can only succeed. */
+/** Finds missing programs and files, and checks that can never fail. */
 final class ScriptRules {
 
-    /** Parameters that name a file which is there before the resource starts. */
+    /** Parameters that name a file which must exist before the resource starts. */
     private static final Pattern FILES = Pattern
             .compile("binfile|binary|program|script|command|httpd|config|configfile|conffile|conf_file");
     /** Parameters that are a shell command; its first word may be a path. */
@@ -32,7 +32,7 @@ final class ScriptRules {
     }
 
     static List<Problem> findings(Configuration configuration, Machine machine) {
-        // What is on a disk of the cluster is seen only where that is mounted.
+        // Files on a cluster-managed file system are visible only on the node that mounts it.
         var mounted = configuration.primitives().stream()
                 .map(primitive -> Parameters.of(primitive).getOrDefault("directory", ""))
                 .filter(directory -> directory.startsWith("/")).map(directory -> directory + "/").toList();
@@ -72,12 +72,12 @@ final class ScriptRules {
                 }
             }
             case Look.Unknown() -> {
-                // Unknown.
+                // The path could not be examined, so report nothing.
             }
         }
     }
 
-    /** Short names resemble too many others. */
+    /** Suggests a similar file name. Short names get no hint, because they resemble too many others. */
     private static String hint(String name, List<String> siblings) {
         return name.length() < SHORTEST_HINTED ? "" : Suggestion.hint(name, siblings);
     }

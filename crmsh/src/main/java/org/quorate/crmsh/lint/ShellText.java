@@ -24,7 +24,7 @@ final class ShellText {
 
     private ShellText() {}
 
-    /** A whole script. */
+    /** Whether the script as a whole always succeeds. */
     static boolean onlySucceeds(String text) {
         return isOnlyTalk(commands(text));
     }
@@ -57,7 +57,7 @@ final class ShellText {
         return end < 0 ? Optional.empty() : Optional.of(commands(text.substring(head.end(), end)));
     }
 
-    /** One a line, without comments. */
+    /** Splits a script into commands and drops its comments. */
     private static List<String> commands(String text) {
         return text.replaceAll("(?m)(^|\\s)#.*$", "").replace(";;", "\n;;\n").replaceAll("(?<!;);(?!;)", "\n")
                 .lines().map(String::strip).filter(line -> !line.isEmpty() && !line.equals("then"))

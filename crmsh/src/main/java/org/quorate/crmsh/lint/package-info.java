@@ -1,7 +1,7 @@
 /**
- * Mistakes that a valid configuration can have: rules over its values, each with what would be right.
+ * Finds likely mistakes in a valid configuration, and suggests a fix for each.
  *
- * <p>Kind: pure, with a port for what a machine has.
+ * <p>Kind: pure, with a port for the machine's files and interfaces.
  */
 @NullMarked
 package org.quorate.crmsh.lint;

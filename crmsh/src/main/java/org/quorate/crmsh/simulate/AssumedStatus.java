@@ -5,12 +5,12 @@ import java.util.List;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 
-/** Makes a whole CIB of a configuration. */
+/** Completes a configuration to a CIB by adding an assumed status. */
 final class AssumedStatus {
 
     private AssumedStatus() {}
 
-    /** All nodes are members of a cluster with quorum, and nothing runs yet. */
+    /** Assumes that all nodes are members, the cluster has quorum, and nothing runs yet. */
     static Cib allMembers(Element configuration) {
         var states = new ArrayList<Element>();
         configuration.child("nodes").ifPresent(

@@ -20,9 +20,10 @@ import org.quorate.policy.play.Simulation;
 import org.quorate.model.Instants;
 
 /**
- * Simulates every {@code NAME.xml} of a directory, packed or not, and every {@code pe-input-7.bz2} that
- * Pacemaker saved, each into a {@code NAME.json}. A file {@code dates.tsv} beside them, lines of name and
- * date with a tab between, sets the clock for some.
+ * Simulates every input in a directory and writes each result to {@code NAME.json}. Inputs are
+ * {@code NAME.xml} files, optionally compressed, and files that Pacemaker saved, such as
+ * {@code pe-input-7.bz2}. An optional {@code dates.tsv} sets the clock per input; each line has a name, a tab
+ * and a date.
  */
 public final class Batch {
 
@@ -34,7 +35,7 @@ public final class Batch {
 
     private Batch() {}
 
-    /** Goes on after a failure; all failures are returned. */
+    /** Simulates all inputs, continuing after failures, and returns the failures. */
     public static List<Failure> run(Path inputs, Path out, Instant clock) throws IOException {
         Files.createDirectories(out);
         var dates = dates(inputs.resolve("dates.tsv"));

@@ -27,15 +27,14 @@ import org.quorate.model.Problem;
 import org.quorate.model.Validation;
 
 /**
- * Reads a CIB from a file: as XML with its status, or a configuration as JSON or in the crm language. A
- * configuration
- * has no status; then all its nodes are members and run nothing.
+ * Reads a CIB from a file. The file holds XML with a status, or a configuration in JSON or the crm language.
+ * Without a status, all nodes are members and run nothing.
  */
 public final class InputFile {
 
     private InputFile() {}
 
-    /** Why a file cannot be simulated. */
+    /** Thrown if a file cannot be simulated. */
     public static final class Unreadable extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -53,10 +52,10 @@ public final class InputFile {
     }
 
     /**
-     * The CIB that a file holds.
+     * Parses a file's content as a CIB.
      *
-     * @param name of the file
-     * @throws Unreadable with all that is wrong with it
+     * @param name the file name
+     * @throws Unreadable with all problems in the file
      */
     public static Cib read(String name, byte[] bytes) {
         try {
@@ -78,7 +77,7 @@ public final class InputFile {
         }
     }
 
-    /** The name's ending decides when the content looks like neither XML nor JSON. */
+    /** Detects the format. The file extension decides if the content looks like neither XML nor JSON. */
     private static SavedFile.Kind kind(String name, SavedFile saved) {
         if (saved.kind() == SavedFile.Kind.LINES && name.endsWith(".json")) {
             return SavedFile.Kind.JSON;

@@ -42,10 +42,10 @@ public final class LiveCib {
     }
 
     /**
-     * Reads both.
+     * Builds the CIB from two API replies.
      *
-     * @param configuration as {@code GET /v1/cib} has it
-     * @param status as {@code GET /v1/status} has it
+     * @param configuration from {@code GET /v1/cib}
+     * @param status from {@code GET /v1/status}
      */
     public static Cib of(JsonAt configuration, JsonAt status) {
         return new LiveCib(ConfigurationJson.configuration(configuration), status).cib();

@@ -20,7 +20,7 @@ import org.quorate.decision.fencing.KillableAgents;
  * Finds resources that a live cluster would not recover from a lost node without a fence device. That node
  * may still run them, and nothing is certain to stop them there (docs/fencing.md).
  *
- * @param cib in which it starts nowhere
+ * @param cib the CIB with those resources banned from every node
  * @param warnings a line for each such resource
  */
 public record NoProof(Cib cib, List<String> warnings) {

@@ -18,7 +18,7 @@ import org.quorate.model.Suggestion;
 import org.quorate.policy.play.Player.Failure;
 import org.quorate.policy.play.WhatIf;
 
-/** Reads the words after {@code crm simulate}. */
+/** Parses the arguments of {@code crm simulate}. */
 public final class OptionsReader {
 
     private static final TreeSet<String> WITH_VALUE = new TreeSet<>(List.of("--input", "--inputs", "--out",
@@ -46,7 +46,7 @@ public final class OptionsReader {
 
     private OptionsReader() {}
 
-    /** What was typed wrong. */
+    /** Thrown for an invalid argument. */
     public static final class Wrong extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -57,8 +57,9 @@ public final class OptionsReader {
     }
 
     /**
-     * Reads them all.
+     * Parses all arguments.
      *
+     * @throws Wrong with the first invalid argument and the expected form
      * @throws Wrong naming the first that is wrong, and what would be right
      */
     public static SimulateOptions read(List<String> words) {

@@ -8,10 +8,10 @@ import org.quorate.policy.play.Player.Failure;
 import org.quorate.policy.play.WhatIf;
 
 /**
- * What the words after {@code crm simulate} ask for.
+ * The parsed arguments of {@code crm simulate}.
  *
- * @param date at which the decision is made; without one the date that the input holds, else now
- * @param failures operations that fail while the plan is played
+ * @param date the time of the decision; defaults to the date in the input, or else to now
+ * @param failures the operations that fail during the simulated transition
  */
 public record SimulateOptions(Source source, Optional<Instant> date, List<WhatIf> whatIfs,
         List<Failure> failures,
@@ -28,14 +28,14 @@ public record SimulateOptions(Source source, Optional<Instant> date, List<WhatIf
         /** One file: {@code .xml}, {@code .json} or {@code .crm}. */
         record File(Path path) implements Source {}
 
-        /** The cluster that runs. */
+        /** The running cluster. */
         record Live() implements Source {}
 
-        /** Every {@code NAME.xml} of a directory, each into {@code NAME.json} of another. */
+        /** Every {@code NAME.xml} in {@code inputs}. Each result goes to {@code NAME.json} in {@code out}. */
         record Directory(Path inputs, Path out) implements Source {}
     }
 
-    /** How the answer is printed. */
+    /** The output format. */
     public enum Format {
         TEXT, JSON
     }
@@ -46,10 +46,10 @@ public record SimulateOptions(Source source, Optional<Instant> date, List<WhatIf
     }
 
     /**
-     * What is done with the answer.
+     * The output options.
      *
-     * @param graph where a picture of the transition goes
-     * @param save where the CIB after the transition goes
+     * @param graph the file for a picture of the transition
+     * @param save the file for the CIB after the transition
      */
     public record Output(Format format, Scores scores, Optional<Path> graph, Optional<Path> save) {}
 }

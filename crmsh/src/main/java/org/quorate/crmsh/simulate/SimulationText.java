@@ -15,7 +15,7 @@ import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.WhyNot;
 import org.quorate.state.Reason;
 
-/** A simulation in the words of an operator: what changes, and the cluster after it. */
+/** Formats a simulation for operators: the changes, and the resulting cluster state. */
 public final class SimulationText {
 
     private final Simulation simulation;
@@ -27,7 +27,7 @@ public final class SimulationText {
         absent = WhyNot.of(simulation);
     }
 
-    /** What changes and why; then nodes and resources as they will be. */
+    /** Lists the changes with their reasons, then the resulting state of nodes and resources. */
     public static List<String> render(Simulation simulation) {
         var text = new SimulationText(simulation);
         text.addChanges();

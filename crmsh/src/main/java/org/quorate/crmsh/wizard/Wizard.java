@@ -11,10 +11,11 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
 /**
- * A configuration with gaps that an operator fills in.
+ * A configuration template that an operator fills in.
  *
- * @param needs what must be prepared on the nodes
- * @param template statements with gaps: {@code {id}} anywhere, and {@code name={input}} as a whole word
+ * @param needs the prerequisites on the nodes
+ * @param template statements with placeholders: {@code {id}} anywhere, and {@code name={input}} as a whole
+ *     word
  */
 public record Wizard(String name, String title, String needs, List<Input> inputs, String template) {
 
@@ -60,7 +61,7 @@ public record Wizard(String name, String title, String needs, List<Input> inputs
                 .toList();
     }
 
-    /** The statements, for parameters without problems. Values are quoted, so they stay values. */
+    /** Fills in the template with valid parameters. Values are quoted, so they cannot be parsed as syntax. */
     public String text(Map<String, String> given) {
         return GAP.matcher(template).replaceAll(gap -> {
             if (gap.group(2) == null) {

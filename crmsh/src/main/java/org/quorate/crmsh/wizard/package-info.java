@@ -1,4 +1,7 @@
-/** The wizards of {@code crm script}: a few parameters in, a service's configuration out. Kind: pure. */
+/**
+ * The wizards of {@code crm script}, which generate a service's configuration from a few parameters. Kind:
+ * pure.
+ */
 @NullMarked
 package org.quorate.crmsh.wizard;
 

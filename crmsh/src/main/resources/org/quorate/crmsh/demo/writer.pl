@@ -1,7 +1,7 @@
-# A client of a database: writes the rows 1, 2, 3, ... one after the other, each in a transaction of its own, and
-# each again until the server has acknowledged it. Prints per attempt: CLOCK_MONOTONIC of its end in microseconds,
-# "ok" and the server's host name, or "fail" and why. So the number of lines that say "ok" is the last row that must
-# never be lost. Ends when its standard input does.
+# A database client that inserts the rows 1, 2, 3, ... in order, one per transaction. It retries each row
+# until the server acknowledges it. It exits when stdin closes.
+# Each attempt prints its end time (CLOCK_MONOTONIC, in microseconds), then "ok" and the server's host name,
+# or "fail" and the reason. The number of "ok" lines therefore equals the last row that must never be lost.
 # usage: writer.pl LIMIT-MS CLIENT [ARGUMENT]...      the client program, as it connects to the server
 use strict;
 use warnings;
@@ -26,8 +26,8 @@ sub hang_up {
     undef $pid;
 }
 
-# Whether the client says within the limit that the row is written, and who says so or what is wrong. Before an
-# error it repeats the statement; it ends by itself when it cannot connect or loses the server.
+# Returns whether the client confirmed the row within the limit, and the server's name or the error. The
+# client echoes the statement before an error. It exits if it cannot connect or loses the server.
 sub answer {
     my $said = '';
     my $end = Time::HiRes::clock_gettime(1) + $limit / 1000;
@@ -46,7 +46,7 @@ sub answer {
 
 while (1) {
     $pid ||= open2($from, $to, 'sh', '-c', 'exec "$@" 2>&1', 'sh', @client);
-    # A row that an earlier attempt left is written again: a server shows rows that are not on its disk yet.
+    # Rewrite a row left by an earlier attempt, because a server can show rows that are not on its disk yet.
     syswrite $to, "insert into written values ($row, now(6)) on duplicate key update at = now(6);"
         . " select concat('written by ', \@\@hostname);\n";
     my ($good, $text) = answer();

@@ -2,12 +2,12 @@
 # shellcheck disable=SC2154
 umount -l /mnt
 hostname "$lab_name" 2>/dev/null || echo "$lab_name" >/proc/sys/kernel/hostname
-# A file that only this machine's root may read is nobody's here; agents that change the user need this one.
+# Files that only the host's root may read are unreadable here. Agents that switch users need /etc/shadow.
 if [ ! -r /etc/shadow ]; then
     rm -f /etc/shadow
     (umask 077 && sed 's/^\([^:]*\):.*/\1:*:19000:0:99999:7:::/' /etc/passwd >/etc/shadow)
 fi
-# Not User Mode Linux's own block device: it sometimes loses a reply, and the caller hangs.
+# Avoid User Mode Linux's own block device: it sometimes loses a reply, and the caller hangs.
 modprobe loop
 losetup /dev/loop0 /run/calls/block
 modprobe ipv6

@@ -1,13 +1,13 @@
-# Process 1 of a machine: does what the laboratory asks for on the console, a line each, and says there what
-# becomes of it. Every call N is a file /run/calls/N: the file for its output, settings NAME=value, an empty
-# field, program and arguments, each ended by a zero byte.
-#   run N           answers "@begun N PID", and at its end "@ended N STATUS" (128 + signal if it was killed)
-#   signal NAME PID to one process (to its group if negative); to all but this one: -1
+# PID 1 of a virtual machine. It reads the lab's requests from the console, one per line, and replies there.
+# The file /run/calls/N describes call N in NUL-terminated fields: the output file, NAME=value settings, an
+# empty field, the program and its arguments.
+#   run N           replies "@begun N PID", and later "@ended N STATUS" (128 + signal if killed)
+#   signal NAME PID signals a process; a negative PID means its group, and -1 means all other processes
 use strict;
 use warnings;
 
 $| = 1;
-$SIG{CHLD} = "IGNORE";    # the kernel itself buries the orphans that end up here
+$SIG{CHLD} = "IGNORE";    # the kernel reaps the orphans that this process inherits
 print "\n\@ready\n";
 while (my $line = <STDIN>) {
     my ($what, @with) = split " ", $line;
@@ -16,7 +16,7 @@ while (my $line = <STDIN>) {
     elsif ($what eq "run") { run($with[0]) }
 }
 
-# A process between this one and the program waits for it: so that many can run at once.
+# An intermediate process waits for the program, so that several programs can run at once.
 sub run {
     my ($number) = @_;
     my $waits = fork;

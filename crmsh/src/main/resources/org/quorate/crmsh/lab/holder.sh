@@ -1,6 +1,5 @@
-# Process 1 of a laboratory: makes its memory disk and its switch, says so, then waits for the JVM that
-# holds the other end of standard input. When that ends, however it ends, process 1 ends and the kernel
-# kills everything in the laboratory.
+# PID 1 of a lab. It creates the memory disk and the switch, reports that it is ready, and waits for stdin to
+# close. That happens when the JVM exits for any reason. The kernel then kills every process in the lab.
 set -e
 mount -t tmpfs -o size=1g,mode=755 lab /run
 mkdir /run/lab

@@ -1,5 +1,5 @@
-# Removes the folder $1 when standard input ends, which happens at the latest when the JVM does, however it
-# ends. The programs of the nodes are being killed meanwhile and may still write: so it retries.
+# Removes the folder $1 when stdin closes, which happens at the latest when the JVM exits. It retries, because
+# the nodes' programs may still write while they are being killed.
 trap '' INT TERM HUP
 cat >/dev/null
 for _ in 1 2 3 4 5 6 7 8 9 10; do

@@ -1,6 +1,6 @@
 # Runs a program for a JVM and supervises all its descendants: LOG PROGRAM ARGUMENTS...
-# Says "exit N" when the program ends, stays while orphans of it live, and kills them all (SIGKILL) when its
-# standard input ends, which happens at the latest when the JVM does.
+# It prints "exit N" when the program exits, and keeps running while orphans remain. It kills them all
+# (SIGKILL) when stdin closes, which happens at the latest when the JVM exits.
 use strict;
 use warnings;
 use POSIX ();

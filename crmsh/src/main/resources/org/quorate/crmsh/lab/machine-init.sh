@@ -1,16 +1,16 @@
 #!/bin/sh
-# Process 1 of a machine until the machine has a root of its own: this machine's root, never written to, with
-# a layer in memory on top. So every program installed here is there too, and all that is written ends with the
-# power, but for /run/disk.
-# The kernel's command line gives: lab_name, lab_number, lab_disk (a folder here), lab_calls (another),
-# lab_init (which process 1 it gets in the end).
+# The first PID 1 of a virtual machine. It builds the root file system from the host's read-only root and an
+# overlay in memory. The machine therefore has all the host's programs. Everything written outside /run/disk
+# is lost at power-off.
+# The kernel command line sets lab_name, lab_number, lab_disk and lab_calls (two host folders), and lab_init
+# (the final PID 1).
 # shellcheck disable=SC2154
 set -e
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8
 kernel=$(uname -r)
 
-# Where the laboratory runs without root, this machine's files belong to nobody here, and set-user-id programs
-# would become nobody. mount is one of them: so the first remount (read-only, nosuid) is the bare system call.
+# If the lab runs without root, the host's files belong to the user "nobody", and setuid programs would run as
+# that user. mount is setuid, so the first remount (read-only, nosuid) uses the raw system call.
 perl -e 'my @names = ("none", "/", ""); exit(0 != syscall 165, $names[0], $names[1], 0, 1 | 2 | 32, 0)'
 mount -t proc proc /proc
 modules=/usr/lib/uml/modules/$kernel

@@ -1,8 +1,8 @@
-# Makes the laboratory ready for machines, in its holder. $1 is their folder, where wide-registers.c lies; $2 is
-# "wide" where that is needed.
+# Prepares the lab's holder for virtual machines. $1 is their folder, which contains wide-registers.c. $2 is
+# "wide" if the processor needs that library.
 set -e
 cd "$1"
-# The machines' memory: User Mode Linux keeps it in a file that it runs programs from.
+# User Mode Linux keeps a machine's memory in a file, which must allow execution.
 mkdir memory
 mount -t tmpfs -o size=90%,mode=755 memory memory
 if [ "$2" = wide ]; then

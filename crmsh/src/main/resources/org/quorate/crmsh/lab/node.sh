@@ -1,6 +1,6 @@
-# Process 1 of a node: $1 name, $2 its disk's folder, $3 and $4 its addresses. Ends with its standard input.
+# PID 1 of a node. $1 is its name, $2 its disk folder, $3 and $4 its addresses. Exits when stdin closes.
 set -e
-# Only the system call: the file in /proc belongs to a root who is not ours in a user namespace.
+# Use the system call: in a user namespace, the file in /proc belongs to the host's root.
 hostname "$1" 2>/dev/null || perl -e 'exit !(syscall(+(`uname -m` =~ /^x86/ ? 170 : 161), $ARGV[0], length $ARGV[0]) == 0)' "$1"
 mount --bind "$2" /mnt
 # Hide the host's sockets, cgroups and watchdog from the node.
@@ -17,7 +17,7 @@ for device in /dev/watchdog /dev/watchdog[0-9]; do
     [ ! -e "$device" ] || mount --bind /dev/null "$device"
 done
 echo ready
-# The other side now plugs in the link.
+# Wait until the lab has attached the network link.
 read -r _
 ip -batch - <<END
 link set lo up

@@ -1,6 +1,6 @@
-# Probes http://ADDRESS:PORT/ every INTERVAL ms with a new connection each time; a probe that hangs delays
-# no other. Prints per probe: CLOCK_MONOTONIC of its end in microseconds, "ok" or "fail", and the first line
-# of the body or the reason. Needs nothing beyond perl-base. Ends when its standard input does.
+# Requests http://ADDRESS:PORT/ every INTERVAL ms on a new connection. A hanging request delays no other. Each
+# prints its end time (CLOCK_MONOTONIC, in microseconds), "ok" or "fail", and the first line of the body or
+# the reason. Needs only perl-base. Exits when stdin closes.
 use strict;
 use warnings;
 use Errno qw(EINPROGRESS EINTR EAGAIN);
@@ -8,7 +8,7 @@ use Fcntl;
 use POSIX ();
 use Socket;
 
-my ($address, $port, $interval, $limit) = @ARGV;    # ms, ms
+my ($address, $port, $interval, $limit) = @ARGV;    # interval and limit in ms
 my $ipv6 = index($address, ':') >= 0;
 my $family = $ipv6 ? AF_INET6 : AF_INET;
 my $packed = Socket::inet_pton($family, $address) or die "not an address: $address\n";
@@ -70,7 +70,7 @@ while (1) {
     if ($now >= $next) {
         begin();
         $next += $interval / 1000;
-        $next = $now + $interval / 1000 if $next < $now;    # after a pause: no burst
+        $next = $now + $interval / 1000 if $next < $now;    # avoid a burst after a pause
     }
     for my $fd (keys %probes) { finish($fd, 'fail', 'no answer in time') if $now > $probes{$fd}[1]; }
 

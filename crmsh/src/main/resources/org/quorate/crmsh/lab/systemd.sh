@@ -1,9 +1,9 @@
-# Gives a machine that has its network the real systemd as process 1. It runs the lab's commands as a service, and
-# nothing of what is installed here but what they start.
+# Makes systemd PID 1 of a machine whose network is up. systemd runs the lab's commands as a service. The
+# host's units run only if those commands start them.
 # shellcheck disable=SC2154
 units=/etc/systemd/system
 echo "$lab_name" >/etc/hostname
-# systemd empties /tmp as it begins; the distribution may be there.
+# Keep systemd from emptying /tmp at boot, because the distribution may be there.
 mkdir -p /etc/tmpfiles.d
 ln -sf /dev/null /etc/tmpfiles.d/tmp.conf
 ln -sf /dev/null $units/timers.target
@@ -16,7 +16,7 @@ Wants=lab.service
 After=basic.target
 AllowIsolate=yes
 END
-# It listens until the power goes, also while all else is stopped.
+# This service takes commands until power-off, even while all other units are being stopped.
 cat >$units/lab.service <<END
 [Unit]
 Description=The laboratory's commands

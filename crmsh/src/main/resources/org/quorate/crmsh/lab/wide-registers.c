@@ -1,9 +1,8 @@
 /*
- * Lets User Mode Linux run on processors with more registers than it knows.
- *
- * It hands the kernel of this machine the registers of its processes (PTRACE_SETREGSET) in an area that ends with
- * those it knows; a kernel whose area is larger, as with AMX, refuses that with EFAULT. Preloaded into it, this puts
- * what it hands over at the start of an area of the full size; the registers behind stay in their initial state.
+ * A preloaded library that lets User Mode Linux (UML) run on processors with registers that it does not know.
+ * UML passes its processes' registers to the host kernel (PTRACE_SETREGSET) in a buffer that holds only the
+ * known ones. A kernel that expects a larger buffer, as with AMX, refuses that with EFAULT. This library
+ * copies the buffer to the start of a full-size one. The remaining registers stay in their initial state.
  */
 #define _GNU_SOURCE
 #include <cpuid.h>
@@ -18,7 +17,7 @@
 
 static long (*kernel_ptrace)(int, pid_t, unsigned long, void *);
 static unsigned int full_size;
-/* Not on the stack: that of User Mode Linux is small. It calls from one thread at a time. */
+/* Static, because User Mode Linux has a small stack. It calls from one thread at a time. */
 static unsigned char area[LARGEST] __attribute__((aligned(64)));
 
 __attribute__((constructor)) static void learn(void)

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** Answers the API's socket from a function, and remembers what it was asked. */
+/** Serves the API socket with replies from a function, and records the requests. */
 public final class FakeDaemon implements AutoCloseable {
 
     private final Path folder;
@@ -56,7 +56,7 @@ public final class FakeDaemon implements AutoCloseable {
         return requests;
     }
 
-    /** The bodies of what was posted to a path. */
+    /** The bodies of the POST requests to a path. */
     public List<String> posted(String path) {
         return requests.stream().filter(request -> request.line().equals("POST " + path)).map(Request::body)
                 .toList();
@@ -86,7 +86,7 @@ public final class FakeDaemon implements AutoCloseable {
                 if (answer.status() == 0) {
                     return;
                 }
-                // In two chunks, so that reading of chunks is seen to work.
+                // Send two chunks, to exercise the client's chunked decoding.
                 var body = answer.body().getBytes(StandardCharsets.UTF_8);
                 var out = new ByteArrayOutputStream();
                 out.writeBytes(("HTTP/1.1 " + answer.status() + " X\r\nTransfer-Encoding: chunked\r\n\r\n")
@@ -125,7 +125,7 @@ public final class FakeDaemon implements AutoCloseable {
     private static String body(SocketChannel channel, int length) throws IOException {
         var body = ByteBuffer.allocate(length);
         while (body.hasRemaining() && channel.read(body) >= 0) {
-            // Until it is complete.
+            // Keep reading until the body is complete.
         }
         return new String(body.array(), StandardCharsets.UTF_8);
     }

@@ -3,13 +3,13 @@ package org.quorate.crmsh.corpus;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** An action of an outcome. Two outcomes have the same action where {@link Name} is the same. */
+/** An action in an outcome. Actions of different outcomes are matched by {@link Name}. */
 record Action(String id, Name name, boolean isPseudo) {
 
     private static final Set<String> CORE = Set.of("start", "stop", "promote", "demote", "migrate_to",
             "migrate_from", "reload-agent", "fence", "do_shutdown");
 
-    /** What it does, to what, where. */
+    /** The identity of an action, independent of its id. */
     record Name(String operation, String resource, String node, long intervalMs, String detail) {}
 
     static Action of(JsonNode json) {
@@ -19,12 +19,12 @@ record Action(String id, Name name, boolean isPseudo) {
         return new Action(json.path("id").asString(), name, json.path("pseudo").asBoolean(false));
     }
 
-    /** Whether somebody carries it out. */
+    /** Whether the action is executed, unlike a pseudo-action. */
     boolean isReal() {
         return !isPseudo;
     }
 
-    /** Whether it changes something, where monitors and notifications only look and tell. */
+    /** Whether the action changes something, unlike monitors and notifications. */
     boolean isCore() {
         return isReal() && CORE.contains(name.operation());
     }

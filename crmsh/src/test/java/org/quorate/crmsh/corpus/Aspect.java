@@ -1,6 +1,6 @@
 package org.quorate.crmsh.corpus;
 
-/** What is compared of two outcomes. */
+/** The aspects in which two outcomes are compared. */
 enum Aspect {
 
     FINAL_ROLES(Level.PLACEMENT), CORE_ACTIONS(Level.DECISION), CORE_ORDER(Level.DECISION), ACTIONS(
@@ -13,7 +13,7 @@ enum Aspect {
         this.since = since;
     }
 
-    /** The lowest level that asks for it. */
+    /** The lowest level that requires this aspect to match. */
     Level since() {
         return since;
     }

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.crmsh.corpus.Action.Name;
 
-/** Compares an outcome with the recorded one. Actions that nobody carries out only pass order on. */
+/** Compares an outcome with the recorded one. Pseudo-actions count only for the ordering that they imply. */
 record Judge(Outcome expected, Outcome got) {
 
     /** The highest level that is reached; empty for none. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.ObjectMapper;
 
-/** Each aspect of an outcome is seen to be judged. */
+/** Checks that the judge detects a difference in each aspect of an outcome. */
 class JudgeTest {
 
     private static final String RECORDED = """

@@ -1,15 +1,15 @@
 package org.quorate.crmsh.corpus;
 
-/** How much of an outcome is as recorded. Each level asks for all that the one before it asks for. */
+/** How closely an outcome matches the recording. Each level includes the requirements of the previous one. */
 enum Level {
 
-    /** What runs where at the end, in which role. */
+    /** The final node and role of each resource match. */
     PLACEMENT,
-    /** Also the actions that change something, and every order between them. */
+    /** The state-changing actions and their ordering also match. */
     DECISION,
-    /** Also all other actions of agents, and every order between them; more order is allowed. */
+    /** All other agent actions and their ordering also match. Extra ordering is allowed. */
     FULL,
-    /** Also what runs where now, the states of the nodes, the summary, and no more order than recorded. */
+    /** The initial placement, the node states and the summary also match. There is no extra ordering. */
     EXACT;
 
     boolean asksFor(Aspect aspect) {

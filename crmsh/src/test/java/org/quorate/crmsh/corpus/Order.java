@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.quorate.crmsh.corpus.Action.Name;
 
-/** Which actions come before which, also by way of others. */
+/** The transitive ordering of actions. */
 record Order(Set<Pair> pairs) {
 
     /** Two actions, one before the other. */
     record Pair(Name before, Name after) {}
 
-    /** Of the actions that are wanted; empty where actions wait for each other in a circle. */
+    /** Computes the ordering among the wanted actions; empty if the graph has a cycle. */
     static Optional<Order> of(List<Action> actions, List<Outcome.Edge> edges, Predicate<Action> wanted) {
         var after = successors(actions, edges);
         var sequence = sequence(after);
@@ -60,7 +60,7 @@ record Order(Set<Pair> pairs) {
         return after;
     }
 
-    /** All that can be reached without going round a circle, each after those before it. */
+    /** Sorts the actions topologically, leaving out those in or after a cycle. */
     private static List<Integer> sequence(List<List<Integer>> after) {
         var waitsFor = new int[after.size()];
         after.forEach(nexts -> nexts.forEach(next -> waitsFor[next]++));

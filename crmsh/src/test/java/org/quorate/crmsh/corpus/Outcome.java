@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a decision does and what comes of it, as recorded or as {@code crm simulate --format json} prints it.
+ * A decision's actions and results, from a recording or from {@code crm simulate --format json}.
  *
- * @param current role by resource and node, before; {@code Active} for any role
- * @param summary how often each line of the summary stands in it
+ * @param current the initial role by resource and node; {@code Active} matches any role
+ * @param summary the number of occurrences of each summary line
  */
 record Outcome(Map<String, String> current, Map<String, String> roles, Map<String, String> nodes,
         List<Action> actions, List<Edge> precedence, Map<Line, Integer> summary) {
@@ -18,7 +18,7 @@ record Outcome(Map<String, String> current, Map<String, String> roles, Map<Strin
     /** Ids of two actions, one before the other. */
     record Edge(String before, String after) {}
 
-    /** A line of the summary, in which places have a node and a role. */
+    /** A summary line. {@code from} and {@code to} each hold a node and a role. */
     record Line(String verb, String subject, String from, String to, boolean isBlocked) {}
 
     static Outcome of(JsonNode json) {

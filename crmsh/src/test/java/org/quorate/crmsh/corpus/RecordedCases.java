@@ -4,15 +4,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Finds what was recorded from other systems, which is no part of this project. */
+/** Locates recordings from other systems, which are not part of this project. */
 public final class RecordedCases {
 
     private RecordedCases() {}
 
     /**
-     * The folder that the environment names, else {@code shared/corpus/NAME} beside a folder above.
+     * The folder that the environment variable names, or else {@code shared/corpus/NAME} under an ancestor
+     * folder.
      *
-     * @param mark what must be in the latter
+     * @param mark an entry that the latter must contain
      */
     public static Optional<Path> folder(String environment, String name, String mark) {
         var named = System.getenv(environment);

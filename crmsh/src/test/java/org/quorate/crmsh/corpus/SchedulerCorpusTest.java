@@ -25,16 +25,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * Decides recorded states of Pacemaker clusters, and fails when one whose decision was as recorded no longer
- * is. The recordings are not part of this project: the environment's QUORATE_SCHEDULER_CORPUS names their
- * folder, else it is {@code shared/corpus/scheduler} beside a folder above; without it the test is skipped.
- * {@code passed.txt} has the names by level; the test leaves what holds now in
- * {@code target/passed.txt}, to be copied over it when more pass.
+ * Runs the policy on recorded Pacemaker cluster states, and fails if a decision that used to match its
+ * recording no longer does.
+ *
+ * <p>The recordings are not part of this project. QUORATE_SCHEDULER_CORPUS names their folder; the default is
+ * {@code shared/corpus/scheduler} under an ancestor folder. The test is skipped without them.
+ *
+ * <p>{@code passed.txt} lists the passing cases by level. The test writes the current list to
+ * {@code target/passed.txt}. Copy that over the original when more cases pass.
  */
 class SchedulerCorpusTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** Where a recording does not say when it was made. */
+    /** The clock for recordings without a date. */
     private static final Instant ANY_TIME = Instant.parse("2026-07-01T00:00:00Z");
 
     @Test
@@ -84,7 +87,10 @@ class SchedulerCorpusTest {
         return RecordedCases.folder("QUORATE_SCHEDULER_CORPUS", "scheduler", "index.json");
     }
 
-    /** The file of names: a level, a colon, and the names that reach it and none higher. */
+    /**
+     * The format of {@code passed.txt}: a level, a colon, and the cases for which it is the highest level
+     * reached.
+     */
     private static final class Passed {
 
         private static final int WIDTH = 110;

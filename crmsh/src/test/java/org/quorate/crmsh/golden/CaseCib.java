@@ -10,9 +10,9 @@ import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 
 /**
- * Makes a CIB of an outline. What stands in a CIB has the same words here, {@code rsc_} left out; ids that
- * nobody names are made up; {@code meta}, {@code parameters}, {@code op} and {@code set} are short for what
- * is long in XML. Primitives are {@code ocf:test:Dummy} unless they say otherwise.
+ * Builds a CIB from an outline. The outline uses the CIB's names without {@code rsc_}. Missing ids are
+ * generated. {@code meta}, {@code parameters}, {@code op} and {@code set} abbreviate the XML forms.
+ * Primitives default to {@code ocf:test:Dummy}.
  */
 final class CaseCib {
 

@@ -8,10 +8,10 @@ import java.util.Objects;
 import org.quorate.cib.Element;
 
 /**
- * What a node records, from the lines below it: {@code runs web}, {@code runs db promoted},
+ * Builds a node's status from the lines nested under it: {@code runs web}, {@code runs db promoted},
  * {@code failed web monitor exit=1 interval=10000 ago=60 count=2}, {@code record web start rc-code=0},
- * {@code unknown web}, {@code transient NAME=VALUE}. A member has looked for everything else, and found
- * nothing. The word after a node's name says how it is: {@code member} if it is left out, {@code lost},
+ * {@code unknown web}, {@code transient NAME=VALUE}. A member has probed all other resources and found them
+ * stopped. The word after a node's name gives its state: {@code member} (the default), {@code lost},
  * {@code left}, {@code leaving}, {@code pending}, {@code new}.
  */
 final class CaseStatus {
@@ -82,7 +82,7 @@ final class CaseStatus {
                 recorded(id).add(added);
             }
             default -> {
-                // Belongs to the configuration.
+                // This line is part of the configuration, not the status.
             }
         }
     }

@@ -18,12 +18,12 @@ import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.Unchanged;
 
 /**
- * Each file of {@code cases} is a cluster, a line of dashes, and what is to come of it. With
- * {@code -Dgolden.update} what comes of it is written into the files; review the difference.
+ * Each file in {@code cases} holds a cluster, a line of dashes, and the expected output.
+ * {@code -Dgolden.update} writes the actual output into the files; review the diff.
  */
 class GoldenCasesTest {
 
-    /** When all of it happens. */
+    /** The clock for all cases. */
     static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");
 
     private static final String LINE = "----";

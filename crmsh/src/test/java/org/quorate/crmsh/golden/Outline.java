@@ -7,15 +7,17 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 
 /**
- * A line of words and {@code name=value} pairs, with the lines that stand further in below it.
+ * A line of words and {@code name=value} pairs, with the indented lines below it.
  *
- * @param words those without an equals sign; the first says what it is
+ * @param words the words without an equals sign; the first gives the kind of line
  */
 record Outline(List<String> words, SequencedMap<String, String> values, List<Outline> children) {
 
     private static final Pattern WORD = Pattern.compile("([^\\s=\"]+)=\"([^\"]*)\"|(\\S+)");
 
-    /** Two spaces to a level; what follows a {@code #} at the begin of a line is for the reader. */
+    /**
+     * Parses lines that are indented by two spaces per level. A line that begins with {@code #} is a comment.
+     */
     static List<Outline> read(List<String> lines) {
         var top = new ArrayList<Outline>();
         var open = new ArrayList<List<Outline>>(List.of(top));

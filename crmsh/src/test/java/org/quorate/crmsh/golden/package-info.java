@@ -1,4 +1,4 @@
-/** Small clusters, written to be read, and what {@code crm simulate} says of them. */
+/** Small, readable cluster descriptions with their expected {@code crm simulate} output. */
 @NullMarked
 package org.quorate.crmsh.golden;
 

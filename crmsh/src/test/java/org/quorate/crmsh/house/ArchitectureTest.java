@@ -13,7 +13,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The shell's arrows: language and completion are pure, jline stays in the terminal, Jackson outside. */
+/**
+ * Checks the shell's dependencies: language and completion are pure, only the terminal uses jline, and
+ * only the client may use Jackson.
+ */
 class ArchitectureTest {
 
     private static final String SHELL = "org.quorate.crmsh.";

@@ -1,4 +1,4 @@
-/** Holds the house together: which package of the shell may know which. */
+/** Checks the dependencies between the shell's packages. */
 @NullMarked
 package org.quorate.crmsh.house;
 

@@ -97,7 +97,7 @@ class VirtualServersTest {
                 + "servers=\"10.0.0.2:8080\" when_failed=inhibit");
     }
 
-    /** Packets keep their port then, so the servers are named without one. */
+    /** With a firewall mark, packets keep their port, so the servers are listed without one. */
     @Test
     void aMarkLeadsToServersWithoutPorts() {
         var block = "virtual_server fwmark 7 {\nreal_server 10.0.0.2 {\nPING_CHECK {\n}\n}\n}\n";

@@ -240,7 +240,7 @@ class LabIT {
         }
     }
 
-    /** Opens a lab, names the processes in it and waits to be killed. */
+    /** Opens a lab, prints its processes and waits to be killed. */
     static final class Victim {
 
         public static void main(String[] arguments) throws IOException {
@@ -259,8 +259,8 @@ class LabIT {
     }
 
     /**
-     * A TCP connection to a port nobody listens on is refused by a living network and times out on a dead
-     * one.
+     * Tests reachability by connecting to a closed TCP port. A working network refuses the connection; a
+     * broken one times out.
      */
     private static boolean connect(LabNode from, LabNode target) throws IOException {
         var script = """

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.model.AgentName;
 
-/** A catalog for tests; every agent of it advertises start, stop and monitor. */
+/** An agent catalog for tests. Every agent advertises start, stop and monitor. */
 public record KnownAgents(List<String> names) implements AgentKnowledge {
 
     public static KnownAgents of(String... names) {

@@ -65,7 +65,10 @@ class RoundTripPropertyTest {
         }
     }
 
-    /** Read back from XML, without ids that nothing refers to, and with members before what contains them. */
+    /**
+     * Normalizes a configuration: reads it back from XML, drops unreferenced ids, and sorts the resources by
+     * id.
+     */
     private static Configuration asWritten(Configuration configuration) {
         var read = Layouts.ofObjects((_, layout) -> layout.withIds(Map.of()))
                 .in(ConfigurationReader.configuration(ConfigurationCib.element(configuration)));
@@ -88,7 +91,7 @@ class RoundTripPropertyTest {
         assertThat(Difference.between(to, to)).isEmpty();
     }
 
-    /** Makes configurations of everything that the language can say. */
+    /** Generates random configurations that cover the whole language. */
     private record Generator(Random random) {
 
         Configuration configuration() {
@@ -138,7 +141,7 @@ class RoundTripPropertyTest {
                     some(3, this::operation), some(1, this::set), extras());
         }
 
-        /** A description has words, anything else is printed as XML. */
+        /** The language has syntax for a description. Any other extra attribute is printed as XML. */
         private Extras extras() {
             return switch (random.nextInt(6)) {
                 case 0 -> Extras.NONE.with("description", one(VALUES));

@@ -18,7 +18,7 @@ class LintTest {
     private static final String MONITOR = " op monitor interval=10s\n";
     private static final String WEB = "primitive web ocf:quorate:Dummy" + MONITOR;
 
-    /** Files with their text, beside each other, and eth0 with 192.168.18.5/24. */
+    /** A fake machine. It has the given files, which count as siblings, and eth0 with 192.168.18.5/24. */
     private record Desk(Map<String, String> files) implements Machine {
 
         @Override
@@ -129,7 +129,7 @@ class LintTest {
                 .isEmpty();
     }
 
-    /** The article's script, and one that keeps to the rules of init scripts. */
+    /** Compares a script that only prints "Not Running" with scripts that return a proper exit code. */
     @ParameterizedTest
     @CsvSource({"echo Not Running,true", "exit 3,false", "return 3,false", "systemctl is-active x,false"})
     void findsAStatusThatCannotFail(String stopped, boolean isFound) {
