@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.quorate.crmsh.imported.AddressAgent;
 import org.quorate.crmsh.imported.Imported;
 import org.quorate.crmsh.imported.Word;
 import org.quorate.membership.NodeName;
@@ -33,18 +30,19 @@ public final class Keepalived {
     private static final int USUAL_PRIORITY = 100;
     /** A stickiness above any sum of priorities and weights. */
     private static final String STAYS = "10000";
-    private static final String SOON = "1s";
 
     private final List<NodeConf> machines;
     private final Findings findings = new Findings();
     private final Drafts drafts = new Drafts();
     private final Preferences preferences;
     private final Checks checks;
+    private final VirtualAddresses virtualAddresses;
 
     private Keepalived(List<NodeConf> machines) {
         this.machines = machines;
         checks = new Checks(machines, drafts, findings);
         preferences = new Preferences(drafts, checks);
+        virtualAddresses = new VirtualAddresses(machines, drafts, findings);
     }
 
     /** Returns the equivalent configuration. */
@@ -108,7 +106,7 @@ public final class Keepalived {
 
     /** Reads the whole unit even if it yields no resource, so that all errors are reported together. */
     private void take(Unit unit) {
-        var addresses = unit.routers().stream().flatMap(router -> addresses(router).stream()).toList();
+        var addresses = unit.routers().stream().flatMap(router -> virtualAddresses.read(router).stream()).toList();
         var priorities = priorities(unit);
         var tracked = tracked(unit);
         if (addresses.isEmpty()) {
@@ -136,78 +134,19 @@ public final class Keepalived {
                         .filter(seconds -> seconds > 0).max(Integer::compare);
     }
 
-    /** An address and its interface. The interface is empty if it differs by node. */
-    private record Placed(Address address, String nic) {}
-
-    private List<Placed> addresses(VirtualRouter router) {
-        var byIp = new LinkedHashMap<String, List<Placed>>();
-        router.onNodes().forEach((_, instance) -> {
-            var nic = instance.value("interface").map(Word::text).orElse("");
-            for (var list : List.of("virtual_ipaddress", "virtual_ipaddress_excluded")) {
-                instance.all(list).flatMap(block -> block.block().stream())
-                        .flatMap(line -> Address.read(line, findings).stream())
-                        .forEach(address -> byIp.computeIfAbsent(address.ip(), _ -> new ArrayList<>())
-                                .add(new Placed(address,
-                                        address.device().isEmpty() ? nic : address.device())));
-            }
-        });
-        var placed = new ArrayList<Placed>();
-        byIp.forEach((ip, all) -> {
-            var first = all.getFirst();
-            if (all.size() < router.onNodes().size()) {
-                findings.leaveOut(first.address().word(),
-                        ip + " is set on some nodes only; here every node of '"
-                                + router.name() + "' can have it");
-            }
-            boolean isAlike = all.stream().allMatch(one -> one.nic().equals(first.nic()));
-            placed.add(new Placed(first.address(), isAlike ? first.nic() : ""));
-        });
-        return placed;
-    }
-
-    private ResourceId made(Unit unit, List<Placed> addresses) {
+    private ResourceId made(Unit unit, List<VirtualAddresses.Placed> addresses) {
         var id = drafts.id(unit.name());
         var companions = new Companions(machines, drafts, findings);
         if (addresses.size() == 1 && !companions.areThere(unit)) {
-            return address(unit, addresses.getFirst(), id);
+            return virtualAddresses.addPrimitive(unit, addresses.getFirst(), id);
         }
         var members = new ArrayList<ResourceId>();
-        addresses.forEach(each -> members.add(address(unit, each, drafts.id("ip-" + each.address().ip()))));
+        addresses.forEach(each -> members.add(virtualAddresses.addPrimitive(unit, each, drafts.id("ip-" + each.address().ip()))));
         members.addAll(companions.of(unit, tracked(unit).values().stream().flatMap(List::stream)
                 .filter(one -> one.weight() == 0 && one.sense() == Tracked.Sense.PLAIN).map(checks::of)
                 .distinct().toList()));
         drafts.add(new Group(id, members, List.of(), List.of()));
         return id;
-    }
-
-    private ResourceId address(Unit unit, Placed placed, ResourceId id) {
-        var parameters = placed.address().parameters(placed.nic());
-        var agent = AddressAgent.of(parameters);
-        var ours = announcements(unit.routers().getFirst().first());
-        if (!Set.of("", "global").contains(placed.address().scope())) {
-            ours.put("scope", placed.address().scope());
-        }
-        if (agent.provider().equals("quorate")) {
-            parameters.putAll(ours);
-        } else if (!ours.isEmpty()) {
-            findings.leaveOut(placed.address().word(),
-                    "its scope and garp_master lines are left out: with a label"
-                            + " or a broadcast address it is " + agent + ", which has parameters of its own");
-        }
-        return drafts.primitive(id, agent, parameters, SOON).id();
-    }
-
-    private Map<String, String> announcements(Statement instance) {
-        var parameters = new TreeMap<String, String>();
-        for (var what : List.of("delay", "repeat", "refresh")) {
-            var keyword = (instance.has("garp_master_" + what) ? "" : "vrrp_") + "garp_master_" + what;
-            Stream.concat(Stream.of(instance), machines.getFirst().all("global_defs"))
-                    .filter(block -> block.has(keyword))
-                    .findFirst()
-                    .ifPresent(block -> parameters.put("announce_" + what.replace("repeat", "count"),
-                            Integer.toString(findings.whole(block, keyword, 0, 0, 3600))));
-        }
-        return parameters;
     }
 
     /** Whether nopreempt applies. Keepalived honours it only if the instance starts as BACKUP. */

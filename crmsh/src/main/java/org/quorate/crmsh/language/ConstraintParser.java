@@ -7,30 +7,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.cib.Spellings;
-import org.quorate.membership.NodeName;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Kind;
 import org.quorate.model.Constraint.OrderedAction;
-import org.quorate.model.Constraint.Preference;
 import org.quorate.model.Constraint.ResourceAction;
-import org.quorate.model.Constraint.ResourceRole;
 import org.quorate.model.Constraint.Subject;
 import org.quorate.model.Constraint.Symmetry;
 import org.quorate.model.EnumWords;
 import org.quorate.model.Extras;
 import org.quorate.model.OptionKind;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Role;
 import org.quorate.model.Score;
 import org.quorate.model.Suggestion;
 
-/** Reads location, colocation, order and ticket constraints. */
+/** Reads colocation, order and ticket constraints. Locations are passed to {@link LocationParser}. */
 final class ConstraintParser {
 
     static final List<String> ROLES = List.of("Started", "Stopped", "Promoted", "Unpromoted", "Master",
             "Slave");
     static final List<String> ORDERED = List.of("start", "stop", "promote", "demote");
-    private static final List<String> DISCOVERIES = List.of("always", "never", "exclusive");
     private static final List<String> LOSS_POLICIES = List.of("stop", "demote", "fence", "freeze");
 
     private final Cursor cursor;
@@ -50,7 +45,7 @@ final class ConstraintParser {
         Optional<? extends Constraint> constraint = id.isEmpty()
                 ? Optional.empty()
                 : switch (cursor.keyword().text().toLowerCase(Locale.ROOT)) {
-                    case "location" -> location(id.get());
+                    case "location" -> new LocationParser(cursor, written).read(id.get());
                     case "order" -> order(id.get());
                     case "rsc_ticket" -> ticket(id.get());
                     default -> colocation(id.get());
@@ -61,124 +56,10 @@ final class ConstraintParser {
         return constraint.map(found -> Spellings.recorded(found, written));
     }
 
-    // ----- location
-
-    private Optional<Constraint> location(ResourceId id) {
-        var subject = subject();
-        boolean good = subject.isPresent();
-        while (!cursor.atEnd() && isOption(cursor.peek().text())) {
-            good &= locationOption(cursor.take());
-        }
-        if (cursor.peekIs("rule")) {
-            var rules = new RuleParser(cursor).rules();
-            cursor.expectEnd(Set.of("and", "or", "rule"));
-            return good && !rules.isEmpty()
-                    ? subject.map(found -> location(id, found, new Preference.ByRules(rules)))
-                    : Optional.empty();
-        }
-        var preference = nodePreference();
-        if (!cursor.atEnd() && isOption(cursor.peek().text())) {
-            good &= locationOption(cursor.take());
-        }
-        cursor.expectEnd(Set.of());
-        return good && preference.isPresent()
-                ? subject.map(found -> location(id, found, preference.get()))
-                : Optional.empty();
-    }
-
-    private Constraint location(ResourceId id, Subject subject, Preference preference) {
-        return subject instanceof Subject.One(var one)
-                ? new Constraint.Location(id, one.resource(), preference, extras)
-                : new Constraint.LocationOfMany(id, subject, preference, extras);
-    }
-
-    private Optional<Subject> subject() {
-        if (cursor.atEnd()) {
-            cursor.expected("the id of a resource");
-            return Optional.empty();
-        }
-        var text = cursor.peek().text();
-        if (text.startsWith("/") && text.endsWith("/") && text.length() > 2) {
-            cursor.take();
-            return Optional.of(new Subject.Pattern(text.substring(1, text.length() - 1)));
-        }
-        if (text.startsWith("{")) {
-            return bracedSets();
-        }
-        return cursor.takeId("the id of a resource")
-                .map(resource -> new Subject.One(new ResourceRole(resource, Role.STARTED)));
-    }
-
-    /** The sets of a location are in braces, because a score follows. */
-    private Optional<Subject> bracedSets() {
-        var items = SetsParser.items(cursor, token -> token.text().endsWith("}"));
-        if (items.size() < 2 || !items.getFirst().text().equals("{")
-                || !items.getLast().text().equals("}")) {
-            cursor.problem(cursor.keyword(), "location: the brace '{' is never closed");
-            return Optional.empty();
-        }
-        var sets = new SetsParser(cursor, "role", ROLES).read(items.subList(1, items.size() - 1));
-        return sets.isEmpty() ? Optional.empty() : Optional.of(new Subject.Sets(sets));
-    }
-
-    private static boolean isOption(String text) {
-        var word = text.toLowerCase(Locale.ROOT);
-        return word.startsWith("role=") || word.startsWith("$role=") || word.startsWith("resource-discovery=")
-                || word.startsWith("$resource-discovery=");
-    }
-
-    private boolean locationOption(Token token) {
-        int equals = token.text().indexOf('=');
-        var name = token.text().substring(0, equals).toLowerCase(Locale.ROOT).replace("$", "");
-        var value = token.text().substring(equals + 1);
-        extras = extras.with(name, value);
-        return isOneOf(token, name, value, name.equals("role") ? ROLES : DISCOVERIES);
-    }
-
-    private boolean isOneOf(Token token, String name, String value, List<String> words) {
-        if (words.stream().anyMatch(value::equalsIgnoreCase)) {
-            return true;
-        }
-        cursor.problem(token, "'" + value + "' is not a value of " + name + ": " + String.join(", ", words)
-                + Suggestion.hint(value, words));
-        return false;
-    }
-
-    private Optional<Preference> nodePreference() {
-        var score = score("a score and a node, or a rule");
-        if (score.isEmpty()) {
-            return Optional.empty();
-        }
-        if (cursor.atEnd()) {
-            cursor.expected("the name of a node");
-            return Optional.empty();
-        }
-        var node = cursor.take();
-        if (!NodeName.isValid(node.text())) {
-            cursor.problem(node, "'" + node + "' is not a node name");
-            return Optional.empty();
-        }
-        return Optional.of(new Preference.OfNode(new NodeName(node.text()), score.get()));
-    }
-
-    private Optional<Score> score(String what) {
-        if (cursor.atEnd() || !Scores.isScore(cursor.peek())) {
-            cursor.expected(what);
-            return Optional.empty();
-        }
-        var token = cursor.take();
-        var score = Scores.parse(token);
-        if (score.isEmpty()) {
-            cursor.problem(token, "'" + token + "' is not a score (a number, inf or -inf, and a colon)");
-        }
-        score.ifPresent(_ -> written.put("score", Scores.written(token)));
-        return score;
-    }
-
     // ----- colocation
 
     private Optional<Constraint> colocation(ResourceId id) {
-        var score = score("a score, such as inf:");
+        var score = Scores.take(cursor, written, "a score, such as inf:");
         if (score.isEmpty()) {
             return Optional.empty();
         }
@@ -320,7 +201,7 @@ final class ConstraintParser {
         var at = cursor.atEnd() ? cursor.keyword() : cursor.peek();
         options(Set.of("loss-policy"));
         var policy = taken("loss-policy").orElse("");
-        boolean good = policy.isEmpty() || isOneOf(at, "loss-policy", policy, LOSS_POLICIES);
+        boolean good = policy.isEmpty() || cursor.requireOneOf(at, "loss-policy", policy, LOSS_POLICIES);
         cursor.expectEnd(Set.of("loss-policy="));
         return good
                 ? subject.map(found -> new Constraint.Ticket(id, ticket, found, policy, extras))

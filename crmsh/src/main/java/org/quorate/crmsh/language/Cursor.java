@@ -131,4 +131,14 @@ final class Cursor {
         }
         return !atEnd() && Scores.isScore(peek()) ? Scores.word(take()) : "";
     }
+
+    /** Whether an option's value is one of the allowed words. Reports a problem if it is not. */
+    boolean requireOneOf(Token token, String name, String value, List<String> allowed) {
+        if (allowed.stream().anyMatch(value::equalsIgnoreCase)) {
+            return true;
+        }
+        problem(token, "'" + value + "' is not a value of " + name + ": " + String.join(", ", allowed)
+                + Suggestion.hint(value, allowed));
+        return false;
+    }
 }

@@ -1,6 +1,7 @@
 package org.quorate.crmsh.language;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.model.Score;
 
@@ -38,5 +39,20 @@ final class Scores {
     /** A score of the CIB as crmsh prints it: {@code inf:}, {@code -inf:}, {@code 100:}. */
     static String print(String written) {
         return written.replace("INFINITY", "inf") + ":";
+    }
+
+    /** Takes a score and records its spelling in {@code written}. Reports a missing or invalid score. */
+    static Optional<Score> take(Cursor cursor, Map<String, String> written, String what) {
+        if (cursor.atEnd() || !isScore(cursor.peek())) {
+            cursor.expected(what);
+            return Optional.empty();
+        }
+        var token = cursor.take();
+        var score = parse(token);
+        if (score.isEmpty()) {
+            cursor.problem(token, "'" + token + "' is not a score (a number, inf or -inf, and a colon)");
+        }
+        score.ifPresent(_ -> written.put("score", written(token)));
+        return score;
     }
 }
