@@ -36,7 +36,7 @@ final class Build {
     }
 
     /** Returns and clears the progress messages. */
-    List<String> said() {
+    List<String> drainMessages() {
         var said = List.copyOf(log);
         log.clear();
         return said;

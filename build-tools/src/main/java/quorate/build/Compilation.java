@@ -62,7 +62,7 @@ final class Compilation {
 
     private Outcome run() throws IOException {
         readTexts();
-        var made = Made.read(set.record(), key);
+        var made = CompilationRecord.read(set.record(), key);
         if (made.sources.isEmpty()) {
             Folders.delete(set.classes());
         }
@@ -102,7 +102,7 @@ final class Compilation {
         }
     }
 
-    private Map<String, String> shapes(Made made) {
+    private Map<String, String> shapes(CompilationRecord made) {
         var shapes = new HashMap<>(upstream);
         shapes.putAll(made.ownShapes());
         return shapes;
@@ -113,7 +113,7 @@ final class Compilation {
     }
 
     /** Removes deleted sources and their classes. A new source may shadow an existing name. */
-    private void mark(Made made) throws IOException {
+    private void mark(CompilationRecord made) throws IOException {
         for (var source : Map.copyOf(made.sources).entrySet()) {
             if (!texts.containsKey(source.getKey())) {
                 deleteClasses(source.getValue().classes());
@@ -144,7 +144,7 @@ final class Compilation {
         return set.classes().resolve(name.replace('.', '/') + ".class");
     }
 
-    private List<String> compile(Set<String> stale, Made made) throws IOException {
+    private List<String> compile(Set<String> stale, CompilationRecord made) throws IOException {
         var compiler = ToolProvider.getSystemJavaCompiler();
         var problems = new DiagnosticCollector<JavaFileObject>();
         try (var files = compiler.getStandardFileManager(problems, null, null)) {
@@ -171,7 +171,7 @@ final class Compilation {
         }
     }
 
-    private void record(String path, Outputs outputs, Uses uses, Made made) throws IOException {
+    private void record(String path, Outputs outputs, Uses uses, CompilationRecord made) throws IOException {
         var source = set.sources().resolve(path).toUri();
         var names = outputs.made.getOrDefault(source, Set.of());
         var bytes = new ArrayList<byte[]>();
@@ -184,8 +184,9 @@ final class Compilation {
             gone.removeAll(names);
             deleteClasses(gone);
         }
-        made.sources.put(path, new Made.Source(Digest.of(texts.getOrDefault(path, "")), Shape.of(bytes),
-                new TreeSet<>(names), new TreeSet<>(uses.of(source))));
+        made.sources.put(path,
+                new CompilationRecord.Source(Digest.of(texts.getOrDefault(path, "")), Shape.of(bytes),
+                        new TreeSet<>(names), new TreeSet<>(uses.of(source))));
     }
 
     private Set<String> packages() {

@@ -29,7 +29,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  */
 final class Runner implements TestExecutionListener {
 
-    private static final int DEEPEST = 40;
+    private static final int MAX_FRAMES = 40;
     private static final int LONGEST_NAME = 120;
 
     private final PrintStream out = System.out;
@@ -48,7 +48,7 @@ final class Runner implements TestExecutionListener {
                 List.of(arguments).subList(2, arguments.length));
         Files.write(Path.of(arguments[1]), runner.times.entrySet().stream()
                 .map(entry -> entry.getValue() + " " + entry.getKey()).toList());
-        System.exit(runner.tell());
+        System.exit(runner.report());
     }
 
     private void run(List<String> parameters, List<String> tests) {
@@ -68,7 +68,7 @@ final class Runner implements TestExecutionListener {
         LauncherFactory.create().execute(request.build(), this);
     }
 
-    private int tell() {
+    private int report() {
         if (passed + failed + skipped == 0) {
             out.println("verify: no test has that name");
             return 2;
@@ -114,7 +114,7 @@ final class Runner implements TestExecutionListener {
             case FAILED -> {
                 failed++;
                 out.println("\nFAILED: " + name(test) + " (" + millis + " ms)");
-                result.getThrowable().ifPresent(thrown -> out.println(story(thrown)));
+                result.getThrowable().ifPresent(thrown -> out.println(trimmedTrace(thrown)));
             }
         }
     }
@@ -140,7 +140,7 @@ final class Runner implements TestExecutionListener {
     }
 
     /** The trace without the frames of JUnit and the JDK below the test. */
-    private static String story(Throwable thrown) {
+    private static String trimmedTrace(Throwable thrown) {
         var lines = new ArrayList<String>();
         var seen = new HashSet<Throwable>();
         var cause = thrown;
@@ -150,7 +150,7 @@ final class Runner implements TestExecutionListener {
             for (var frame : cause.getStackTrace()) {
                 var type = frame.getClassName();
                 if (!type.startsWith("org.junit.") && !type.startsWith("java.") && !type.startsWith("jdk.")
-                        && frames++ < DEEPEST) {
+                        && frames++ < MAX_FRAMES) {
                     lines.add("    at " + frame);
                 }
             }

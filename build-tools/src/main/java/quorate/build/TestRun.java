@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 final class TestRun {
 
     private static final int SLOWEST = 10;
-    private static final long WORTH_TELLING_MS = 1000;
+    private static final long REPORT_THRESHOLD_MS = 1000;
     /** System properties with this prefix are passed on without it. */
     private static final String PASSED_ON = "test.";
 
@@ -94,7 +94,7 @@ final class TestRun {
                 }
             }
         }
-        return times.entrySet().stream().filter(entry -> entry.getValue() >= WORTH_TELLING_MS)
+        return times.entrySet().stream().filter(entry -> entry.getValue() >= REPORT_THRESHOLD_MS)
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).limit(SLOWEST)
                 .map(entry -> String.format("%8.1f s  %s", entry.getValue() / 1000.0, entry.getKey()))
                 .toList();

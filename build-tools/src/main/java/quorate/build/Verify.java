@@ -37,7 +37,7 @@ final class Verify {
                     ? verify.quick(asked.subList(1, asked.size()))
                     : verify.run(asked));
         } catch (Build.Failed e) {
-            verify.build.said().forEach(System.out::println);
+            verify.build.drainMessages().forEach(System.out::println);
             System.err.println(e.getMessage());
             System.exit(1);
         }
@@ -72,7 +72,7 @@ final class Verify {
         if (parts.stream().flatMap(part -> part.tests().stream()).anyMatch(Tests::isIntegration)) {
             build.assemble();
         }
-        build.said().forEach(System.out::println);
+        build.drainMessages().forEach(System.out::println);
         run.begin(parts, atOnce);
         var findings = build.findings(edited);
         int status = run.await();

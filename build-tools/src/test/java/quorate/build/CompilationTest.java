@@ -75,7 +75,7 @@ class CompilationTest {
     }
 
     @Test
-    void letsANewClassTakeTheNameOfALibrarys() throws IOException {
+    void letsANewClassShadowALibraryClass() throws IOException {
         write(main, "a/String.java", "package a; class String { }");
 
         assertThat(compile()).contains("incompatible types");
@@ -102,7 +102,7 @@ class CompilationTest {
     }
 
     @Test
-    void compilesAnewWhatWasDeleted() throws IOException {
+    void recompilesDeletedClassFiles() throws IOException {
         Files.delete(main.classes().resolve("a/Middle.class"));
 
         assertThat(compile()).isEqualTo("1 and 0");

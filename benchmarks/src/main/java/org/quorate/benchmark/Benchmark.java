@@ -103,7 +103,7 @@ public final class Benchmark {
         Files.write(file, CibXml.write(cib));
         var work = Workload.of(cib);
         var decision = decision(file);
-        var duel = Duel.of(program(PEER, "--run", "--xml-file", file.toString()),
+        var duel = AlternatingRuns.of(program(PEER, "--run", "--xml-file", file.toString()),
                 program(crm, "simulate", "--input", file.toString()));
         var cells = new ArrayList<>(List.of(size.toString(),
                 variant.name().toLowerCase(Locale.ROOT).replace('_', ' '),
@@ -132,15 +132,15 @@ public final class Benchmark {
     }
 
     private static String text(List<Took> times, ToDoubleFunction<Took> which) {
-        return Duel.leastAndMedian(times, which).map(both -> text(both[0]) + " / " + text(both[1]))
+        return AlternatingRuns.leastAndMedian(times, which).map(both -> text(both[0]) + " / " + text(both[1]))
                 .orElse("none in " + Command.LIMIT_SECONDS + " s");
     }
 
     private static Optional<Double> least(List<Took> times, ToDoubleFunction<Took> which) {
-        return Duel.leastAndMedian(times, which).map(both -> both[0]);
+        return AlternatingRuns.leastAndMedian(times, which).map(both -> both[0]);
     }
 
-    private static String process(Duel duel, ToDoubleFunction<Took> which) {
+    private static String process(AlternatingRuns duel, ToDoubleFunction<Took> which) {
         return least(duel.second(), which)
                 .flatMap(own -> least(duel.first(), which).map(peer -> text(own / peer))).orElse("-");
     }

@@ -26,7 +26,7 @@ record Line(double fixed, double each, double record) {
     }
 
     /** Like {@link #nearest}, but assumes that a recorded operation costs as much as any other object. */
-    static Line ofOnePrice(List<Point> points) {
+    static Line withUniformCost(List<Point> points) {
         return best(points, DoubleStream.of(1));
     }
 

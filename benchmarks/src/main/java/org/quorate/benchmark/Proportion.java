@@ -61,7 +61,7 @@ final class Proportion {
                     + String.join(" | ", cells)
                     + text(" | %d | %.0f | %.2f | %.2f | %.0f %% | %.0f %% |", rounds.size(), line.fixed(),
                             line.each(), line.record(), line.farthest(points),
-                            Line.ofOnePrice(points).farthest(points)));
+                            Line.withUniformCost(points).farthest(points)));
         }
     }
 

@@ -99,7 +99,7 @@ class AliyunTest {
     }
 
     @Test
-    void aPublicAddressIsTakenFromWhoeverHasIt() throws IOException {
+    void takesAPublicAddressFromItsCurrentOwner() throws IOException {
         cloud.set("eip", "i-2");
         assertThat(agent(EIP, "monitor").status()).isEqualTo(7);
 
@@ -150,7 +150,7 @@ class AliyunTest {
             "AliyunEip,allocation_id=eip-2,there is no EIP 'eip-2' in region",
             "AliyunEip,instance_type=HaVip,instance_type 'HaVip' is neither",
             "AliyunEip,machines=n2:i-2,machines names none for node n1"})
-    void refusesWhatCannotBeMeant(String agent, String parameter, String why) {
+    void refusesInvalidParameters(String agent, String parameter, String why) {
         var ended = agent(agent, "start", parameter);
 
         assertThat(ended.status()).isEqualTo(6);

@@ -76,7 +76,7 @@ class AnythingTest {
     }
 
     @Test
-    void takesNoOtherProcessForItsOwn() throws IOException {
+    void doesNotMistakeAnotherProcessForItsOwn() throws IOException {
         node.agent("anything", "start", SLEEP, LONG);
         var file = node.state().resolve("quorate-anything-r1.pid");
         var pid = pid();

@@ -52,7 +52,7 @@ class AzureEndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"pool", "nat-rule", "address", "route", "classic"})
-    void oneNodeHasTheEndpointAfterTheOther(String kind) throws IOException {
+    void movesTheEndpointBetweenNodes(String kind) throws IOException {
         assertThat(agent("n1", "monitor", kind(kind)).status()).isEqualTo(7);
         assertThat(agent("n1", "start", kind(kind))).isEqualTo(new Namespace.Ended(0, ""));
         assertThat(agent("n1", "start", kind(kind)).status()).isZero();
@@ -71,7 +71,7 @@ class AzureEndpointTest {
     }
 
     @Test
-    void saysItToTheClassicCommandAsTheArticleDoes() throws IOException {
+    void callsTheClassicCommandWithTheExpectedArguments() throws IOException {
         azure.set("has/vm-VM1", "data:    tcp-3306-3306  tcp");
 
         agent("n2", "start", kind("classic"));
@@ -91,7 +91,7 @@ class AzureEndpointTest {
     }
 
     @Test
-    void givesUpWhenThereAreTooManyForTooLong() throws IOException {
+    void givesUpWhenThrottledForTooLong() throws IOException {
         azure.set("throttle", "1000");
 
         var ended = agent("n1", "start", with(kind("pool"), "CRM_meta_timeout=5000"));
@@ -128,7 +128,7 @@ class AzureEndpointTest {
     }
 
     @Test
-    void aRefusalIsToldWithItsReason() throws IOException {
+    void reportsTheReasonForARefusal() throws IOException {
         azure.set("refuse", "(AuthorizationFailed) The client has no right");
 
         var ended = agent("n1", "start", kind("nat-rule"));
@@ -176,7 +176,7 @@ class AzureEndpointTest {
             "machines=nic1,'machines: ''nic1'' is not NODE:MACHINE'", "name=,parameter name is not set",
             "load_balancer=,parameter load_balancer is not set", "patience=0,patience '0' is not",
             "command=,parameter command is not set"})
-    void refusesWhatCannotBeMeant(String parameter, String why) {
+    void refusesInvalidParameters(String parameter, String why) {
         var ended = agent("n1", "validate-all", with(kind("pool"), parameter));
 
         assertThat(ended.status()).isEqualTo(6);
@@ -185,7 +185,7 @@ class AzureEndpointTest {
 
     /** Examples are an arbiter and a node outside the cloud. */
     @Test
-    void aNodeThatIsNoMachineOfTheCloudHasNothing() {
+    void reportsStoppedOnANodeOutsideTheCloud() {
         assertThat(agent("n3", "monitor", kind("pool")).status()).isEqualTo(7);
         assertThat(agent("n3", "stop", kind("pool")).status()).isZero();
         assertThat(agent("n3", "start", kind("pool")).status()).isEqualTo(6);

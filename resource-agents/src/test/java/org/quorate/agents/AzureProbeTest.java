@@ -46,7 +46,7 @@ class AzureProbeTest {
 
     /** A client that connects and sends nothing must not block the answer to the load balancer. */
     @Test
-    void answersBesideASilentClient() {
+    void answersDespiteASilentClient() {
         node.agent("AzureProbe", "start", PORT);
 
         var ended = node.run(ASK.replace("print $s", "IO::Socket::INET->new(\"10.9.0.1:59999\"); print $s"));
@@ -71,7 +71,7 @@ class AzureProbeTest {
     @ParameterizedTest
     @CsvSource({"port=0,port '0' is not a port", "port=,port '' is not a port",
             "address=10.0.0.300,address '10.0.0.300' is not an address"})
-    void refusesWhatCannotBeMeant(String parameter, String why) {
+    void refusesInvalidParameters(String parameter, String why) {
         var ended = node.agent("AzureProbe", "validate-all", PORT, parameter);
 
         assertThat(ended).isEqualTo(new Namespace.Ended(6, "ocf-exit-reason:" + why + "\n"));

@@ -46,7 +46,7 @@ class GuardianInNamespaceTest {
 
     /** Fakes /proc/uptime, as lxcfs does in containers. */
     @Test
-    void actsWhereTheUptimeIsTheContainersOwn(@TempDir Path folder) throws IOException {
+    void worksWhenAContainerFakesUptime(@TempDir Path folder) throws IOException {
         try (var node = Namespace.in(folder)) {
             var uptime = Files.readString(Path.of("/proc/uptime")).split("\\.", 2)[0];
             Files.writeString(folder.resolve("uptime"), "1.00 1.00\n");

@@ -119,7 +119,7 @@ class IPaddrTest {
             "6,ip=,nic=,parameter ip is not set", "6,ip=10.9.0,nic=v0,'10.9.0' is not an address",
             "6,ip=10.9.0.5,cidr_netmask=40,prefix length from 1 to 32",
             "6,ip=99.1.1.1,nic=,no interface has a network with 99.1.1.1; set parameter nic"})
-    void saysWhatIsWrong(int status, String ip, String other, String reason) {
+    void reportsTheReasonForAFailure(int status, String ip, String other, String reason) {
         var ended = node.agent("IPaddr", "start", ip, other);
 
         assertThat(ended.status()).isEqualTo(status);

@@ -24,7 +24,7 @@ class NetworkAgentsTest {
     }
 
     @Test
-    void aRuleComesOnceAndGoes() {
+    void addsARuleOnlyOnceAndRemovesIt() {
         var rule = "rule=from 10.9.0.5 table 7";
         assertThat(node.agent("IPrule", "monitor", rule).status()).isEqualTo(7);
 

@@ -41,7 +41,7 @@ class NotifyTest {
     }
 
     @Test
-    void eachChangeIsToldOnceInKeepalivedsWords() throws IOException {
+    void notifiesEachChangeOnceWithKeepalivedArguments() throws IOException {
         var parameters = new String[]{"notify_master=" + script + " \"to master\"",
                 "notify_backup=" + script + " off",
                 "notify=" + script + " own", "name=VI 1", "priorities=n1=150 n2=90", "CRM_meta_on_node=n2"};
@@ -61,7 +61,7 @@ class NotifyTest {
     }
 
     @Test
-    void nothingWaitsForAScriptAndItsFailureIsNone() throws IOException {
+    void aScriptNeitherDelaysNorFailsTheAction() throws IOException {
         assertThat(node.agent("Notify", "start", "notify_master=echo $$ >" + heard + "; exec sleep 1000")
                 .status())
                 .isZero();
@@ -80,7 +80,7 @@ class NotifyTest {
     @ParameterizedTest
     @CsvSource({"faults=web,FAULT", "faults=other,BACKUP", "CRM_meta_stop_reason=shutdown,STOP",
             "CRM_meta_stop_reason=deleted,DELETED"})
-    void thePipeHearsWhyItStops(String parameter, String state) throws IOException {
+    void writesTheNewStateToTheFifoOnStop(String parameter, String state) throws IOException {
         Files.writeString(node.fakeAttributes().resolve("web"), "0");
         var fifo = node.state().resolve("fifo");
         node.agent("Notify", "start");

@@ -67,7 +67,7 @@ class OurAgentsTest {
 
     @ParameterizedTest
     @MethodSource("agents")
-    void refusesWhatItDoesNotKnow(String agent) {
+    void refusesUnknownActions(String agent) {
         assertThat(node.agent(agent, "dance").status()).isEqualTo(3);
         assertThat(node.agent(agent, "").status()).isEqualTo(2);
         assertThat(node.agent(agent, "usage").text()).contains("usage: " + agent);
@@ -150,7 +150,7 @@ class OurAgentsTest {
     }
 
     @Test
-    void statefulSaysItsScoreWhereThereIsSomeoneToTell(@TempDir Path helpers) throws IOException {
+    void statefulSetsItsPromotionScoreWhenPossible(@TempDir Path helpers) throws IOException {
         var told = node.state().resolve("told");
         var helper = Files.writeString(helpers.resolve("crm_attribute"),
                 "#!/bin/sh\necho \"$*\" >>'" + told + "'\n");

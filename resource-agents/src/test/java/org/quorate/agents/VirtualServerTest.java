@@ -84,7 +84,7 @@ class VirtualServerTest {
     }
 
     @Test
-    void saysSorryWhileTooFewWork() throws IOException {
+    void usesTheSorryServerBelowQuorum() throws IOException {
         serve(8001);
         var sorry = SERVICE + " -> 127.0.0.9:80 -g 1";
 
@@ -108,7 +108,7 @@ class VirtualServerTest {
     }
 
     @Test
-    void noticesThatTheKernelHasForgotten() throws IOException {
+    void detectsAMissingKernelEntry() throws IOException {
         serve(8001);
         agent("start");
 
@@ -136,7 +136,7 @@ class VirtualServerTest {
             "servers=10.0.0.2,it needs a port", "servers=10.0.0.300:80,'10.0.0.300' of",
             "fwmark=3,fwmark takes the place of ip", "quorum=0,quorum '0' is not a number",
             "sorry_server=here,'here' is not a server"})
-    void refusesWhatCannotBeMeant(String parameter, String why) {
+    void refusesInvalidParameters(String parameter, String why) {
         var ended = agent("validate-all", parameter);
 
         assertThat(ended.status()).isEqualTo(6);
@@ -150,7 +150,7 @@ class VirtualServerTest {
     }
 
     @Test
-    void attributesDecideAndTheQuorumHasAMargin() throws IOException {
+    void followsHealthAttributesWithQuorumHysteresis() throws IOException {
         var attributes = node.fakeAttributes();
         var told = node.state().resolve("told");
         var limited = TWO + " -x 9 -y 5";

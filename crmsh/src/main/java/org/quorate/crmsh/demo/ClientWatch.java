@@ -14,7 +14,7 @@ final class ClientWatch {
     private long seen = System.nanoTime();
     private long answers;
     private long lastGood;
-    private boolean isSilenceTold;
+    private boolean isOutageReported;
     private String servedBy = "";
     private Duration longest = Duration.ZERO;
 
@@ -30,9 +30,9 @@ final class ClientWatch {
             seen = answer.nanos() + 1;
             if (answer.ok()) {
                 good(answer);
-            } else if (lastGood != 0 && !isSilenceTold
+            } else if (lastGood != 0 && !isOutageReported
                     && answer.nanos() - lastGood > service.hiccup().toNanos()) {
-                isSilenceTold = true;
+                isOutageReported = true;
                 events.accept("client", "no answer: " + answer.text());
             }
         }
@@ -48,7 +48,7 @@ final class ClientWatch {
             events.accept("client", answer.text() + " answers at " + service.place());
         }
         servedBy = answer.text();
-        isSilenceTold = false;
+        isOutageReported = false;
         lastGood = answer.nanos();
         longest = silence.compareTo(longest) > 0 ? silence : longest;
     }

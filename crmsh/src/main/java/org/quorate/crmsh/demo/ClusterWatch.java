@@ -63,7 +63,7 @@ final class ClusterWatch implements AutoCloseable {
                 var next = View.of(status);
                 // A daemon that has just started may report an outdated status.
                 if (next.isQuorate() || !view.isQuorate()) {
-                    tell(view, next);
+                    reportChanges(view, next);
                     view = next;
                 }
             }
@@ -72,7 +72,7 @@ final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    private void tell(View before, View after) {
+    private void reportChanges(View before, View after) {
         if (!after.dc().isEmpty() && !after.dc().equals(before.dc())) {
             events.accept(after.dc(), "is the DC: it leads the cluster");
         }

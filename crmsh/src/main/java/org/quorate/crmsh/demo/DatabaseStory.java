@@ -22,7 +22,7 @@ final class DatabaseStory {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final List<String> ARBITERS = List.of("arb");
     /** The number of rows to write before the power cut, and again after the recovery. */
-    private static final int SOME = 50;
+    private static final int ROWS_PER_PHASE = 50;
 
     private final Display display;
     private final Stage stage;
@@ -88,7 +88,7 @@ final class DatabaseStory {
         stage.crm("configure", "property", "failure-detection=" + MysqlDrbd.DETECTION.toSeconds() + "s");
         stage.loadService();
         stage.await("the database takes rows", LIMIT, () -> stage.poller().firstGoodSince(begun).isPresent());
-        awaitRows(SOME);
+        awaitRows(ROWS_PER_PHASE);
         stage.await("the cluster is settled", LIMIT, () -> stage.view().isSettled());
     }
 
@@ -155,7 +155,7 @@ final class DatabaseStory {
     }
 
     private int countRows() throws IOException {
-        awaitRows(SOME);
+        awaitRows(ROWS_PER_PHASE);
         int acknowledged = stage.poller().good();
         var lost = MysqlDrbd.missingUpTo(stage.lab(), acknowledged);
         display.heading("");

@@ -17,7 +17,7 @@ public final class Demo {
     private static final int DONE = 0;
     private static final int FAILED = 1;
     private static final int USAGE = 2;
-    private static final int BREATH_MS = 1200;
+    private static final int PAUSE_MS = 1200;
 
     private static final String HELP = """
             usage: crm demo [mysql] [--plain] [--no-prompt] [--measure [RUNS]]
@@ -132,7 +132,7 @@ public final class Demo {
             var service = WebVip.of(home, lab);
             List<String> summary;
             try (var stage = new Stage(display, cluster, service)) {
-                var story = new Story(display, stage, isLive ? BREATH_MS : 0);
+                var story = new Story(display, stage, isLive ? PAUSE_MS : 0);
                 story.tell();
                 summary = story.summary();
             }

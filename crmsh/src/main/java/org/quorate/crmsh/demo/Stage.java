@@ -25,7 +25,7 @@ final class Stage implements AutoCloseable {
     private final Poller poller;
     private final ClusterWatch watch;
     private final ClientWatch client;
-    private final Thread teller;
+    private final Thread reporter;
     private volatile boolean isClosed;
 
     Stage(Display display, LabCluster cluster, Service service) throws IOException {
@@ -35,7 +35,7 @@ final class Stage implements AutoCloseable {
         poller = service.poll(cluster.lab());
         watch = new ClusterWatch(cluster, display::event);
         client = new ClientWatch(poller, service, display::event);
-        teller = Thread.ofPlatform().name("teller").daemon().start(this::tell);
+        reporter = Thread.ofPlatform().name("teller").daemon().start(this::reportChanges);
     }
 
     LabCluster cluster() {
@@ -128,7 +128,7 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    private void tell() {
+    private void reportChanges() {
         try {
             while (!isClosed) {
                 client.look();
@@ -168,9 +168,9 @@ final class Stage implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        teller.interrupt();
+        reporter.interrupt();
         try {
-            teller.join(Duration.ofSeconds(1));
+            reporter.join(Duration.ofSeconds(1));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

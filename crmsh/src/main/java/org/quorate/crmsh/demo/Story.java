@@ -21,14 +21,14 @@ final class Story {
 
     private final Display display;
     private final Stage stage;
-    private final int breathMs;
+    private final int pauseMs;
     private final List<Finding> findings = new ArrayList<>();
 
-    /** @param breathMs the pause between steps that gives viewers time to read */
-    Story(Display display, Stage stage, int breathMs) {
+    /** @param pauseMs the pause between steps that gives viewers time to read */
+    Story(Display display, Stage stage, int pauseMs) {
         this.display = display;
         this.stage = stage;
-        this.breathMs = breathMs;
+        this.pauseMs = pauseMs;
     }
 
     void tell() throws IOException {
@@ -100,7 +100,7 @@ final class Story {
 
     private void comeBack() throws IOException {
         var node = dead();
-        Stage.pause(breathMs);
+        Stage.pause(pauseMs);
         part("The dead node comes back; the service stays where it is");
         var server = stage.active();
         node.revive();
@@ -119,7 +119,7 @@ final class Story {
 
     private void plannedMove() throws IOException {
         var node = stage.active();
-        Stage.pause(breathMs);
+        Stage.pause(pauseMs);
         part("A planned move: " + node.name() + " is put into standby, and online again");
         var begun = System.nanoTime();
         stage.crm("node", "standby", node.name());

@@ -62,17 +62,17 @@ public record PlanGraph(List<Box> boxes, List<Edge> edges) {
 
     /** The transitive reduction: drops each edge that a longer path implies. */
     private PlanGraph reduced() {
-        var ways = new Ways(this);
-        return new PlanGraph(boxes, edges.stream().filter(edge -> !ways.isDetoured(edge)).toList());
+        var reachability = new Reachability(this);
+        return new PlanGraph(boxes, edges.stream().filter(edge -> !reachability.isImplied(edge)).toList());
     }
 
     /** Reachability between boxes. The boxes are in topological order. */
-    private static final class Ways {
+    private static final class Reachability {
 
         private final java.util.Map<Integer, Set<Integer>> reached = new java.util.HashMap<>();
         private final java.util.Map<Integer, List<Integer>> next = new java.util.HashMap<>();
 
-        Ways(PlanGraph graph) {
+        Reachability(PlanGraph graph) {
             graph.edges.forEach(
                     edge -> next.computeIfAbsent(edge.from(), _ -> new ArrayList<>()).add(edge.to()));
             for (var box : graph.boxes.reversed()) {
@@ -85,7 +85,7 @@ public record PlanGraph(List<Box> boxes, List<Edge> edges) {
             }
         }
 
-        boolean isDetoured(Edge edge) {
+        boolean isImplied(Edge edge) {
             return next.getOrDefault(edge.from(), List.of()).stream()
                     .anyMatch(between -> between != edge.to()
                             && reached.getOrDefault(between, Set.of()).contains(edge.to()));

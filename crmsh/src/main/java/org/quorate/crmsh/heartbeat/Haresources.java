@@ -110,7 +110,7 @@ public final class Haresources {
         }
         var node = node(first, items);
         int before = problems.size();
-        items.forEach(this::refuseTwice);
+        items.forEach(this::refuseDuplicate);
         if (node.isPresent() && before == problems.size()) {
             define(node.get(), items);
         }
@@ -141,7 +141,7 @@ public final class Haresources {
      * Refuses a duplicate entry. Two groups may share an init script, but not an address or a file system
      * with identical arguments.
      */
-    private void refuseTwice(ResourceItem item) {
+    private void refuseDuplicate(ResourceItem item) {
         if (item.arguments().isEmpty() || item.isDisk()) {
             return;
         }

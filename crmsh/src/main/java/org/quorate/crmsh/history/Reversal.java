@@ -33,7 +33,7 @@ public final class Reversal {
     public record Reversed(Configuration configuration, List<String> conflicts) {}
 
     /** One value in three versions: before the commit, after it, and now. */
-    private record Three(Json before, Json after, Json now) {
+    private record Versions(Json before, Json after, Json now) {
 
         boolean areAll(Class<? extends Json> kind) {
             return Stream.of(before, after, now)
@@ -45,37 +45,37 @@ public final class Reversal {
 
     public static Reversed of(Configuration before, Configuration after, Configuration now) {
         var reversal = new Reversal();
-        var merged = reversal.merge("", "", new Three(ConfigurationJson.json(before),
+        var merged = reversal.merge("", "", new Versions(ConfigurationJson.json(before),
                 ConfigurationJson.json(after), ConfigurationJson.json(now)));
         return new Reversed(ConfigurationJson.configuration(JsonAt.root(merged)),
                 List.copyOf(reversal.conflicts));
     }
 
-    private Json merge(String path, String field, Three three) {
-        if (three.before().equals(three.after()) || three.before().equals(three.now())) {
-            return three.now();
+    private Json merge(String path, String field, Versions versions) {
+        if (versions.before().equals(versions.after()) || versions.before().equals(versions.now())) {
+            return versions.now();
         }
-        if (three.after().equals(three.now())) {
-            return three.before();
+        if (versions.after().equals(versions.now())) {
+            return versions.before();
         }
-        if (three.areAll(Json.Arr.class) && !isReordered(three)) {
-            return new Json.Arr(List.copyOf(mergeParts(path, _ -> field, three).values()));
+        if (versions.areAll(Json.Arr.class) && !isReordered(versions)) {
+            return new Json.Arr(List.copyOf(mergeParts(path, _ -> field, versions).values()));
         }
-        boolean comesOrGoes = List.of(three.before(), three.after(), three.now()).contains(ABSENT);
-        if (three.areAll(Json.Obj.class) && !(comesOrGoes && WHOLE_ITEMS.contains(field))
+        boolean comesOrGoes = List.of(versions.before(), versions.after(), versions.now()).contains(ABSENT);
+        if (versions.areAll(Json.Obj.class) && !(comesOrGoes && WHOLE_ITEMS.contains(field))
                 && !field.equals("expression")) {
-            var fields = mergeParts(path, name -> name, three);
+            var fields = mergeParts(path, name -> name, versions);
             if (comesOrGoes && !field.equals("values")) {
-                keepIdentity(three.now().equals(ABSENT) ? three.before() : three.now(), fields);
+                keepIdentity(versions.now().equals(ABSENT) ? versions.before() : versions.now(), fields);
             }
             return new Json.Obj(fields);
         }
         if (path.contains(" extras layout ")) {
             // A difference in layout alone is not a conflict.
-            return three.now();
+            return versions.now();
         }
         conflicts.add(path.strip());
-        return three.before();
+        return versions.before();
     }
 
     /**
@@ -92,10 +92,11 @@ public final class Reversal {
         });
     }
 
-    private SequencedMap<String, Json> mergeParts(String path, UnaryOperator<String> field, Three three) {
-        var before = parts(three.before());
-        var after = parts(three.after());
-        var now = parts(three.now());
+    private SequencedMap<String, Json> mergeParts(String path, UnaryOperator<String> field,
+            Versions versions) {
+        var before = parts(versions.before());
+        var after = parts(versions.after());
+        var now = parts(versions.now());
         var keys = new ArrayList<>(now.keySet());
         var previous = "";
         for (var key : before.keySet()) {
@@ -108,7 +109,7 @@ public final class Reversal {
         for (var key : keys) {
             var label = path.isEmpty() || key.equals("values") ? "" : key.replaceFirst("#\\d+$", "");
             var value = merge(path.stripTrailing() + " " + label, field.apply(key),
-                    new Three(before.getOrDefault(key, ABSENT), after.getOrDefault(key, ABSENT),
+                    new Versions(before.getOrDefault(key, ABSENT), after.getOrDefault(key, ABSENT),
                             now.getOrDefault(key, ABSENT)));
             if (!value.equals(ABSENT)) {
                 merged.put(key, value);
@@ -118,9 +119,9 @@ public final class Reversal {
     }
 
     /** Whether the commit changed the order in a list of names, such as the members of a group. */
-    private static boolean isReordered(Three three) {
-        var before = parts(three.before()).values().stream().filter(Json.Text.class::isInstance).toList();
-        var after = parts(three.after()).values().stream().filter(Json.Text.class::isInstance).toList();
+    private static boolean isReordered(Versions versions) {
+        var before = parts(versions.before()).values().stream().filter(Json.Text.class::isInstance).toList();
+        var after = parts(versions.after()).values().stream().filter(Json.Text.class::isInstance).toList();
         return !before.stream().filter(after::contains).toList()
                 .equals(after.stream().filter(before::contains).toList());
     }

@@ -21,7 +21,7 @@ final class Checks {
 
     private static final String SOON = "1s";
     /** The monitor interval for objects that keepalived watches through kernel events. */
-    private static final String AT_ONCE = "200ms";
+    private static final String EVENT_INTERVAL = "200ms";
     private static final Pattern PROCESS = Pattern
             .compile("(?:\\S*/)?(?:killall\\s+-0|pidof|pgrep\\s+-x)\\s+([\\w.@/-]+)");
     private static final Pattern PORT = Pattern
@@ -85,7 +85,7 @@ final class Checks {
             return attribute;
         }
         var parameters = new TreeMap<String, String>();
-        var interval = AT_ONCE;
+        var interval = EVENT_INTERVAL;
         var name = tracked.name().text();
         if (tracked.kind() == Kind.INTERFACE) {
             parameters.putAll(Map.of("kind", "interface", "target", name));

@@ -23,7 +23,7 @@ final class Companions {
     private static final List<String> CALLS = List.of("notify_master", "notify_backup", "notify_fault",
             "notify_stop", "notify_deleted", "notify");
     private static final AgentName RULE = AgentName.ocf("quorate", "IPrule");
-    private static final String RARELY = "10s";
+    private static final String MONITOR_INTERVAL = "10s";
     /** Maps route keywords to the agent's parameters. */
     private static final Map<String, String> ROUTE_WORDS = Map.of("via", "gateway", "gw", "gateway", "dev",
             "device",
@@ -39,7 +39,7 @@ final class Companions {
         this.findings = findings;
     }
 
-    boolean areThere(Unit unit) {
+    boolean existFor(Unit unit) {
         return blocks(unit).anyMatch(
                 block -> block.has("virtual_routes") || block.has("virtual_rules")
                         || CALLS.stream().anyMatch(block::has))
@@ -65,10 +65,11 @@ final class Companions {
                     .forEach(line -> route(line).ifPresent(made::add));
             router.first().all("virtual_rules").flatMap(list -> list.block().stream())
                     .forEach(line -> made.add(drafts.primitive(drafts.id(router.name() + "-rule"), RULE,
-                            Map.of("rule", line.keyword() + " " + line.text()), RARELY).id()));
-            calls(new Called("INSTANCE", router.name(), router.onNodes()), unit, faults).ifPresent(made::add);
+                            Map.of("rule", line.keyword() + " " + line.text()), MONITOR_INTERVAL).id()));
+            calls(new NotifySource("INSTANCE", router.name(), router.onNodes()), unit, faults)
+                    .ifPresent(made::add);
         }
-        calls(new Called("GROUP", unit.name(), unit.groups()), unit, faults).ifPresent(made::add);
+        calls(new NotifySource("GROUP", unit.name(), unit.groups()), unit, faults).ifPresent(made::add);
         if (isMailed(unit)) {
             mail(unit).ifPresent(made::add);
         }
@@ -95,13 +96,13 @@ final class Companions {
         }
         return Optional
                 .of(drafts.primitive(drafts.id("route-" + parameters.get("destination")), ROUTE, parameters,
-                        RARELY).id());
+                        MONITOR_INTERVAL).id());
     }
 
     /** An instance or sync group with notify scripts. */
-    private record Called(String kind, String name, SequencedMap<NodeName, Statement> blocks) {}
+    private record NotifySource(String kind, String name, SequencedMap<NodeName, Statement> blocks) {}
 
-    private Optional<ResourceId> calls(Called called, Unit unit, List<ResourceId> faults) {
+    private Optional<ResourceId> calls(NotifySource called, Unit unit, List<ResourceId> faults) {
         var parameters = new TreeMap<String, String>();
         for (var keyword : CALLS) {
             var lines = called.blocks().values().stream().flatMap(block -> block.last(keyword).stream())
@@ -135,7 +136,9 @@ final class Companions {
                     .collect(Collectors.joining(" ")));
         }
         return Optional
-                .of(drafts.primitive(drafts.id(called.name() + "-notify"), NOTIFY, parameters, RARELY).id());
+                .of(drafts
+                        .primitive(drafts.id(called.name() + "-notify"), NOTIFY, parameters, MONITOR_INTERVAL)
+                        .id());
     }
 
     private boolean isMailed(Unit unit) {
@@ -158,6 +161,7 @@ final class Companions {
             return Optional.empty();
         }
         return Optional.of(drafts.primitive(drafts.id(unit.name() + "-mail"), MAIL,
-                Map.of("email", String.join(" ", recipients.keySet()), "subject", unit.name()), RARELY).id());
+                Map.of("email", String.join(" ", recipients.keySet()), "subject", unit.name()),
+                MONITOR_INTERVAL).id());
     }
 }

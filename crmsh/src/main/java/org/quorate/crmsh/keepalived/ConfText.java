@@ -17,7 +17,7 @@ import org.quorate.model.Problem;
 final class ConfText {
 
     /** The nesting limit for includes and parameters. */
-    private static final int DEEPEST = 16;
+    private static final int MAX_DEPTH = 16;
     private static final int MOST_LINES = 100_000;
 
     private static final Pattern INCLUDE = Pattern.compile("include[rmwba]?(_check)?\\s+(.+)");
@@ -96,7 +96,7 @@ final class ConfText {
                 quote = each == quote ? 0 : quote;
             } else if (each == '"' || each == '\'') {
                 quote = each;
-            } else if (each == '#' || each == '!' || isRemark(line, i)) {
+            } else if (each == '#' || each == '!' || isSlashComment(line, i)) {
                 return line.substring(0, i);
             }
         }
@@ -104,7 +104,7 @@ final class ConfText {
     }
 
     /** Users often write {@code //} comments. They work because keepalived ignores those words. */
-    private static boolean isRemark(String line, int at) {
+    private static boolean isSlashComment(String line, int at) {
         return line.startsWith("//", at) && (at == 0 || Character.isWhitespace(line.charAt(at - 1)));
     }
 
@@ -112,7 +112,7 @@ final class ConfText {
         if (line.text().isEmpty()) {
             return;
         }
-        if (depth > DEEPEST || lines.size() > MOST_LINES) {
+        if (depth > MAX_DEPTH || lines.size() > MOST_LINES) {
             refuseOnce(line,
                     "files or parameters contain each other, or " + MOST_LINES + " lines are too many");
             return;

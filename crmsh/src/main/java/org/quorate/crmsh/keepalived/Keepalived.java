@@ -27,9 +27,9 @@ import org.quorate.model.Score;
  */
 public final class Keepalived {
 
-    private static final int USUAL_PRIORITY = 100;
+    private static final int DEFAULT_PRIORITY = 100;
     /** A stickiness above any sum of priorities and weights. */
-    private static final String STAYS = "10000";
+    private static final String NOPREEMPT_STICKINESS = "10000";
 
     private final List<NodeConf> machines;
     private final Findings findings = new Findings();
@@ -77,7 +77,7 @@ public final class Keepalived {
         rest.forEach(router -> take(new Unit(router.name(), List.of(router), new LinkedHashMap<>())));
         VirtualServers.take(machines, drafts, findings, checks);
         checks.addNeighbours();
-        machines.forEach(machine -> LeftOut.tell(machine, findings));
+        machines.forEach(machine -> LeftOut.report(machine, findings));
     }
 
     private List<String> groupNames() {
@@ -106,7 +106,8 @@ public final class Keepalived {
 
     /** Reads the whole unit even if it yields no resource, so that all errors are reported together. */
     private void take(Unit unit) {
-        var addresses = unit.routers().stream().flatMap(router -> virtualAddresses.read(router).stream()).toList();
+        var addresses = unit.routers().stream().flatMap(router -> virtualAddresses.read(router).stream())
+                .toList();
         var priorities = priorities(unit);
         var tracked = tracked(unit);
         if (addresses.isEmpty()) {
@@ -114,18 +115,19 @@ public final class Keepalived {
                     "'" + unit.name() + "' has no address, so there is nothing to run; it is left out");
             return;
         }
-        var resource = made(unit, addresses);
+        var resource = createResource(unit, addresses);
         drafts.resources().replaceAll(one -> one.id().equals(resource)
-                ? one.withMeta(List.of(NvSet.of(Map.of("resource-stickiness", stays(unit) ? STAYS : "0"))))
+                ? one.withMeta(List.of(NvSet
+                        .of(Map.of("resource-stickiness", isNopreempt(unit) ? NOPREEMPT_STICKINESS : "0"))))
                 : one);
         priorities.forEach((node, score) -> preferences.prefer(resource, node, score));
-        preferences.heed(resource, tracked);
+        preferences.addTrackingRules(resource, tracked);
         delay(unit).ifPresent(seconds -> preferences.delay(resource, seconds));
     }
 
     /** The longest preempt delay of any node, in seconds. */
     private Optional<Integer> delay(Unit unit) {
-        return stays(unit)
+        return isNopreempt(unit)
                 ? Optional.empty()
                 : unit.nodes().values().stream().filter(instance -> instance.has("preempt_delay"))
                         .map(instance -> findings.seconds(instance, "preempt_delay", "0s"))
@@ -134,14 +136,15 @@ public final class Keepalived {
                         .filter(seconds -> seconds > 0).max(Integer::compare);
     }
 
-    private ResourceId made(Unit unit, List<VirtualAddresses.Placed> addresses) {
+    private ResourceId createResource(Unit unit, List<VirtualAddresses.Placed> addresses) {
         var id = drafts.id(unit.name());
         var companions = new Companions(machines, drafts, findings);
-        if (addresses.size() == 1 && !companions.areThere(unit)) {
+        if (addresses.size() == 1 && !companions.existFor(unit)) {
             return virtualAddresses.addPrimitive(unit, addresses.getFirst(), id);
         }
         var members = new ArrayList<ResourceId>();
-        addresses.forEach(each -> members.add(virtualAddresses.addPrimitive(unit, each, drafts.id("ip-" + each.address().ip()))));
+        addresses.forEach(each -> members
+                .add(virtualAddresses.addPrimitive(unit, each, drafts.id("ip-" + each.address().ip()))));
         members.addAll(companions.of(unit, tracked(unit).values().stream().flatMap(List::stream)
                 .filter(one -> one.weight() == 0 && one.sense() == Tracked.Sense.PLAIN).map(checks::of)
                 .distinct().toList()));
@@ -150,8 +153,8 @@ public final class Keepalived {
     }
 
     /** Whether nopreempt applies. Keepalived honours it only if the instance starts as BACKUP. */
-    private boolean stays(Unit unit) {
-        boolean stays = false;
+    private boolean isNopreempt(Unit unit) {
+        boolean isNopreempt = false;
         for (var instance : unit.nodes().values()) {
             var nopreempt = instance.last("nopreempt");
             var isMaster = instance.value("state")
@@ -161,11 +164,11 @@ public final class Keepalived {
                         "'nopreempt' is left out, as keepalived ignores it with"
                                 + " state MASTER; to keep '" + unit.name()
                                 + "' where it is: crm resource meta " + unit.name()
-                                + " set resource-stickiness " + STAYS);
+                                + " set resource-stickiness " + NOPREEMPT_STICKINESS);
             }
-            stays |= nopreempt.isPresent() && !isMaster;
+            isNopreempt |= nopreempt.isPresent() && !isMaster;
         }
-        return stays;
+        return isNopreempt;
     }
 
     private SequencedMap<NodeName, Score> priorities(Unit unit) {
@@ -173,7 +176,7 @@ public final class Keepalived {
         var byPriority = new TreeMap<Integer, Word>();
         var nodes = unit.nodes();
         nodes.forEach((node, instance) -> {
-            int priority = findings.whole(instance, "priority", USUAL_PRIORITY, 1, 255);
+            int priority = findings.whole(instance, "priority", DEFAULT_PRIORITY, 1, 255);
             var where = instance.last("priority").map(Statement::keyword).orElse(instance.keyword());
             var same = Optional.ofNullable(byPriority.put(priority, where));
             same.ifPresent(other -> findings.leaveOut(where, "'" + unit.name() + "' has priority " + priority
@@ -181,7 +184,7 @@ public final class Keepalived {
                     + ": no node is preferred; give one node a higher priority"));
             for (var router : unit.routers()) {
                 var member = Optional.ofNullable(router.onNodes().get(node)).orElseThrow();
-                if (findings.whole(member, "priority", USUAL_PRIORITY, 1, 255) != priority) {
+                if (findings.whole(member, "priority", DEFAULT_PRIORITY, 1, 255) != priority) {
                     findings.leaveOut(
                             member.last("priority").map(Statement::keyword).orElse(member.keyword()),
                             "the instances of sync group '" + unit.name() + "' have several priorities on "

@@ -62,7 +62,7 @@ final class Preferences {
     private record Effect(ResourceId check, Kind kind, int weight, Sense sense) {}
 
     /** @param tracked the objects that the resource tracks on each node */
-    void heed(ResourceId resource, SequencedMap<NodeName, List<Tracked>> tracked) {
+    void addTrackingRules(ResourceId resource, SequencedMap<NodeName, List<Tracked>> tracked) {
         var effects = new LinkedHashMap<Effect, SequencedSet<NodeName>>();
         tracked.forEach((node, list) -> list.forEach(one -> effects
                 .computeIfAbsent(new Effect(checks.of(one), one.kind(), one.weight(), one.sense()),

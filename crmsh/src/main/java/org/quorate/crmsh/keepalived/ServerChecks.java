@@ -53,16 +53,16 @@ final class ServerChecks {
                 tracked.named(Tracked.Kind.FILE, check.value("track_file").orElse(check.keyword())).stream();
             case "HTTP_GET", "SSL_GET" -> parts(check, "url").map(url -> made(check, page(check, url)));
             case "SMTP_CHECK" -> parts(check, "host").map(host -> made(check,
-                    Map.of("kind", "smtp", "target", place(host), "helo", said("helo_name", check))));
+                    Map.of("kind", "smtp", "target", place(host), "helo", firstValue("helo_name", check))));
             case "MISC_CHECK" ->
-                Stream.of(made(check, Map.of("kind", "script", "target", said("misc_path", check),
+                Stream.of(made(check, Map.of("kind", "script", "target", firstValue("misc_path", check),
                         "user", check.value("user").map(Word::text).orElse(""))));
             case "PING_CHECK" -> Stream.of(made(check, Map.of("kind", "ping", "target", address(check))));
             case "UDP_CHECK" -> Stream.of(made(check, Map.of("kind", "udp", "target", place(check), "payload",
-                    said("payload", check).replace(" ", ""), "require_reply",
+                    firstValue("payload", check).replace(" ", ""), "require_reply",
                     check.has("require_reply") ? "true" : "")));
             case "DNS_CHECK" -> Stream.of(made(check, Map.of("kind", "dns", "target", place(check), "query",
-                    said("name", check), "record", said("type", check))));
+                    firstValue("name", check), "record", firstValue("type", check))));
             default -> Stream.of(made(check, Map.of("kind", "tcp", "target", place(check))));
         };
     }
@@ -74,13 +74,13 @@ final class ServerChecks {
     private Map<String, String> page(Statement check, Statement url) {
         return Map.of("kind", "http", "target",
                 (check.is("SSL_GET") ? "https://" : "http://") + place(check) + "/"
-                        + said("path", url).replaceFirst("^/", ""),
-                "status", said("status_code", url), "digest", said("digest", url),
-                "server_name", said("virtualhost", url, check, server, service));
+                        + firstValue("path", url).replaceFirst("^/", ""),
+                "status", firstValue("status_code", url), "digest", firstValue("digest", url),
+                "server_name", firstValue("virtualhost", url, check, server, service));
     }
 
     /** The keyword's value in the first block that has it, or empty. */
-    private static String said(String keyword, Statement... blocks) {
+    private static String firstValue(String keyword, Statement... blocks) {
         return Stream.of(blocks).flatMap(block -> block.last(keyword).stream()).findFirst()
                 .map(Statement::text)
                 .orElse("");
@@ -101,7 +101,7 @@ final class ServerChecks {
         parameters.values().removeIf(String::isEmpty);
         parameters.put("timeout",
                 findings.seconds(check, check.is("MISC_CHECK") ? "misc_timeout" : "connect_timeout", "5s"));
-        Looks.fall(check, findings).ifPresent(fall -> parameters.put("fall", fall));
+        BalancerChecks.fall(check, findings).ifPresent(fall -> parameters.put("fall", fall));
         var id = drafts.id(parameters.get("kind") + "-" + server.text().replace(' ', '-'));
         if (CheckSettings.read(id.value(), parameters) instanceof CheckSettings.Read.Wrong(var problems)) {
             problems.forEach(problem -> findings.refuse(check.keyword(), problem.toString()));

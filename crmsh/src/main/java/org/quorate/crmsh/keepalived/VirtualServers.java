@@ -26,7 +26,7 @@ final class VirtualServers {
     private static final int PORTS = 65_535;
     private static final int LONGEST_PERSISTENCE = 2_678_400;
     /** Keepalived's default when the keyword has no value, in seconds. */
-    private static final String USUAL_PERSISTENCE = "360";
+    private static final String DEFAULT_PERSISTENCE = "360";
     private static final String INTERVAL = "5s";
 
     /** The supported keywords. Others are reported. */
@@ -53,7 +53,7 @@ final class VirtualServers {
             machine.all("virtual_server").forEach(block -> {
                 var service = block.text();
                 var first = byService.putIfAbsent(service, block);
-                if (first != null && !said(first).equals(said(block))) {
+                if (first != null && !withoutPositions(first).equals(withoutPositions(block))) {
                     findings.leaveOut(block.keyword(),
                             "virtual_server " + service + " differs from the one in "
                                     + first.keyword().place()
@@ -79,9 +79,9 @@ final class VirtualServers {
     }
 
     /** The words of a block without their positions, for comparison. */
-    private static List<Object> said(Statement statement) {
+    private static List<Object> withoutPositions(Statement statement) {
         var all = new ArrayList<Object>(statement.words().stream().map(Word::text).toList());
-        statement.block().forEach(line -> all.add(said(line)));
+        statement.block().forEach(line -> all.add(withoutPositions(line)));
         return all;
     }
 
@@ -96,7 +96,7 @@ final class VirtualServers {
                 .filter(text -> !text.equals("tcp")).ifPresent(text -> parameters.put("protocol", text));
         if (block.has("persistence_timeout")) {
             parameters.put("persistence", word(block, "persistence_timeout", "persistence_timeout").isEmpty()
-                    ? USUAL_PERSISTENCE
+                    ? DEFAULT_PERSISTENCE
                     : number(block, "persistence_timeout", LONGEST_PERSISTENCE));
         }
         if (block.has("delay_loop")) {
@@ -119,13 +119,15 @@ final class VirtualServers {
         if (servers.stream().anyMatch(one -> one.has("inhibit_on_failure"))) {
             parameters.put("when_failed", "inhibit");
         }
-        new Looks(findings).of(block).ifPresentOrElse(parameters::putAll, () -> parameters.putAll(Map.of(
-                "check", "none",
-                "attributes", ofEach(servers, marked,
-                        server -> new ServerChecks(drafts, findings, checks, block, server).attributes()))));
+        new BalancerChecks(findings).of(block).ifPresentOrElse(parameters::putAll,
+                () -> parameters.putAll(Map.of(
+                        "check", "none",
+                        "attributes", ofEach(servers, marked,
+                                server -> new ServerChecks(drafts, findings, checks, block, server)
+                                        .attributes()))));
         parameters.put("thresholds", ofEach(servers, marked, this::thresholds));
         parameters.values().removeIf(String::isEmpty);
-        tellRest(block, new LinkedHashSet<>());
+        reportUnsupported(block, new LinkedHashSet<>());
         var name = parameters.getOrDefault("ip", "fwmark") + "-"
                 + parameters.getOrDefault("port", parameters.getOrDefault("fwmark", ""));
         drafts.cloned(drafts.primitive(drafts.id("balancer-" + name), AGENT, parameters, INTERVAL).id());
@@ -223,12 +225,12 @@ final class VirtualServers {
     }
 
     /** Reports each unsupported keyword once. */
-    private void tellRest(Statement block, Set<String> told) {
+    private void reportUnsupported(Statement block, Set<String> told) {
         for (var line : block.block()) {
             var keyword = line.keyword().text();
             if (READ.contains(keyword) || ServerChecks.KINDS.contains(keyword)
                     || ServerChecks.READ.contains(keyword)) {
-                tellRest(line, told);
+                reportUnsupported(line, told);
             } else if (told.add(keyword)) {
                 findings.leaveOut(line.keyword(), "'" + keyword + "' is left out: " + AGENT
                         + " does not support it");

@@ -38,7 +38,7 @@ final class Console {
     private final Process machine;
     private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
     private final Map<Integer, Call> calls = new ConcurrentHashMap<>();
-    private final Deque<String> said = new ArrayDeque<>();
+    private final Deque<String> messages = new ArrayDeque<>();
 
     /** @param machine the process whose standard input and output are the console */
     Console(Process machine) {
@@ -53,9 +53,9 @@ final class Console {
             if (ready.get(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 return;
             }
-            throw new IOException("the machine ended while it booted: " + lastWords());
+            throw new IOException("the machine ended while it booted: " + lastMessages());
         } catch (TimeoutException | ExecutionException e) {
-            throw new IOException("not booted after " + limit.toSeconds() + " s: " + lastWords(), e);
+            throw new IOException("not booted after " + limit.toSeconds() + " s: " + lastMessages(), e);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while a machine booted");
@@ -79,14 +79,14 @@ final class Console {
     }
 
     /** The messages of the kernel and PID 1, oldest first. */
-    List<String> said() {
-        synchronized (said) {
-            return new ArrayList<>(said);
+    List<String> messages() {
+        synchronized (messages) {
+            return new ArrayList<>(messages);
         }
     }
 
-    private String lastWords() {
-        var lines = said().stream().filter(line -> !STACK.matcher(line).lookingAt()).toList();
+    private String lastMessages() {
+        var lines = messages().stream().filter(line -> !STACK.matcher(line).lookingAt()).toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 15), lines.size()));
     }
 
@@ -99,7 +99,7 @@ final class Console {
         try (var lines = new BufferedReader(
                 new InputStreamReader(machine.getInputStream(), StandardCharsets.UTF_8))) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                hear(line.strip());
+                handleLine(line.strip());
             }
         } catch (IOException e) {
             keep("the console was cut off: " + e.getMessage());
@@ -109,7 +109,7 @@ final class Console {
         }
     }
 
-    private void hear(String line) {
+    private void handleLine(String line) {
         var words = line.split(" ", -1);
         var call = words.length == 3 && words[1].matches("\\d{1,9}")
                 ? calls.get(Integer.parseInt(words[1]))
@@ -128,11 +128,11 @@ final class Console {
     }
 
     private void keep(String line) {
-        synchronized (said) {
-            if (said.size() == KEPT) {
-                said.removeFirst();
+        synchronized (messages) {
+            if (messages.size() == KEPT) {
+                messages.removeFirst();
             }
-            said.add(line);
+            messages.add(line);
         }
     }
 

@@ -104,7 +104,7 @@ public final class MachineNode extends PluggedNode {
 
     /** The kernel messages since power-on. They stay available after power-off. */
     public List<String> kernelLog() {
-        return console == null ? List.of() : console.said();
+        return console == null ? List.of() : console.messages();
     }
 
     @Override

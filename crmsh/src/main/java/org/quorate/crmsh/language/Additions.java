@@ -80,7 +80,7 @@ final class Additions {
         attributes.values().removeIf(String::isEmpty);
         var monitor = new Operation("monitor", attributes, NvSet.of(Map.of()), List.of(), List.of(),
                 Extras.NONE.withOrder(Layout.VALUES, List.of("role", "interval", "timeout")));
-        named.ifPresent(one -> watched(one.id(), monitor).ifPresentOrElse(
+        named.ifPresent(one -> withMonitor(one.id(), monitor).ifPresentOrElse(
                 resource -> put(new PutResource(resource), edit -> defines(edit, one.id())),
                 () -> cursor.problem(one.token(), "monitor: there is no primitive '" + one.id() + "'")));
     }
@@ -89,7 +89,7 @@ final class Additions {
         return edit instanceof PutResource(var resource) && resource.id().equals(id);
     }
 
-    private Optional<Resource> watched(ResourceId id, Operation monitor) {
+    private Optional<Resource> withMonitor(ResourceId id, Operation monitor) {
         UnaryOperator<List<Operation>> more = some -> Stream.concat(some.stream(), Stream.of(monitor))
                 .toList();
         return edits.stream().filter(edit -> defines(edit, id)).map(edit -> ((PutResource) edit).resource())

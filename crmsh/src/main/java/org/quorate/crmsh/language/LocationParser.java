@@ -83,7 +83,8 @@ final class LocationParser {
             cursor.problem(cursor.keyword(), "location: the brace '{' is never closed");
             return Optional.empty();
         }
-        var sets = new SetsParser(cursor, "role", ConstraintParser.ROLES).read(items.subList(1, items.size() - 1));
+        var sets = new SetsParser(cursor, "role", ConstraintParser.ROLES)
+                .read(items.subList(1, items.size() - 1));
         return sets.isEmpty() ? Optional.empty() : Optional.of(new Subject.Sets(sets));
     }
 
@@ -98,7 +99,8 @@ final class LocationParser {
         var name = token.text().substring(0, equals).toLowerCase(Locale.ROOT).replace("$", "");
         var value = token.text().substring(equals + 1);
         extras = extras.with(name, value);
-        return cursor.requireOneOf(token, name, value, name.equals("role") ? ConstraintParser.ROLES : DISCOVERIES);
+        return cursor.requireOneOf(token, name, value,
+                name.equals("role") ? ConstraintParser.ROLES : DISCOVERIES);
     }
 
     private Optional<Preference> nodePreference() {

@@ -57,11 +57,11 @@ public final class Places {
         return path.length < 2
                 ? Optional.empty()
                 : statements.stream().filter(words -> words.getFirst().is(path[0]) && words.stream().skip(1)
-                        .anyMatch(word -> says(word, path[1]))).findFirst();
+                        .anyMatch(word -> matchesWord(word, path[1]))).findFirst();
     }
 
     private static Token word(List<Token> words, String blamed) {
-        return words.stream().skip(1).filter(word -> says(word, blamed) || isValueOf(word, blamed))
+        return words.stream().skip(1).filter(word -> matchesWord(word, blamed) || isValueOf(word, blamed))
                 .findFirst()
                 .orElse(words.getFirst());
     }
@@ -71,7 +71,7 @@ public final class Places {
     }
 
     /** Whether the token is the wanted word, alone or followed by a value. */
-    private static boolean says(Token word, String wanted) {
+    private static boolean matchesWord(Token word, String wanted) {
         return !wanted.isEmpty() && (word.text().equals(wanted) || word.text().startsWith(wanted + "=")
                 || word.text().startsWith(wanted + ":"));
     }

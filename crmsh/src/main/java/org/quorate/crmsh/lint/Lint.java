@@ -17,7 +17,7 @@ public final class Lint {
     public static List<Problem> findings(Configuration configuration, Machine machine) {
         var findings = new ArrayList<Problem>();
         findings.addAll(AddressRules.findings(configuration, machine));
-        findings.addAll(DoubleRules.findings(configuration));
+        findings.addAll(DuplicateRules.findings(configuration));
         findings.addAll(ScriptRules.findings(configuration, machine));
         findings.addAll(PlacementRules.findings(configuration));
         findings.addAll(MonitorRules.findings(configuration));

@@ -13,7 +13,7 @@ final class ShellText {
     private static final Pattern FAILS = Pattern
             .compile("(^|[\\s;&|{(])(exit|return)\\s+(\"?\\$(?!\\?)|[1-9])|(^|\\s)set\\s+-\\w*e");
     /** Commands that do not fail. */
-    private static final Pattern SAYS = Pattern
+    private static final Pattern NEVER_FAILS = Pattern
             .compile("(echo|printf|log|logger|log_\\w+|true|exit\\s+0|return\\s+0)\\b.*|:");
     /** Exits with the status of the previous command. */
     private static final Pattern SAME = Pattern.compile("(exit|return)(\\s+\"?\\$\\?\"?)?");
@@ -26,12 +26,12 @@ final class ShellText {
 
     /** Whether the script as a whole always succeeds. */
     static boolean onlySucceeds(String text) {
-        return isOnlyTalk(commands(text));
+        return endsOnlyInMessages(commands(text));
     }
 
     /** Examines the {@code status} branch of an init script. */
     static boolean statusOnlySucceeds(String text) {
-        return statusPart(text).filter(ShellText::isOnlyTalk).isPresent();
+        return statusPart(text).filter(ShellText::endsOnlyInMessages).isPresent();
     }
 
     private static Optional<List<String>> statusPart(String text) {
@@ -64,7 +64,7 @@ final class ShellText {
                 .filter(line -> !SAME.matcher(line).matches()).toList();
     }
 
-    private static boolean isOnlyTalk(List<String> commands) {
+    private static boolean endsOnlyInMessages(List<String> commands) {
         if (commands.isEmpty() || commands.stream().anyMatch(line -> FAILS.matcher(line).find())) {
             return false;
         }
@@ -72,7 +72,7 @@ final class ShellText {
             boolean isLast = i + 1 == commands.size();
             boolean endsAWay = isLast || ENDS.matcher(commands.get(i + 1)).matches();
             if (endsAWay && !ENDS.matcher(commands.get(i)).matches()
-                    && !SAYS.matcher(commands.get(i)).matches()) {
+                    && !NEVER_FAILS.matcher(commands.get(i)).matches()) {
                 return false;
             }
         }

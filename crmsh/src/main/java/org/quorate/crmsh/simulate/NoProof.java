@@ -46,7 +46,7 @@ public record NoProof(Cib cib, List<String> warnings) {
         var bans = new ArrayList<Element>();
         var warnings = new ArrayList<String>();
         var attributes = new EffectiveAttributes(configuration, now);
-        for (var primitive : Policy.read(heard(cib), now).primitives()) {
+        for (var primitive : Policy.read(withAllNodesOnline(cib), now).primitives()) {
             var definition = configuration
                     .primitive(new ResourceId(primitive.id().replaceFirst(":\\d+$", "")))
                     .filter(one -> configuration.cloneOf(one.id()).isEmpty())
@@ -65,7 +65,7 @@ public record NoProof(Cib cib, List<String> warnings) {
     }
 
     /** Treat every node as online, because the policy ignores what an absent node ran. */
-    private static Cib heard(Cib cib) {
+    private static Cib withAllNodesOnline(Cib cib) {
         var states = cib.status().children().stream()
                 .map(state -> state.is("node_state")
                         ? state.with("in_ccm", "true").with("crmd", "online").with("join", "member")

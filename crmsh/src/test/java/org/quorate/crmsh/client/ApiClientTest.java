@@ -32,7 +32,7 @@ class ApiClientTest {
     }
 
     @Test
-    void saysThatNobodyListens(@TempDir Path folder) {
+    void reportsAnUnreachableDaemon(@TempDir Path folder) {
         try (var client = new ApiClient(folder.resolve("nothing"))) {
             assertThat(client.get("/v1/a", LIMIT)).isInstanceOf(Reply.Unreachable.class);
         }
@@ -83,7 +83,7 @@ class ApiClientTest {
     }
 
     @Test
-    void findsTheSocketWhereItWasAskedForElseThroughTheEnvironmentElseThroughTheSettings(@TempDir Path folder)
+    void prefersTheSocketArgumentThenTheEnvironmentThenTheSettings(@TempDir Path folder)
             throws IOException {
         var settings = folder.resolve("quorated.conf");
         Files.writeString(settings, "# x\nrun = run-n1\nlog = n1.log\n");

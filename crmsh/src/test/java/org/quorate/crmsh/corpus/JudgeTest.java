@@ -33,7 +33,7 @@ class JudgeTest {
     }
 
     @Test
-    void moreOrderIsNotExact() {
+    void extraOrderingIsNotAnExactMatch() {
         var withoutMonitorsOrder = RECORDED.replace(", [\"3\", \"4\"]", "");
 
         assertThat(judge(withoutMonitorsOrder, RECORDED).level()).contains(Level.FULL);
@@ -41,13 +41,13 @@ class JudgeTest {
     }
 
     @Test
-    void lostOrderBetweenChangesIsNoDecision() {
+    void missingCoreOrderingReachesOnlyPlacementLevel() {
         assertThat(judge(RECORDED, RECORDED.replace("[\"1\", \"2\"], ", "")).level())
                 .contains(Level.PLACEMENT);
     }
 
     @Test
-    void actionsInACircleHaveNoOrder() {
+    void aCycleReachesOnlyPlacementLevel() {
         assertThat(judge(RECORDED, RECORDED.replace("[\"3\", \"4\"]", "[\"3\", \"4\"], [\"4\", \"1\"]"))
                 .level()).contains(Level.PLACEMENT);
     }

@@ -42,7 +42,7 @@ class GoldenCasesTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void comesOut(String name) throws IOException, URISyntaxException {
+    void producesTheExpectedOutput(String name) throws IOException, URISyntaxException {
         var lines = Files.readAllLines(folder().resolve(name + ".txt"));
         var line = lines.contains(LINE) ? lines.indexOf(LINE) : lines.size();
         var cluster = lines.subList(0, line);

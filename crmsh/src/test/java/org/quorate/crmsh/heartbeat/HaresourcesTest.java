@@ -37,7 +37,7 @@ class HaresourcesTest {
     }
 
     @Test
-    void takesOverTheEndpointOfTheArticle() {
+    void importsACustomScriptWithItsPreferredNode() {
         var imported = read("VM1 AzureEndpoint\n", "", AgentKnowledge.NONE);
 
         assertThat(text(imported)).isEqualTo("""
@@ -54,7 +54,7 @@ class HaresourcesTest {
     }
 
     @Test
-    void waitsForFencingWhereThereWasAny() {
+    void waitsForFencingIfHeartbeatUsedIt() {
         var imported = read("VM1 AzureEndpoint\n", "stonith_host * ipmilan VM2 secret\n",
                 AgentKnowledge.NONE);
 
@@ -98,7 +98,7 @@ class HaresourcesTest {
             "10.0.0.9/24/10.0.0.255,IPaddr2 params broadcast=10.0.0.255 cidr_netmask=24 ip=10.0.0.9 meta",
             "IPv6addr::2001:db8::9/64/eth0,'params cidr_netmask=64 ip=\"2001:db8::9\" nic=eth0 meta'",
             "LVM::vg0,params volgrpname=vg0 meta", "notify::a::::c,heartbeat:notify params 1=a 3=c meta"})
-    void readsArgumentsByTheirPlaces(String resource, String expected) {
+    void mapsPositionalArgumentsToParameters(String resource, String expected) {
         var imported = read("n1 " + resource, "", AgentKnowledge.NONE);
 
         assertThat(imported.problems()).isEmpty();
@@ -106,7 +106,7 @@ class HaresourcesTest {
     }
 
     @Test
-    void asksWhatIsInstalledWhereAScriptIsOne() {
+    void resolvesScriptsAgainstInstalledAgents() {
         var imported = read("n1 nginx tomcat apache2 lost::1", "",
                 KnownAgents.of("systemd:nginx", "systemd:apache2", "lsb:apache2", "heartbeat:apache2",
                         "heartbeat:tomcat", "systemd:tomcat"));
@@ -118,7 +118,7 @@ class HaresourcesTest {
     }
 
     @Test
-    void tellsAllProblemsAtOnceWithTheirLines() {
+    void reportsAllProblemsWithLineNumbers() {
         var imported = read("""
                 # the web
                 n1 10.0.0.300/24/eth0 \\
@@ -151,7 +151,7 @@ class HaresourcesTest {
     }
 
     @Test
-    void saysWhatToDoInsteadOfWhatIsLeftOut() {
+    void givesAdviceForSkippedLines() {
         var imported = read("n1 10.0.0.1 SendArp::10.0.0.1/eth0", """
                 logfacility local0
                 deadtime 30

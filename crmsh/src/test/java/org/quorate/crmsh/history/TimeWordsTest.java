@@ -19,7 +19,7 @@ class TimeWordsTest {
             "2026/3/5 12:30, 05T11:30:00", "2026-03-05, 04T23:00:00",
             "2026-03-05T10:00:00.123Z, 05T10:00:00.123",
             "2026-03-05T10:00+05:30, 05T04:30:00"})
-    void readsWhatPeopleTypeAndWhatItPrints(String typed, String utc) {
+    void parsesTypedTimesAndItsOwnOutput(String typed, String utc) {
         var meant = Instant.parse("2026-03-" + utc + "Z");
 
         assertThat(times.parse(typed)).contains(meant);
@@ -28,7 +28,7 @@ class TimeWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "12", "25:00", "13pm", "2026-02-30", "soon", "99999999999999999999h"})
-    void refusesTheRest(String typed) {
+    void refusesInvalidTimes(String typed) {
         assertThat(times.parse(typed)).isEmpty();
     }
 }

@@ -59,7 +59,7 @@ class VirtualServersTest {
     }
 
     @Test
-    void everyNodeHasItReady() {
+    void clonesTheBalancerOnEveryNode() {
         var imported = read(BLOCK, BLOCK);
 
         assertThat(imported.problems()).isEmpty();
@@ -75,7 +75,7 @@ class VirtualServersTest {
     }
 
     @Test
-    void asksForThePageThatKeepalivedAskedFor() {
+    void checksTheSameUrlAsKeepalived() {
         var imported = read("""
                 virtual_server fwmark 7 {
                     lvs_sched wlc
@@ -99,7 +99,7 @@ class VirtualServersTest {
 
     /** With a firewall mark, packets keep their port, so the servers are listed without one. */
     @Test
-    void aMarkLeadsToServersWithoutPorts() {
+    void firewallMarkServersNeedNoPort() {
         var block = "virtual_server fwmark 7 {\nreal_server 10.0.0.2 {\nPING_CHECK {\n}\n}\n}\n";
 
         assertThat(text(read(block)))
@@ -110,7 +110,7 @@ class VirtualServersTest {
     }
 
     @Test
-    void tellsWhatIsWrongOrDiffers() {
+    void reportsErrorsAndDifferences() {
         var imported = read(BLOCK, BLOCK.replace("lb_algo rr", "lb_algo wrr"));
         assertThat(said(imported.leftOut())).anySatisfy(line -> assertThat(line).startsWith(
                 "n2.conf, line 1: virtual_server 192.168.182.100 80 differs from the one in "

@@ -82,7 +82,7 @@ class LabIT {
     /** Agents test a service with {@code kill -0}, which also succeeds for a zombie. */
     @ParameterizedTest
     @MethodSource("isolations")
-    void buriesWhatNobodyWaitsFor(Isolation.Namespaces isolation) throws IOException {
+    void reapsOrphanedProcesses(Isolation.Namespaces isolation) throws IOException {
         try (var lab = NamespaceLab.open(LabPlan.of("n1"), isolation)) {
             var pid = lab.node("n1").exec("sh", "-c", "setsid sleep 0 >/dev/null & echo $!").text().strip();
 
@@ -154,7 +154,7 @@ class LabIT {
     }
 
     @Test
-    void pausesANodeWhereItStands() throws IOException {
+    void pausesAndResumesANode() throws IOException {
         try (var lab = Lab.open(LabPlan.of("n1")); var poller = lab.poll("10.77.0.1", 80)) {
             lab.node("n1").start(NAME_SERVER);
             await().atMost(SOON).until(() -> poller.last().filter(Poller.Answer::ok).isPresent());
@@ -217,7 +217,7 @@ class LabIT {
     }
 
     @Test
-    void loopbackNodesDieWithAllTheirOffspring(@TempDir Path folder) throws IOException {
+    void killingALoopbackNodeKillsAllDescendants(@TempDir Path folder) throws IOException {
         var plan = LabPlan.of("n1").withDisksUnder(folder);
         try (var lab = LoopbackLab.open(plan, new Isolation.LoopbackOnly("for the test"))) {
             var node = lab.node("n1");

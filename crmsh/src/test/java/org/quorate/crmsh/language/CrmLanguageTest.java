@@ -94,7 +94,7 @@ class CrmLanguageTest {
     }
 
     @Test
-    void addsAdvertisedOperationsOnlyToWhatSomeoneTyped() {
+    void addsAdvertisedOperationsOnlyToTypedCommands() {
         var text = "primitive id=a ocf:quorate:Dummy op monitor interval=5";
         var agents = KnownAgents.of("ocf:quorate:Dummy");
 
@@ -233,12 +233,12 @@ class CrmLanguageTest {
     @ValueSource(strings = {"role r look cib", "role r read", "role r read all", "alert a",
             "alert a x to { y",
             "alert a x select", "monitor none 10s"})
-    void refusesWhatIsNotWhole(String text) {
+    void refusesIncompleteStatements(String text) {
         assertThat(problems(text)).hasSize(1);
     }
 
     @Test
-    void addsToWhatIsThere() {
+    void updatesExistingObjects() {
         var base = CrmLanguage.parse("primitive p lsb:p\nalert a one\nalert b two", AgentKnowledge.NONE)
                 .configuration();
 
@@ -250,7 +250,7 @@ class CrmLanguageTest {
     }
 
     @Test
-    void valuesBehindADateOfARuleAreTheSets() {
+    void pairsAfterADateExpressionBelongToTheSet() {
         var text = "property cib-bootstrap-options: rule date spec years=2014 fencing-enabled=no";
 
         assertThat(problems(text)).isEmpty();
@@ -265,7 +265,7 @@ class CrmLanguageTest {
     }
 
     @Test
-    void refusesToGuessHowAndBindsToOr() {
+    void refusesMixedAndOrWithoutParentheses() {
         assertThat(problems("location l a rule x eq 1 and y eq 2 or z eq 3")).singleElement().asString()
                 .startsWith("line 1, column 37: 'and' and 'or' in one rule");
         good("location l a rule ( x eq 1 and y eq 2 ) or z eq 3");
@@ -275,7 +275,7 @@ class CrmLanguageTest {
     @ValueSource(strings = {"configure\n%s\ncommit\nquit", "crm configure %s\ncrm configure commit",
             "configure %s\n verify\n commit force\n",
             "crm(live/n1)configure# %s\ncrm(live/n1)configure# commit"})
-    void readsTheDefinitionsOfAFileForTheShell(String file) {
+    void extractsDefinitionsFromShellInput(String file) {
         var text = file.replace("%s", "primitive a Dummy");
 
         assertThat(good(text)).isEqualTo(good("primitive a Dummy"));
@@ -284,7 +284,7 @@ class CrmLanguageTest {
     }
 
     @Test
-    void passesOverSetsThatAreEmpty() {
+    void skipsEmptySets() {
         var empty = good(
                 "property cib-bootstrap-options:\nrsc_defaults $id=\"rsc-options\"\nnode n1 attributes\n"
                         + "primitive a Dummy params meta");

@@ -59,7 +59,7 @@ class LexerTest {
     }
 
     @Test
-    void leavesOutALineOfAStatementThatWasMadeAComment() {
+    void skipsACommentedOutLineInsideAStatement() {
         assertThat(words("a \\\n# b \\\n c \\\n#d\ne")).containsExactly(List.of("a", "c"), List.of("e"));
         assertThat(words("a rule \\\n#uname eq n1 and defined \\\n #x"))
                 .containsExactly(List.of("a", "rule", "#uname", "eq", "n1", "and", "defined", "#x"));
@@ -74,13 +74,13 @@ class LexerTest {
     }
 
     @Test
-    void keepsWhatStandsBetweenPlainQuotesAndLonelyCurlyOnes() {
+    void keepsQuotedTextAndUnpairedCurlyQuotes() {
         assertThat(words("\"a\u00a0\u201cb\u201d\" x=don\u2019t y=\u201cz"))
                 .containsExactly(List.of("a\u00a0\u201cb\u201d", "x=don\u2019t", "y=\u201cz"));
     }
 
     @Test
-    void takesCurlyQuotesOfArgumentsForPlainOnesUnlessTheShellHadThose() {
+    void stripsCurlyQuotesFromArgumentsUnlessShellQuoted() {
         assertThat(
                 Lexer.words(List.of("x=\u201ca", "b\u201d", "\u201cc\u201d", "d=\u201ce f\u201d", "g=", "")))
                 .extracting(Token::text).containsExactly("x=a b", "c", "d=\u201ce f\u201d", "g=", "");

@@ -36,7 +36,7 @@ class PlacesTest {
     }
 
     @Test
-    void leavesAloneWhatTheTextDoesNotSay() {
+    void addsNoPositionForObjectsOutsideTheText() {
         assertThat(located("primitive c", "is wrong")).isEqualTo("primitive c: is wrong");
         assertThat(located("", "is wrong")).isEqualTo("is wrong");
     }

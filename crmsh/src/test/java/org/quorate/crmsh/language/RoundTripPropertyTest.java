@@ -52,7 +52,7 @@ class RoundTripPropertyTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void differenceLeadsThere(long seed) {
+    void applyingADifferenceYieldsTheTarget(long seed) {
         var random = new Random(seed);
         var from = new RandomConfigurations(random).configuration();
         var to = new RandomConfigurations(random).configuration();

@@ -19,7 +19,7 @@ class LintTest {
     private static final String WEB = "primitive web ocf:quorate:Dummy" + MONITOR;
 
     /** A fake machine. It has the given files, which count as siblings, and eth0 with 192.168.18.5/24. */
-    private record Desk(Map<String, String> files) implements Machine {
+    private record FakeMachine(Map<String, String> files) implements Machine {
 
         @Override
         public List<Interface> interfaces() {
@@ -43,7 +43,8 @@ class LintTest {
     private static List<String> lint(String text, Map<String, String> files) {
         var parsed = CrmLanguage.parse(text, AgentKnowledge.NONE);
         assertThat(parsed.problems()).isEmpty();
-        return Lint.findings(parsed.configuration(), new Desk(files)).stream().map(Object::toString).toList();
+        return Lint.findings(parsed.configuration(), new FakeMachine(files)).stream().map(Object::toString)
+                .toList();
     }
 
     private static List<String> lint(String text) {
@@ -51,7 +52,7 @@ class LintTest {
     }
 
     @Test
-    void findsNothingInWhatIsRight() {
+    void acceptsACorrectConfiguration() {
         assertThat(lint("""
                 node n1
                 primitive vip ocf:quorate:IPaddr params ip=192.168.18.24 nic=eth0 op monitor interval=1s
@@ -80,20 +81,20 @@ class LintTest {
     @ParameterizedTest
     @ValueSource(strings = {"ip=42.159.241.126 cidr_netmask=32 nic=lo", "ip=192.168.18.9 cidr_netmask=24",
             "ip=2001:db8::1"})
-    void takesAddressesThatCanBeMeant(String parameters) {
+    void acceptsPlausibleAddresses(String parameters) {
         assertThat(lint("primitive vip ocf:quorate:IPaddr params " + parameters.replace("2001:db8::1",
                 "\"2001:db8::1\"") + MONITOR)).isEmpty();
     }
 
     @Test
-    void findsTwoResourcesThatAreOne() {
+    void findsDuplicateResources() {
         assertThat(lint("primitive a ocf:quorate:IPaddr params ip=192.168.18.9" + MONITOR
                 + "primitive b ocf:heartbeat:IPaddr2 params ip=192.168.18.9" + MONITOR)).singleElement()
                 .asString().startsWith("primitive b params ip: '192.168.18.9' is that of a too");
     }
 
     @Test
-    void takesTwoRoutesOverOneInterface() {
+    void acceptsTwoRoutesOverOneInterface() {
         var route = " ocf:heartbeat:Route params device=eth0 destination=10.%d.0.0/16" + MONITOR;
 
         assertThat(lint("primitive a" + route.formatted(1) + "primitive b" + route.formatted(2))).isEmpty();
@@ -111,7 +112,7 @@ class LintTest {
     }
 
     @Test
-    void findsScriptsOfChecksAndNotices() {
+    void findsMissingCheckAndNotifyScripts() {
         assertThat(lint(
                 "primitive c ocf:quorate:Check params kind=script target=\"/scripts/check.sh -v\"" + MONITOR
                         + "primitive n ocf:quorate:Notify params notify_backup=\"/scripts/notufy.sh backup\""
@@ -123,7 +124,7 @@ class LintTest {
     }
 
     @Test
-    void looksForNothingOnADiskOfTheCluster() {
+    void ignoresPathsOnClusterFileSystems() {
         assertThat(lint("primitive files ocf:heartbeat:Filesystem params device=d directory=/srv/db fstype=x"
                 + MONITOR + "primitive db ocf:heartbeat:mysql params config=/srv/db/my.cnf" + MONITOR))
                 .isEmpty();
@@ -197,7 +198,7 @@ class LintTest {
     }
 
     @Test
-    void findsWhatNobodyLooksAfter() {
+    void findsResourcesWithoutAMonitor() {
         assertThat(lint("primitive web ocf:quorate:Dummy\nprimitive f stonith:fence_x params ip=10.0.0.1\n"))
                 .containsExactly("primitive web: has no monitor, so its failure is never noticed; add: "
                         + "op monitor interval=10s");

@@ -13,14 +13,14 @@ import org.quorate.benchmark.Command.Took;
  * @param first the times of the first; empty if it is missing or fails
  * @param second the same for the second
  */
-record Duel(List<Took> first, List<Took> second) {
+record AlternatingRuns(List<Took> first, List<Took> second) {
 
     private static final int RUNS = 7;
     /** No new run starts after this time. */
     private static final int ENOUGH_SECONDS = 25;
 
-    static Duel of(Optional<Command> first, Optional<Command> second) throws IOException {
-        var duel = new Duel(new ArrayList<>(), new ArrayList<>());
+    static AlternatingRuns of(Optional<Command> first, Optional<Command> second) throws IOException {
+        var duel = new AlternatingRuns(new ArrayList<>(), new ArrayList<>());
         var began = System.nanoTime();
         for (var i = 0; i < RUNS && System.nanoTime() - began < 1e9 * ENOUGH_SECONDS; i++) {
             run(first, duel.first);

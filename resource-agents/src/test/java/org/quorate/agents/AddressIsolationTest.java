@@ -12,14 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Isolation removes what resources have set up, whichever provider's agent did it. */
-class GivenUpTest {
+class AddressIsolationTest {
 
     private static final Pattern ADDRESS = Pattern.compile("inet6? (?!fe80)(\\S+)");
 
     @ParameterizedTest
     @ValueSource(strings = {"guardian", "daemon"})
-    void takesWhatResourcesBroughtUpAndNothingElse(String who, @TempDir Path folder) throws Exception {
-        Namespace.runProgram(folder, GivenUp.class, folder.toString(), who);
+    void removesOnlyTheAddressesThatResourcesAdded(String who, @TempDir Path folder) throws Exception {
+        Namespace.runProgram(folder, IsolationProgram.class, folder.toString(), who);
 
         assertThat(addresses(folder.resolve("before"))).contains("10.9.0.19/24", "10.9.0.20/24",
                 "10.9.0.21/24", "10.9.0.22/24", "fd00:9::22/64", "10.9.0.25/24");

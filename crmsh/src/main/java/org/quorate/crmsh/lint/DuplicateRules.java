@@ -8,13 +8,13 @@ import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 
 /** Finds two resources that manage the same thing and would compete for it. */
-final class DoubleRules {
+final class DuplicateRules {
 
     /** The parameters that identify the managed thing, for any agent. */
     private static final List<String> IDENTITIES = List.of("ip", "drbd_resource", "device", "directory",
             "volgrpname", "vgname", "pidfile", "havip_id", "allocation_id");
 
-    private DoubleRules() {}
+    private DuplicateRules() {}
 
     static List<Problem> findings(Configuration configuration) {
         var findings = new ArrayList<Problem>();

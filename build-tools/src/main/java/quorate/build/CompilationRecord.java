@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Records the sources and dependencies of a source set's classes. Kept in a file between runs. */
-final class Made {
+final class CompilationRecord {
 
     /** Replaces the digest of a source that must be recompiled. No text has this digest. */
     private static final String STALE = "stale";
@@ -37,13 +37,13 @@ final class Made {
     /** The shapes that all sources not marked stale were compiled against. */
     final Map<String, String> shapes = new TreeMap<>();
 
-    private Made(Path file) {
+    private CompilationRecord(Path file) {
         this.file = file;
     }
 
     /** Reads the record. A missing file gives an empty record, so that everything is compiled. */
-    static Made read(Path file, String key) throws IOException {
-        var made = new Made(file);
+    static CompilationRecord read(Path file, String key) throws IOException {
+        var made = new CompilationRecord(file);
         if (!Files.exists(file)) {
             return made;
         }

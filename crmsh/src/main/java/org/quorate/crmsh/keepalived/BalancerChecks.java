@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.quorate.crmsh.imported.Word;
 
 /** Translates a check that the balancer can run itself: the same port or page on all real servers. */
-record Looks(Findings findings) {
+record BalancerChecks(Findings findings) {
 
     private static final int LONGEST = 60;
 

@@ -22,7 +22,7 @@ import org.quorate.model.AgentName;
  * arguments are a folder and the isolating process, {@code daemon} or {@code guardian}. It writes the
  * remaining addresses to a file.
  */
-final class GivenUp {
+final class IsolationProgram {
 
     private static final AgentName IPADDR2 = AgentName.ocf("heartbeat", "IPaddr2");
     /** An agent whose addresses do not come from its parameters. */
@@ -35,7 +35,7 @@ final class GivenUp {
     private final LinkedBlockingQueue<AgentResult> results = new LinkedBlockingQueue<>();
     private long ticket;
 
-    private GivenUp(Path folder) throws Exception {
+    private IsolationProgram(Path folder) throws Exception {
         this.folder = folder;
         settings = AgentLife.settings(folder, ocfRoot(folder));
         executor = LocalExecutor.open(settings, Vault.NONE,
@@ -57,7 +57,7 @@ final class GivenUp {
     }
 
     public static void main(String[] arguments) throws Exception {
-        var program = new GivenUp(Path.of(arguments[0]));
+        var program = new IsolationProgram(Path.of(arguments[0]));
         program.start();
         switch (arguments[1]) {
             case "daemon" -> program.isolate(List.of("found", "told", "there", "foreign", "begun"));
