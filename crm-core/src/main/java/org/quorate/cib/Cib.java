@@ -37,7 +37,9 @@ public final class Cib {
         return root.child("status").orElse(NONE);
     }
 
-    /** A section of the configuration, such as {@code resources}; without children where there is none. */
+    /**
+     * A section of the configuration, such as {@code resources}; an empty element if the section is missing.
+     */
     public Element section(String name) {
         return configuration().child(name).orElse(NONE);
     }

@@ -62,7 +62,7 @@ public final class ConfigurationCib {
         return new RuleCib(new Ids()).elements("", List.of(rule)).getFirst();
     }
 
-    /** The sets of one kind, such as {@code meta_attributes}, of the object with that id. */
+    /** Writes an object's attribute sets of one kind, such as {@code meta_attributes}. */
     public static List<Element> elements(String kind, String owner, List<NvSet> sets) {
         return new SetCib(new Ids()).elements(kind, owner, sets);
     }

@@ -21,12 +21,12 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Rule;
 
 /**
- * Reads what {@link ConfigurationCib} writes, and whatever Pacemaker does. What is not understood is kept, so
- * that writing it again loses nothing; order, comments and unreferenced ids go to the layouts.
+ * Reads a configuration written by {@link ConfigurationCib} or by Pacemaker. Unknown XML is kept, so a round
+ * trip loses nothing. Order, comments and unreferenced ids are stored in the layouts.
  */
 public final class ConfigurationReader {
 
-    /** The sections that are understood. */
+    /** The sections that this reader parses. */
     static final Set<String> SECTIONS = Set.of("crm_config", "nodes", "resources", "constraints",
             "fencing-topology", "tags", "rsc_defaults", "op_defaults");
 
@@ -102,7 +102,7 @@ public final class ConfigurationReader {
         return read;
     }
 
-    /** Sections of options are known by their ids. */
+    /** Reads a set of options or defaults. Such sets are identified by their ids. */
     private NvSet option(Element element, String usualId) {
         var set = sets.set(element);
         return new NvSet(element.id().equals(usualId) ? "" : element.id(), set.score(), set.rules(),

@@ -11,7 +11,7 @@ import org.quorate.model.EnumWords;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
 
-/** Constraints as Pacemaker writes them. */
+/** Writes constraints as Pacemaker XML. */
 record ConstraintCib(Ids ids) {
 
     Element element(Constraint constraint) {

@@ -21,7 +21,7 @@ import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
 
-/** Reads constraints. Returns nothing for one that is not understood. */
+/** Reads constraints. The result is empty for a constraint that cannot be parsed. */
 record ConstraintReader(SetReader sets) {
 
     private static final String SET = "resource_set";
@@ -30,7 +30,7 @@ record ConstraintReader(SetReader sets) {
         return meaning(element).map(constraint -> Spellings.recorded(constraint, element.attributes()));
     }
 
-    /** Reads a constraint without its spellings. */
+    /** Reads a constraint without recording its {@link Spellings}. */
     Optional<Constraint> meaning(Element element) {
         var id = id(element, "id");
         if (id.isEmpty()) {
@@ -140,7 +140,7 @@ record ConstraintReader(SetReader sets) {
         return SetReader.extras(element, known, Set.of(SET));
     }
 
-    /** The sets of a constraint; empty where it has none, or one that cannot be read. */
+    /** The resource sets of a constraint; empty if it has none, or if any set is unreadable. */
     private Optional<List<ResourceSet>> sets(Element element) {
         var written = element.children(SET);
         var isRead = written.stream().flatMap(set -> set.children().stream())

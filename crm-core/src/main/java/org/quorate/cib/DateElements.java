@@ -12,7 +12,7 @@ public final class DateElements {
 
     private DateElements() {}
 
-    /** How long a {@code <duration>} is. */
+    /** The length of a {@code <duration>}, by unit. */
     public static SortedMap<DateUnit, Integer> duration(Element element) {
         var duration = new TreeMap<DateUnit, Integer>();
         for (var unit : DateUnit.values()) {

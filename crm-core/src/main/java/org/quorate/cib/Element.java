@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import org.quorate.model.TextMap;
 
 /**
- * An element of the CIB. What is not understood is kept, so that writing what was read loses nothing.
+ * An XML element of the CIB. Unknown content is kept, so a round trip loses nothing.
  *
  * @param attributes in document order
- * @param text the character data directly inside, empty where there is none but white space
- * @param comments the comments directly inside; they are written before the children
+ * @param text the element's own character data; empty if that is only white space
+ * @param comments the element's own comments; they are written before the children
  */
 public record Element(String name, SequencedMap<String, String> attributes, List<Element> children,
         String text, List<String> comments) {
@@ -30,7 +30,7 @@ public record Element(String name, SequencedMap<String, String> attributes, List
         this(name, attributes, children, text, List.of());
     }
 
-    /** An element with attributes as name, value, name, value, ... */
+    /** Creates an element from alternating attribute names and values. */
     public static Element of(String name, String... namesAndValues) {
         return new Element(name, TextMap.of(namesAndValues), List.of(), "");
     }
@@ -39,7 +39,7 @@ public record Element(String name, SequencedMap<String, String> attributes, List
         return name.equals(expected);
     }
 
-    /** The attribute {@code id}, empty where there is none. */
+    /** The {@code id} attribute; empty if it is missing. */
     public String id() {
         return attribute("id", "");
     }

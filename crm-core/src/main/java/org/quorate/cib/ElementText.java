@@ -36,14 +36,14 @@ public final class ElementText {
 
     // ----- writing
 
-    /** Two spaces to a level, each element on a line of its own. */
+    /** Writes one element per line, indented by two spaces per level. */
     public static String indented(Element element) {
         var out = new StringBuilder();
         write(element, 0, out);
         return out.toString();
     }
 
-    /** All in one line. */
+    /** Writes the element on a single line. */
     public static String line(Element element) {
         var out = new StringBuilder();
         write(element, -1, out);
@@ -99,7 +99,9 @@ public final class ElementText {
         }
     }
 
-    /** Whether XML 1.0 can hold a character at all; a parser refuses the whole text for any other. */
+    /**
+     * Whether XML 1.0 allows the character. One illegal character makes a parser reject the whole document.
+     */
     private static boolean isXml(String text, int at) {
         char c = text.charAt(at);
         if (Character.isHighSurrogate(c)) {

@@ -8,18 +8,18 @@ final class Ids {
 
     private final Set<String> taken = new HashSet<>();
 
-    /** An id that was given; it stays as it is. */
+    /** Returns a user-defined id unchanged. */
     String given(String id) {
         taken.add(id);
         return id;
     }
 
-    /** The id itself where it was given, else one made of its owner and its kind. */
+    /** The user-defined id if there is one, else an id generated from the owner and the kind. */
     String of(String given, String owner, String kind) {
         return given.isEmpty() ? made(owner + "-" + kind) : given(given);
     }
 
-    /** That id, or the first of {@code id-0}, {@code id-1}, ... that is free. */
+    /** The wanted id if it is free, else the first free one of {@code id-0}, {@code id-1}, ... */
     String made(String wanted) {
         var base = clean(wanted);
         var id = base;

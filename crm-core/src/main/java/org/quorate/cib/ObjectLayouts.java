@@ -9,7 +9,10 @@ import java.util.Set;
 import org.quorate.model.Configuration;
 import org.quorate.model.Layouts;
 
-/** Carries comments and unreferenced ids from a CIB into the layouts of its objects, and the ids back. */
+/**
+ * Copies comments and unreferenced ids from a CIB into the layouts of its objects. Restores the ids when the
+ * CIB is written.
+ */
 final class ObjectLayouts {
 
     /** The elements whose children are objects of the crm language. */
@@ -61,7 +64,7 @@ final class ObjectLayouts {
         return List.of(child.name(), key(parent, child).orElse(child.attribute("name", "")));
     }
 
-    /** The key as {@link Layouts#ofObjects} has it; empty if the child is only a part of an object. */
+    /** The child's key for {@link Layouts#ofObjects}; empty if the child is only a part of an object. */
     private static Optional<String> key(Element parent, Element child) {
         return switch (child.name()) {
             case "node" -> Optional.of("node " + child.attribute("uname", ""));

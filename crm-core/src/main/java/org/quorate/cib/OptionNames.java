@@ -15,9 +15,9 @@ public final class OptionNames {
     private OptionNames() {}
 
     /**
-     * Whether every option is certainly a known one.
+     * Whether all options are known. False if this quick check cannot tell.
      *
-     * @param configuration the element of that name
+     * @param configuration the {@code <configuration>} element
      */
     public static boolean areAllKnown(Element configuration) {
         var names = new OptionNames();
@@ -28,7 +28,7 @@ public final class OptionNames {
                 case "op_defaults" -> names.collect(section, names.operationAttributes);
                 case "resources" -> names.collectOfResources(section);
                 default -> {
-                    // Nothing in it is an option.
+                    // The other sections contain no options.
                 }
             }
         }

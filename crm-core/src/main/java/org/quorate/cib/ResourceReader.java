@@ -40,7 +40,7 @@ final class ResourceReader {
         return List.copyOf(read);
     }
 
-    /** Reads one with its members; empty where it cannot be understood. */
+    /** Reads a resource with its members; empty if it cannot be parsed. */
     Optional<ResourceId> read(Element element) {
         var id = element.attribute("id").filter(ResourceId::isValid).map(ResourceId::new)
                 .filter(one -> !ids.contains(one));
@@ -131,7 +131,7 @@ final class ResourceReader {
                         .withOrder(Layout.VALUES, element.attributes().keySet()));
     }
 
-    /** The members that can be read; the others stay inside as they are. */
+    /** The ids of a container's readable members, and the XML of the unreadable ones. */
     private record Members(List<ResourceId> ids, List<Foreign> unread) {}
 
     private Members members(Element element, Set<String> known) {

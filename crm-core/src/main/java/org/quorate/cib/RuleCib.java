@@ -12,7 +12,7 @@ import org.quorate.model.Expression.ValueType;
 import org.quorate.model.Instants;
 import org.quorate.model.Rule;
 
-/** Rules as Pacemaker writes them. */
+/** Writes rules as Pacemaker XML. */
 record RuleCib(Ids ids) {
 
     /**

@@ -36,7 +36,7 @@ record RuleReader(Set<String> referred) {
                 rule.extras().withLayout(layout));
     }
 
-    /** Reads a rule without its spellings. */
+    /** Reads a rule without recording its {@link Spellings}. */
     Rule meaning(Element element) {
         var reference = element.attribute("id-ref");
         if (reference.isPresent()) {

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 
-/** Finds what the crm language can say, but Pacemaker's schema 3.9 does not allow in a CIB. */
+/** Finds constructs that are valid in the crm language but not in Pacemaker's CIB schema 3.9. */
 public final class SchemaWarnings {
 
     private static final Set<String> CLASSES = Set.of("ocf", "lsb", "heartbeat", "stonith", "upstart",

@@ -6,7 +6,7 @@ import org.quorate.model.Foreign;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 
-/** Sets of names and values as Pacemaker writes them. */
+/** Writes sets of name-value pairs as Pacemaker XML. */
 record SetCib(Ids ids) {
 
     /**
@@ -45,7 +45,7 @@ record SetCib(Ids ids) {
         return ForeignCib.with(scored.withChildren(children), set.extras().withElements(List.of()));
     }
 
-    /** A pair without a value needs an id of its own, a reference none. */
+    /** Writes an uninterpreted pair. A pair without a value needs an id; a reference does not. */
     private Element pair(String set, Foreign kept) {
         var element = ForeignCib.element(kept);
         var isOwn = kept.name().equals("nvpair") && kept.attribute("id-ref").isEmpty()

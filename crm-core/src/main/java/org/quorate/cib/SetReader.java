@@ -60,12 +60,12 @@ record SetReader(Set<String> referred) {
                 && pair.attributes().keySet().stream().allMatch(Set.of("id", "name", "value")::contains);
     }
 
-    /** A pair that is kept has an id only where something refers to it. */
+    /** Drops the id of an uninterpreted pair, unless the id is referenced. */
     private Element kept(Element pair) {
         return kept(pair.id()).isEmpty() ? pair.without("id") : pair;
     }
 
-    /** An id where something refers to it, else nothing. */
+    /** The id if it is referenced, else the empty string. */
     String kept(String id) {
         return referred.contains(id) ? id : "";
     }

@@ -88,7 +88,7 @@ public final class Spellings {
         return new Element(usual.name(), attributes, children, usual.text(), usual.comments());
     }
 
-    /** The layout of a set whose score was written that way. */
+    /** A layout that records how the score of a set was spelled. */
     public static Layout ofSetScore(String written) {
         return Score.parse(written)
                 .filter(score -> score.equals(Score.ZERO) || !score.toString().equals(written))

@@ -3,12 +3,12 @@ package org.quorate.cib;
 import org.quorate.model.Configuration;
 import org.quorate.model.Tickets;
 
-/** Tickets as the status section of a CIB has them. */
+/** Writes ticket states for the status section of a CIB. */
 public final class TicketCib {
 
     private TicketCib() {}
 
-    /** An element {@code tickets}; without children where no ticket is known. */
+    /** The {@code <tickets>} element. It has no children if there are no tickets. */
     public static Element element(Configuration configuration) {
         return Element.of("tickets").withChildren(Tickets.of(configuration).entrySet().stream()
                 .map(ticket -> {

@@ -91,7 +91,10 @@ public final class Controller {
         return new Step(step.state(), effects);
     }
 
-    /** Whether its daemon is in a planned restart. Its silence is reported again as long as it lasts. */
+    /**
+     * Whether the node's daemon is in a planned restart. A silent node is reported repeatedly, so one report
+     * can be ignored.
+     */
     private static boolean isExpectedBack(NodeStatus node, Instant now) {
         return node.presence() == NodeStatus.Presence.RESTARTING
                 && now.isBefore(node.since().plus(Command.NodeRestarting.WINDOW));

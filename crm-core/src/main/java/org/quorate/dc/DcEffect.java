@@ -4,10 +4,10 @@ import java.time.Instant;
 import org.quorate.membership.NodeName;
 import org.quorate.state.Command;
 
-/** What the controller wants done. */
+/** A side effect that the controller asks its caller to perform. */
 public sealed interface DcEffect {
 
-    /** Offer the command to the log; answer with {@link DcEvent.ProposalEnded} of this number. */
+    /** Propose the command to the log, then send a {@link DcEvent.ProposalEnded} with the same number. */
     record Propose(long proposal, Command command) implements DcEffect {}
 
     /** Wake the controller at that time. This replaces an earlier request. */

@@ -5,10 +5,10 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
 
-/** What the controller reacts to. */
+/** An input to the controller. */
 public sealed interface DcEvent {
 
-    /** An entry was applied; the state as it is now (states in between may be left out). */
+    /** A log entry was applied. The event carries the current state; intermediate states may be skipped. */
     record Applied(ClusterState state) implements DcEvent {}
 
     record LeadershipChanged(Leadership leadership) implements DcEvent {}
@@ -24,6 +24,6 @@ public sealed interface DcEvent {
         TOOK_EFFECT, CAME_TO_NOTHING
     }
 
-    /** The time asked for with {@link DcEffect.WakeAt} has come. */
+    /** The timer set by {@link DcEffect.WakeAt} has fired. */
     record Woken() implements DcEvent {}
 }

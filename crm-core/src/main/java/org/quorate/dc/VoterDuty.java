@@ -30,10 +30,10 @@ public sealed interface VoterDuty {
     record Waits(String why) implements VoterDuty {}
 
     /**
-     * The voters as this node's membership sees them.
+     * The voters as this node's membership layer sees them.
      *
-     * @param settled the newest version of the list that it knows to have settled
-     * @param answering the listed voters that answer it
+     * @param settled the newest version of the voter list that is known to have settled
+     * @param answering the listed voters that answer this node
      */
     record Seen(long settled, SortedSet<NodeName> answering) {
 

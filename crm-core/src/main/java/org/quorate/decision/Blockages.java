@@ -91,7 +91,7 @@ final class Blockages {
                 && resource.history().on().values().stream().noneMatch(resource::isToRecover);
     }
 
-    /** A move that the resource cannot follow, and why. */
+    /** The reasons why the resource cannot follow a requested move. */
     private static List<Reason> refusedMove(ResourceView resource, Placement placement) {
         for (var request : resource.requests()) {
             if (request instanceof Request.Move(var to, _, _) && !isOn(placement, to)) {

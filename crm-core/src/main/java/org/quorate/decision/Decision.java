@@ -25,7 +25,7 @@ public record Decision(Transition transition, List<Placement> placements, List<B
         expired = List.copyOf(expired);
     }
 
-    /** Whether adopting it changes anything; an idle cluster adopts nothing. */
+    /** Whether adopting the transition would change anything. An idle cluster adopts no transitions. */
     public boolean isNeeded(ClusterState state) {
         return TransitionComparison.isNeeded(transition.actions(), state.progress());
     }

@@ -28,7 +28,7 @@ public final class Explain {
         return Sentences.text(reason);
     }
 
-    /** What an operator can do about it; empty where there is nothing to do. */
+    /** The operator's remedy for a reason; empty if there is none. */
     public static Optional<String> remedy(Reason reason, ResourceId resource) {
         return Remedies.of(reason, resource);
     }

@@ -21,9 +21,9 @@ public record Explanation(ResourceId resource, String headline, List<String> blo
     }
 
     /**
-     * A node where it does not run.
+     * A node on which the resource does not run.
      *
-     * @param change the smallest change that would bring it there; empty where there is none to name
+     * @param change the smallest change that would move the resource there; empty if none is known
      */
     public record Other(NodeName node, String why, String change) {
 
@@ -41,7 +41,10 @@ public record Explanation(ResourceId resource, String headline, List<String> blo
         return List.copyOf(lines);
     }
 
-    /** One line for each of these nodes: why it is not there, or the headline if it belongs there. */
+    /**
+     * One line per given node: the reason why the resource is not there, or the headline if it is assigned
+     * there.
+     */
     public List<String> about(Collection<NodeName> nodes) {
         var lines = new ArrayList<String>();
         for (var node : nodes) {

@@ -37,7 +37,7 @@ public final class Forecast {
     private final ClusterState before;
     private final Instant now;
     private final Function<Run, Optional<Duration>> recorded;
-    /** What is done to each resource, in order. */
+    /** The simulated actions of each resource, in order. */
     private final Map<ResourceId, List<Played>> played = new LinkedHashMap<>();
     private ClusterState state;
     private Duration elapsed = Duration.ZERO;

@@ -34,7 +34,7 @@ public final class Inquiries {
     private final Instant now;
     private final List<NodeFacts> nodes;
 
-    /** @param configuration a valid one; it need not be in force */
+    /** @param configuration must be valid, but need not be committed */
     public Inquiries(ClusterState state, Configuration configuration, Instant now) {
         this.state = state;
         this.configuration = configuration;

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Reason;
 
-/** What an operator can do about a reason: a command to type, or what to wait for. */
+/** Suggests a remedy for a reason: a command to run, or an event to wait for. */
 final class Remedies {
 
     private Remedies() {}

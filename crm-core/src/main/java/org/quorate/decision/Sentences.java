@@ -19,7 +19,7 @@ public final class Sentences {
         return new Sentences(reason.facts()).say(reason.kind());
     }
 
-    /** {@code web_start_0} is the start of web. */
+    /** Formats an action key: {@code web_start_0} becomes {@code web (start)}. */
     private static String doneTo(String action) {
         var match = java.util.regex.Pattern.compile("(.+)_([a-z-]+)_\\d+").matcher(action);
         return match.matches() ? match.group(1) + " (" + match.group(2) + ")" : action;
@@ -173,7 +173,7 @@ public final class Sentences {
         };
     }
 
-    /** {@code monitor_10000} as {@code monitor}. */
+    /** The operation's name without its interval: {@code monitor_10000} becomes {@code monitor}. */
     private String operation() {
         var key = of("operation");
         return key.contains("_") ? key.substring(0, key.lastIndexOf('_')) : key;

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The name of an agent: {@code ocf:quorate:IPaddr}, {@code lsb:nginx}, {@code stonith:fence_ipmilan}. Only
- * standard {@code ocf} has a provider; elsewhere it is the empty string. No part can leave its directory: no
- * slash but that of {@code stonith:external/TYPE}, not {@code .} or {@code ..}. A standard may be one that no
- * node here can run.
+ * The name of an agent: {@code ocf:quorate:IPaddr}, {@code lsb:nginx}, {@code stonith:fence_ipmilan}. The
+ * provider is empty for all standards but {@code ocf}. To prevent path traversal, no part may be {@code .} or
+ * {@code ..}, or contain a slash except in {@code stonith:external/TYPE}. The standard need not be one that
+ * the nodes support.
  */
 public record AgentName(String standard, String provider, String type) implements Comparable<AgentName> {
 
@@ -38,7 +38,9 @@ public record AgentName(String standard, String provider, String type) implement
                 : type;
     }
 
-    /** Reads {@code standard:provider:type} or {@code standard:type}; empty when it is no such name. */
+    /**
+     * Parses {@code standard:provider:type} or {@code standard:type}; empty if the text is not a valid name.
+     */
     public static Optional<AgentName> parse(String text) {
         int first = text.indexOf(':');
         if (first < 0) {

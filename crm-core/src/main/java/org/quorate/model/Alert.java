@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /**
  * An alert agent with one of its recipients (Pacemaker Explained, "Alerts").
  *
- * @param recipient empty where the alert has none
- * @param select the kinds of events that it wants, as elements such as {@code select_nodes}
+ * @param recipient empty if the alert has no recipient
+ * @param select the kinds of events to send, as elements such as {@code select_nodes}
  */
 public record Alert(String id, String path, String recipient, Map<String, String> parameters,
         Map<String, String> meta, List<Foreign> select) {
@@ -44,7 +44,10 @@ public record Alert(String id, String path, String recipient, Map<String, String
         return values;
     }
 
-    /** Without a selection it wants all but attributes. An event has the variables of alert agents. */
+    /**
+     * Whether the alert selects the event, which is given as the variables for an alert agent. By default,
+     * all events but attribute changes are selected.
+     */
     public boolean wants(Map<String, String> event) {
         var kind = event.getOrDefault("kind", "");
         return select.isEmpty()

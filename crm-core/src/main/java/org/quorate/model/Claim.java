@@ -3,14 +3,17 @@ package org.quorate.model;
 import org.quorate.model.Resource.Clone;
 
 /**
- * The act that makes a node the owner of a resource, and that needs a sole owner where the resource must not
- * be active twice ({@link MetaAttributes#exclusivity}).
+ * The action that makes a node the owner of a resource. An at-most-one resource may have only one owner
+ * ({@link MetaAttributes#exclusivity}).
  */
 public enum Claim {
 
-    /** The start: of a primitive, by itself or in a group. */
+    /** The start is the claim of a standalone primitive or a group member. */
     START,
-    /** The promotion: a promotable clone runs on every node, and one instance owns the data. */
+    /**
+     * The promotion is the claim of a promotable clone, which runs on every node while one instance owns the
+     * data.
+     */
     PROMOTE,
     /** No claim: the instances of an anonymous clone that is not promotable own nothing. */
     NOTHING;

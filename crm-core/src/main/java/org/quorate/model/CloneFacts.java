@@ -27,7 +27,7 @@ public record CloneFacts(int number, Limits instances, Limits promoted, Set<Trai
                 traits.isEmpty() ? EnumSet.noneOf(Trait.class) : EnumSet.copyOf(traits));
     }
 
-    /** In the whole cluster, and on one node. */
+    /** The maximum number of instances in the cluster and per node. */
     public record Limits(int inCluster, int onNode) {
 
         public static final Limits NONE = new Limits(0, 0);
@@ -85,7 +85,7 @@ public record CloneFacts(int number, Limits instances, Limits promoted, Set<Trai
         return Math.clamp(LeadingNumber.parse(text).orElse(0L), 0, Integer.MAX_VALUE);
     }
 
-    /** The entries for an agent's call: names after {@code CRM_meta_}. */
+    /** The variables for an agent call, named without the prefix {@code CRM_meta_}. */
     public SortedMap<String, String> meta() {
         var meta = new TreeMap<String, String>();
         meta.put("clone", Integer.toString(number));
@@ -94,7 +94,7 @@ public record CloneFacts(int number, Limits instances, Limits promoted, Set<Trai
             meta.put(trait.attribute.replace('-', '_'), Boolean.toString(traits.contains(trait)));
         }
         if (!promoted.equals(Limits.NONE)) {
-            // Some agents know the new words, others the old ones.
+            // Some agents read the "promoted" variables, others the older "master" ones.
             put(meta, "promoted", promoted);
             put(meta, "master", promoted);
         }

@@ -8,12 +8,13 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Resource.Derived;
 
 /**
- * The configuration half of the CIB. Order is the order of definition and part of the value.
+ * The configuration section of the CIB. The lists are in order of definition, and their order counts for
+ * equality.
  *
  * @param properties cluster options; normally one set
  * @param fencing the levels of the fencing topology
- * @param extras attributes of the configuration, and elements that are kept as they are: whole sections such
- *        as {@code acls}, and in an element with a section's name what of it is not understood
+ * @param extras the configuration's own attributes, and uninterpreted elements. These are whole sections such
+ *     as {@code acls}, or the unknown children of a known section, wrapped in an element of its name
  */
 public record Configuration(List<NodeEntry> nodes, List<Resource> resources, List<Constraint> constraints,
         List<NvSet> properties, List<NvSet> rscDefaults, List<NvSet> opDefaults, List<FencingLevel> fencing,
@@ -76,7 +77,7 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
         return Optional.ofNullable(index().containers().get(member));
     }
 
-    /** The primitive, or the instance, of that id, when there is one. */
+    /** Finds a primitive or a clone instance by id. */
     public Optional<Resource.Primitive> primitive(ResourceId id) {
         var index = index();
         return Optional.ofNullable(index.primitives().getOrDefault(id, index.instances().get(id)));
@@ -87,7 +88,7 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
         return containerOf(member).filter(Resource.Group.class::isInstance).map(Resource.Group.class::cast);
     }
 
-    /** The clone that a resource is a member of, by itself or in a group: it exists several times. */
+    /** The clone that contains the resource, directly or through a group. */
     public Optional<Resource.Clone> cloneOf(ResourceId member) {
         var container = containerOf(member);
         return container.filter(Resource.Group.class::isInstance).flatMap(group -> containerOf(group.id()))
@@ -95,7 +96,7 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
                 .map(Resource.Clone.class::cast);
     }
 
-    /** The outermost resource that it is part of; itself where it is part of none. */
+    /** The outermost container of a resource, or the resource itself if it has none. */
     public ResourceId topOf(ResourceId id) {
         return containerOf(id).map(container -> topOf(container.id())).orElse(id);
     }

@@ -4,15 +4,15 @@ import java.util.List;
 import org.quorate.membership.NodeName;
 
 /**
- * One change of the configuration. Edits are applied in order to the configuration of the moment, so
- * that two operators who change different objects at once do not undo each other.
+ * One change to the configuration. Edits apply in order to the current configuration, so concurrent changes
+ * to different objects do not overwrite each other.
  */
 public sealed interface ConfigurationEdit {
 
-    /** Creates the resource, or replaces the one of that id in its place. */
+    /** Creates the resource, or replaces the one with the same id and keeps its position. */
     record PutResource(Resource resource) implements ConfigurationEdit {}
 
-    /** Creates the constraint, or replaces the one of that id in its place. */
+    /** Creates the constraint, or replaces the one with the same id and keeps its position. */
     record PutConstraint(Constraint constraint) implements ConfigurationEdit {}
 
     /**
@@ -33,7 +33,7 @@ public sealed interface ConfigurationEdit {
      */
     record SetValues(Section section, NvSet values) implements ConfigurationEdit {}
 
-    /** Removes names from a section. A name that is not set is a problem. */
+    /** Removes names from a section. It is an error if a name is not set. */
     record UnsetValues(Section section, List<String> names) implements ConfigurationEdit {
 
         public UnsetValues {
@@ -84,7 +84,10 @@ public sealed interface ConfigurationEdit {
             this.usualId = usualId;
         }
 
-        /** The id that Pacemaker and crmsh give the first set; here the set without an id. */
+        /**
+         * The id that Pacemaker and crmsh give the section's first set. The model stores that set without an
+         * id.
+         */
         public String usualId() {
             return usualId;
         }

@@ -33,7 +33,7 @@ public final class ConfigurationEdits {
         now = before;
     }
 
-    /** Names every edit that cannot be applied, not only the first. */
+    /** Applies the edits. A failure lists all edits that cannot be applied, not only the first. */
     public static EditResult apply(Configuration before, List<ConfigurationEdit> edits) {
         var editing = new ConfigurationEdits(before);
         for (var edit : edits) {

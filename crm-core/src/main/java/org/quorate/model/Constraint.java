@@ -9,7 +9,7 @@ public sealed interface Constraint {
 
     ResourceId id();
 
-    /** The resources, tags or templates that it names, in order; a pattern names none. */
+    /** The resources, tags or templates that the constraint names, in order; empty for a pattern. */
     default List<ResourceId> resources() {
         return switch (this) {
             case Location location -> List.of(location.resource());
@@ -68,7 +68,7 @@ public sealed interface Constraint {
         }
     }
 
-    /** Sets of resources, of which each runs where the next does, or away from it. */
+    /** A colocation of resource sets. Each set runs with the next set, or away from it. */
     record ColocationOfSets(ResourceId id, Score score, List<ResourceSet> sets,
             Extras extras) implements Constraint {
 
@@ -87,7 +87,7 @@ public sealed interface Constraint {
         }
     }
 
-    /** Sets of resources, of which each comes before the next. */
+    /** An order of resource sets. Each set comes before the next. */
     record OrderOfSets(ResourceId id, Kind kind, List<ResourceSet> sets, Symmetry symmetry,
             Extras extras) implements Constraint {
 
@@ -99,7 +99,8 @@ public sealed interface Constraint {
     /**
      * Lets resources run only while the site holds a ticket.
      *
-     * @param lossPolicy what is done when it is lost: stop, demote, fence or freeze; empty for the default
+     * @param lossPolicy the response to losing the ticket: stop, demote, fence or freeze; empty for the
+     *     default
      */
     record Ticket(ResourceId id, String ticket, Subject subject, String lossPolicy,
             Extras extras) implements Constraint {}
@@ -109,7 +110,7 @@ public sealed interface Constraint {
 
         record One(ResourceRole resource) implements Subject {}
 
-        /** All whose id a regular expression matches; with {@code !} before it, all the others. */
+        /** The resources whose ids match a regular expression. A leading {@code !} inverts the match. */
         record Pattern(String regex) implements Subject {}
 
         record Sets(List<ResourceSet> sets) implements Subject {
@@ -126,7 +127,7 @@ public sealed interface Constraint {
         /** The score of one node. */
         record OfNode(NodeName node, Score score) implements Preference {}
 
-        /** Scores by rules; each rule that holds on a node adds its score there. */
+        /** Rule-based scores. Each rule adds its score to the nodes that it matches. */
         record ByRules(List<Rule> rules) implements Preference {
 
             public ByRules {

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /** The transactions that a copy of replicated data holds (docs/replication.md). */
 public final class DataPosition {
 
-    /** Begins the name of the node attribute that holds the position of a resource. */
+    /** The prefix of the node attribute that holds a resource's data position. */
     public static final String ATTRIBUTE = "data-position-";
-    /** Of a copy that holds nothing. */
+    /** The position of a copy without any transactions. */
     public static final DataPosition NOTHING = new DataPosition();
 
     private static final int MOST_CHARACTERS = 8192;
@@ -24,7 +24,7 @@ public final class DataPosition {
     private static final Pattern SOURCE = Pattern.compile("[0-9a-f-]{36}");
     private static final Pattern TAG = Pattern.compile("[a-z_]\\w{0,31}");
 
-    /** Both ends included. */
+    /** An inclusive range of transaction numbers. */
     private record Span(long first, long last) {
 
         long sharedWith(Span other) {
@@ -32,12 +32,12 @@ public final class DataPosition {
         }
     }
 
-    /** The ranges by the source that numbered them, sorted and without overlap. */
+    /** The transaction ranges of each source, sorted and without overlap. */
     private final SortedMap<String, List<Span>> spans = new TreeMap<>();
 
     private DataPosition() {}
 
-    /** A GTID position of MariaDB, a GTID set of MySQL, or a number; empty for anything else. */
+    /** Parses a MariaDB GTID position, a MySQL GTID set or a number; empty for any other text. */
     public static Optional<DataPosition> parse(String text) {
         var position = new DataPosition();
         return text.length() <= MOST_CHARACTERS

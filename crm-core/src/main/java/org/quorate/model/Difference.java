@@ -99,7 +99,7 @@ public final class Difference {
         }
     }
 
-    /** Whether an entry differs from the one before in nothing but its attributes. */
+    /** Whether the old and new node entries differ only in their attribute values. */
     private static boolean saysNothingElse(NodeEntry node, Optional<NodeEntry> before) {
         return node.utilization().equals(before.map(NodeEntry::utilization).orElse(List.of()))
                 && node.extras().equals(before.map(NodeEntry::extras).orElse(Extras.NONE))
@@ -151,7 +151,7 @@ public final class Difference {
                 normal(Section.OP_DEFAULTS, configuration.opDefaults()),
                 configuration.fencing().stream().sorted(Comparator.comparing(FencingLevel::toString))
                         .toList(),
-                // Attributes of the configuration itself have no words.
+                // The crm language cannot express the attributes of the configuration element.
                 Extras.NONE.withElements(configuration.extras().elements()));
     }
 

@@ -4,10 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Durations as users of the field write them: {@code 10s}, {@code 500ms}, {@code 2min}, {@code 1h}, {@code
- * 30}.
- */
+/** Parses and formats durations: {@code 10s}, {@code 500ms}, {@code 2min}, {@code 1h}, {@code 30}. */
 public final class Durations {
 
     private static final int MOST_DIGITS = 12;
@@ -17,7 +14,10 @@ public final class Durations {
 
     private Durations() {}
 
-    /** A bare number counts seconds; {@code P1DT2H} (ISO 8601) is read too. Empty for anything else. */
+    /**
+     * Parses a duration; empty if it is invalid. A bare number means seconds. ISO 8601, such as
+     * {@code P1DT2H}, is accepted too.
+     */
     public static Optional<Duration> parse(String text) {
         var word = text.strip();
         if (word.startsWith("P") || word.startsWith("p")) {
@@ -43,8 +43,8 @@ public final class Durations {
     }
 
     /**
-     * Many write {@code P10S}: the T before hours, minutes and seconds may be missing where no months can be
-     * meant.
+     * Also accepts the common form {@code P10S}. The T before the time part is optional unless minutes could
+     * be mistaken for months.
      */
     private static Optional<Duration> parseIso(String word) {
         var loose = WITHOUT_T.matcher(word);
@@ -56,7 +56,7 @@ public final class Durations {
         }
     }
 
-    /** The shortest exact way to write it: {@code 500ms}, {@code 10s}, {@code 2min}. */
+    /** Formats a duration in its shortest exact form: {@code 500ms}, {@code 10s}, {@code 2min}. */
     public static String text(Duration duration) {
         var millis = duration.toMillis();
         if (millis % 1000 != 0) {

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Constants as words: {@code TIMED_OUT} is {@code timed-out}; case is ignored when reading. */
+/**
+ * Converts enum constants to and from keywords: {@code TIMED_OUT} is {@code timed-out}. Parsing ignores case.
+ */
 public final class EnumWords {
 
     private EnumWords() {}
@@ -14,7 +16,7 @@ public final class EnumWords {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** With a capital: {@code Mandatory}. */
+    /** The capitalized keyword, such as {@code Mandatory}. */
     public static String capital(Enum<?> constant) {
         var word = word(constant);
         return Character.toUpperCase(word.charAt(0)) + word.substring(1);
@@ -26,7 +28,7 @@ public final class EnumWords {
                 .findFirst();
     }
 
-    /** Every word of a kind, in order. */
+    /** The keywords of all constants of an enum, in order. */
     public static <E extends Enum<E>> List<String> all(Class<E> kind) {
         return Arrays.stream(kind.getEnumConstants()).map(EnumWords::word).toList();
     }

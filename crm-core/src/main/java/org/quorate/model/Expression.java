@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A test of a rule, true or false on a node at an instant. Evaluated by the package {@code rules}. */
+/** A rule's condition. The package {@code rules} evaluates it for a node and an instant. */
 public sealed interface Expression {
 
     /** {@code defined ATTRIBUTE}. */
@@ -38,7 +38,7 @@ public sealed interface Expression {
     record Before(Instant end) implements Expression {}
 
     /**
-     * From one instant to another, both included; one of them may be open.
+     * An inclusive time range. One end may be open.
      *
      * @param duration the length of the range, by unit, if no end is given
      */
@@ -50,7 +50,7 @@ public sealed interface Expression {
         }
     }
 
-    /** A recurring time: each field within its bounds, in UTC. */
+    /** A date specification. It matches while each field of the UTC time is within its bounds. */
     record Calendar(SortedMap<DateField, Bounds> fields) implements Expression {
 
         public Calendar {
@@ -74,17 +74,17 @@ public sealed interface Expression {
     /** The placeholder in a rule that refers to another rule. */
     Expression NOTHING = new Combined(Junction.AND, List.of());
 
-    /** The units of a duration by the calendar; {@code word} is Pacemaker's. */
+    /** The calendar units of a duration. {@code word} is Pacemaker's name for the unit. */
     enum DateUnit {
         YEARS, MONTHS, WEEKS, DAYS, HOURS, MINUTES, SECONDS
     }
 
-    /** The fields of a recurring time; weekdays count from Monday, 1. */
+    /** The fields of a date specification. Monday is weekday 1. */
     enum DateField {
         YEARS, MONTHS, MONTHDAYS, WEEKYEARS, WEEKS, WEEKDAYS, YEARDAYS, HOURS, MINUTES, SECONDS
     }
 
-    /** Bounds, both included; a bound that is open is the largest or smallest number. */
+    /** An inclusive range. An open end is stored as the largest or smallest integer. */
     record Bounds(int low, int high) {
 
         /** Reads {@code 5}, {@code 9-16}, {@code 5-}, {@code -10}. */

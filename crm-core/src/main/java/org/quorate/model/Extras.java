@@ -24,7 +24,7 @@ public record Extras(SortedMap<String, String> attributes, List<Foreign> element
         this(attributes, elements, Layout.NONE);
     }
 
-    /** Whether there is nothing with a meaning. The layout does not count. */
+    /** Whether there are no attributes and no elements. The layout is ignored. */
     public boolean isEmpty() {
         return attributes.isEmpty() && elements.isEmpty();
     }

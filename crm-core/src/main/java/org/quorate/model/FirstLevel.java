@@ -24,7 +24,7 @@ public final class FirstLevel {
         this.configuration = configuration;
     }
 
-    /** Whether such a node supports the whole configuration. */
+    /** Whether a node of feature level 1 supports the whole configuration. */
     public static boolean isEnoughFor(Configuration configuration) {
         var level = new FirstLevel(configuration);
         return configuration.fencing().isEmpty()

@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A piece of a configuration, as an element with attributes and children, that nothing here acts on. It is
- * kept as it was written, so that writing what was read loses nothing.
+ * A configuration element that the model does not interpret. It is kept as written, so a round trip loses
+ * nothing.
  *
- * @param text the character data directly inside, empty where there is none
+ * @param text the element's own character data, possibly empty
  * @param layout the comments of an alert or an ACL object
  */
 public record Foreign(String name, SortedMap<String, String> attributes, List<Foreign> children,
@@ -25,7 +25,7 @@ public record Foreign(String name, SortedMap<String, String> attributes, List<Fo
         this(name, attributes, children, text, Layout.NONE);
     }
 
-    /** An element with attributes as name, value, name, value, ... */
+    /** Creates an element from alternating attribute names and values. */
     public static Foreign of(String name, String... namesAndValues) {
         var attributes = new TreeMap<String, String>();
         for (int i = 0; i + 1 < namesAndValues.length; i += 2) {

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Finds options that have no effect in a running cluster. Setting one is reported. Existing ones stay. */
+/**
+ * Finds options that have no effect in a running cluster. A newly set option is reported; one that is already
+ * set is accepted.
+ */
 public final class IdleOptions {
 
     private record Idle(Predicate<String> asks, String why) {}

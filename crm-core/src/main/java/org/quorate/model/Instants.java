@@ -11,9 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Instants as ISO 8601 writes them: a date ({@code 2005-01-20}, {@code 2005-020}, {@code 2005-W03-4}), a time
- * or both;
- * UTC where no offset is given.
+ * Parses and formats ISO 8601 instants: a date ({@code 2005-01-20}, {@code 2005-020}, {@code 2005-W03-4}), a
+ * time, or both. The default offset is UTC.
  */
 public final class Instants {
 
@@ -43,7 +42,7 @@ public final class Instants {
         }
     }
 
-    /** As {@link #parse} reads it: midnight in UTC as the date alone. */
+    /** Formats an instant for {@link #parse}. Midnight UTC is written as a date without a time. */
     public static String text(Instant instant) {
         var time = instant.atOffset(ZoneOffset.UTC);
         return time.toLocalTime().equals(LocalTime.MIDNIGHT)

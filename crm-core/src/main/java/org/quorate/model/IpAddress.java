@@ -20,7 +20,7 @@ public record IpAddress(BigInteger bits, int width) {
     private static final Pattern DOTTED = Pattern.compile("[0-9]+(\\.[0-9]+)*");
     private static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{1,4}");
 
-    /** Empty where the text is no address; then {@link #problem} says why. */
+    /** Parses an address; empty if it is invalid. {@link #problem} gives the reason. */
     public static Optional<IpAddress> parse(String text) {
         return text.contains(":") ? ipv6(text) : ipv4(text);
     }
@@ -46,7 +46,7 @@ public record IpAddress(BigInteger bits, int width) {
         return Optional.of("'" + text + "' is no address, such as 192.0.2.10 or 2001:db8::10");
     }
 
-    /** Whether both begin with the same bits. */
+    /** Whether both addresses share the first {@code prefixLength} bits. */
     public boolean isInNetworkOf(IpAddress other, int prefixLength) {
         int rest = width - prefixLength;
         return width == other.width && rest >= 0
@@ -91,7 +91,9 @@ public record IpAddress(BigInteger bits, int width) {
         return Optional.of(new IpAddress(bits, IPV6));
     }
 
-    /** The numbers between colons; the last may be an IPv4 address. Empty where one is none. */
+    /**
+     * Parses colon-separated groups, the last of which may be an IPv4 address. Empty if any group is invalid.
+     */
     private static Optional<List<Integer>> parts(String text) {
         var numbers = new ArrayList<Integer>();
         var words = text.isEmpty() ? new String[0] : text.split(":", -1);

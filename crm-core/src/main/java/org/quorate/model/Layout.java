@@ -87,7 +87,7 @@ public record Layout(SortedMap<String, List<String>> orders, SortedMap<String, S
     }
 
     /**
-     * Adjusts an order to the names that exist, and drops it if it is the default. Part that print alike are
+     * Adjusts an order to the names that exist, and drops it if it is the default. Parts that print alike are
      * then equal.
      *
      * @param names in the default order
@@ -118,7 +118,7 @@ public record Layout(SortedMap<String, List<String>> orders, SortedMap<String, S
         return new Layout(orders, spellings, ids, changed);
     }
 
-    /** Takes over what a newer definition of the same object specifies, and keeps the rest. */
+    /** Merges in the layout of a newer definition of the same object. The newer entries win. */
     Layout updated(Layout newer) {
         return new Layout(newer.orders.isEmpty() ? orders : newer.orders,
                 newer.spellings.isEmpty() ? spellings : newer.spellings,

@@ -12,7 +12,7 @@ import org.quorate.model.Constraint.Preference;
 /** Changes the layouts throughout a configuration, an edit or an object. */
 public final class Layouts {
 
-    /** Removes all layouts. What remains is the meaning. */
+    /** Removes all layouts, leaving only the data that affects the cluster. */
     public static final Layouts REMOVED = new Layouts((_, _) -> Layout.NONE, _ -> Layout.NONE);
 
     private final BiFunction<String, Layout, Layout> ofObject;

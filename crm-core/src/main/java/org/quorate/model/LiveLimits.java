@@ -22,7 +22,7 @@ public final class LiveLimits {
         this.configuration = configuration;
     }
 
-    /** Why a running cluster cannot take the configuration; empty when it can. */
+    /** The reasons why a running cluster refuses the configuration; empty if it accepts it. */
     public static List<Problem> problems(Configuration configuration) {
         var limits = new LiveLimits(configuration);
         configuration.nodes().stream().filter(node -> !node.type().equals("member"))
@@ -62,7 +62,7 @@ public final class LiveLimits {
                     .filter(LiveLimits::makesNode)
                     .ifPresent(_ -> refuse(path, "a running cluster has no remote or guest nodes"));
             case Resource.Group _,Resource.Template _,Resource.Tag _ -> {
-                // fully supported
+                // These are fully supported.
             }
         }
     }

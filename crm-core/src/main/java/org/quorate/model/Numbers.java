@@ -5,7 +5,7 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /** Whether it is one to {@code most} digits and nothing else. */
+    /** Whether the text consists of 1 to {@code most} digits. */
     public static boolean isWhole(String text, int most) {
         return isDigits(text, 0, most);
     }

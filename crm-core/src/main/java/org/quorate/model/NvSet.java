@@ -47,7 +47,7 @@ public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, 
         return extras.attribute("id-ref");
     }
 
-    /** Whether leaving it out would change nothing. */
+    /** Whether the set could be omitted without effect. */
     public boolean saysNothing() {
         return values.isEmpty() && extras.isEmpty();
     }

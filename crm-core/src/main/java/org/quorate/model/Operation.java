@@ -13,8 +13,8 @@ import java.util.TreeMap;
  * @param name the action: start, stop, monitor, promote, demote, ...
  * @param attributes interval, timeout, on-fail, role, enabled, start-delay, ... as written
  * @param params extra instance attributes of this operation (OCF_CHECK_LEVEL, ...)
- * @param further more sets of instance attributes, by rules
- * @param meta sets of attributes of the operation, by rules
+ * @param further additional sets of instance attributes, which may have rules
+ * @param meta sets of meta attributes, which may have rules
  */
 public record Operation(String name, SortedMap<String, String> attributes, NvSet params, List<NvSet> further,
         List<NvSet> meta, Extras extras) {
@@ -41,7 +41,7 @@ public record Operation(String name, SortedMap<String, String> attributes, NvSet
         return Durations.parse(attributes.getOrDefault("interval", "0")).orElse(Duration.ZERO);
     }
 
-    /** The key under which history and failcounts name it: {@code monitor_10000}. */
+    /** The operation's key in histories and failcounts, such as {@code monitor_10000}. */
     public String key() {
         return key(name, interval());
     }

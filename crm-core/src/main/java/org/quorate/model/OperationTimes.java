@@ -8,10 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * When an operation runs: its attributes {@code start-delay} and {@code interval-origin}.
+ * The timing attributes of an operation: {@code start-delay} and {@code interval-origin}.
  *
- * @param delay how long it waits for its first run; in [0 s, 24 h]
- * @param origin a recurring one runs a whole number of intervals before or after this
+ * @param delay the wait before the first run, in [0 s, 24 h]
+ * @param origin a recurring operation runs a whole number of intervals before or after this instant
  */
 public record OperationTimes(Duration delay, Optional<Instant> origin) {
 
@@ -19,7 +19,7 @@ public record OperationTimes(Duration delay, Optional<Instant> origin) {
     public static final String ORIGIN = "interval-origin";
     private static final Duration LONGEST = Duration.ofDays(1);
 
-    /** From the attributes of an operation, as they are configured. */
+    /** Reads the configured attributes of an operation. */
     public static OperationTimes configured(Map<String, String> attributes) {
         return of(attributes.getOrDefault(DELAY, "0"), attributes);
     }
@@ -51,13 +51,13 @@ public record OperationTimes(Duration delay, Optional<Instant> origin) {
         return meta;
     }
 
-    /** From the end of a run at that instant to the next run. */
+    /** The wait until the next run, if a run ends at {@code now}. */
     public Duration rest(Instant now, Duration interval) {
         return origin.map(from -> interval.minusMillis(
                 Math.floorMod(Duration.between(from, now).toMillis(), interval.toMillis()))).orElse(interval);
     }
 
-    /** From a start at that instant to the first run of a monitor. */
+    /** The wait until a monitor's first run, if the resource started at {@code started}. */
     public Duration untilFirst(Instant started, Duration interval) {
         return origin.isPresent() ? delay.plus(rest(started.plus(delay), interval)) : delay;
     }

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * An option that the configuration can set.
  *
- * @param aliases older names, read as this one
- * @param defaultValue empty where there is none
- * @param meaning one line for people
+ * @param aliases older names for the same option
+ * @param defaultValue empty if there is no default
+ * @param meaning a one-line description
  */
 public record Option(String name, List<String> aliases, OptionKind kind, String defaultValue,
         String meaning) {

@@ -7,9 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Every option there is, by the place where it can be set. Names, aliases and defaults are those of
- * Pacemaker 3 (Pacemaker Explained, "Cluster Options", "Resource Options", "Operations"), and a few of our
- * own.
+ * All known options, grouped by where they can be set. Names, aliases and defaults follow Pacemaker 3
+ * (Pacemaker Explained, "Cluster Options", "Resource Options", "Operations"). Quorate adds a few options.
  */
 public final class OptionCatalog {
 
@@ -45,12 +44,12 @@ public final class OptionCatalog {
         }
     }
 
-    /** In the order of the table. */
+    /** The options, in table order. */
     public List<Option> options() {
         return options;
     }
 
-    /** Finds the option by its name or an older one; the oldest had {@code _} for {@code -}. */
+    /** Finds an option by name or alias. The legacy spelling with {@code _} for {@code -} is accepted. */
     public Optional<Option> find(String nameOrAlias) {
         var exact = byName.get(nameOrAlias);
         return Optional.ofNullable(exact != null ? exact : byName.get(nameOrAlias.replace('_', '-')));
@@ -78,8 +77,8 @@ public final class OptionCatalog {
     }
 
     /**
-     * The value of a cluster option in force without rules: as set under its name, else under an older
-     * name, else its default (empty where it has none).
+     * The effective value of a cluster option, ignoring rules. The lookup order is current name, aliases,
+     * default. Empty if none of these gives a value.
      */
     public static String property(Configuration configuration, String name) {
         var names = new ArrayList<String>();

@@ -11,7 +11,7 @@ public sealed interface OptionKind {
     /** Any text. */
     record Text() implements OptionKind {}
 
-    /** true, false, and the other words for them. */
+    /** A boolean: true, false or a synonym. */
     record Truth() implements OptionKind {}
 
     /** A score such as 100 or -INFINITY. */
@@ -20,13 +20,13 @@ public sealed interface OptionKind {
     /** An integer. */
     record Whole(long least, long most) implements OptionKind {}
 
-    /** Such as 80%. */
+    /** A percentage, such as 80%. */
     record Percentage() implements OptionKind {}
 
     /** A duration. */
     record Time(Duration least, Duration most) implements OptionKind {}
 
-    /** One of these words, in any case. */
+    /** One of the given keywords, ignoring case. */
     record Choice(List<String> words) implements OptionKind {
 
         public Choice {
@@ -37,12 +37,12 @@ public sealed interface OptionKind {
     List<String> TRUE_WORDS = List.of("true", "yes", "on", "y", "1");
     List<String> FALSE_WORDS = List.of("false", "no", "off", "n", "0");
 
-    /** Whether a text is one of the words for true. */
+    /** Whether the text is {@code true} or a synonym. */
     static boolean isTrue(String text) {
         return TRUE_WORDS.contains(text.toLowerCase(Locale.ROOT));
     }
 
-    /** The word for this kind: boolean, duration, ... */
+    /** The name of this type: boolean, duration, ... */
     default String word() {
         return switch (this) {
             case Text() -> "text";
@@ -55,7 +55,7 @@ public sealed interface OptionKind {
         };
     }
 
-    /** The words to choose from; none for kinds that are no choice. */
+    /** The values of a boolean or a choice; empty for other types. */
     default List<String> choices() {
         return switch (this) {
             case Truth() -> List.of("true", "false");

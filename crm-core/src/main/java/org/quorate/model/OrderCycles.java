@@ -99,7 +99,7 @@ final class OrderCycles {
                 .filter(group -> !group.members().isEmpty());
     }
 
-    /** Depth first, with a stack of its own: a chain of orders may be thousands long. */
+    /** Searches depth first with an explicit stack, because a chain may have thousands of orders. */
     private void search(String start) {
         var path = new ArrayList<Step>();
         var onPath = new HashSet<String>();

@@ -44,7 +44,7 @@ public record Parameter(Resource resource, String name) {
         };
     }
 
-    /** Its values, one for each set that has it, the first set's first. */
+    /** The parameter's value in each set that defines it, in the order of the sets. */
     public List<String> values() {
         return sets().stream().map(NvSet::values).filter(values -> values.containsKey(name))
                 .map(values -> values.getOrDefault(name, "")).toList();
@@ -64,14 +64,14 @@ public record Parameter(Resource resource, String name) {
         return with(sets);
     }
 
-    /** The resource with each of the values written another way. */
+    /** A copy of the resource with {@code how} applied to each value of the parameter. */
     public Resource rewritten(UnaryOperator<String> how) {
         return with(sets().stream().map(set -> set.values().containsKey(name)
                 ? set.with(name, how.apply(set.values().getOrDefault(name, "")))
                 : set).toList());
     }
 
-    /** The resource without it. */
+    /** A copy of the resource without the parameter. */
     public Resource removed() {
         return with(sets().stream().map(set -> set.without(name)).toList());
     }

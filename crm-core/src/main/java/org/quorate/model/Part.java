@@ -32,7 +32,7 @@ public final class Part {
         return parts;
     }
 
-    /** Fits the orders of a bundle: that of its parts, and that of the attributes of each part. */
+    /** Applies {@link Layout#fitted} to a bundle's parts and to the attributes of each part. */
     static Extras ofBundle(Container container, List<NvSet> meta, Extras extras) {
         var parts = new ArrayList<>(List.of(container.engine()));
         if (!container.network().isEmpty() || !container.ports().isEmpty()) {

@@ -13,17 +13,20 @@ public final class Printable {
         return each < ' ' || each == 0x7f || (each >= FIRST_OF_C1 && each <= LAST_OF_C1);
     }
 
-    /** On one line: each control character as {@code \n}, {@code \t}, {@code \r} or {@code \x1b}. */
+    /**
+     * Escapes every control character, as in {@code \n}, {@code \t}, {@code \r} or {@code \x1b}. The result
+     * is one line.
+     */
     public static String line(String text) {
         return shown(text, "");
     }
 
-    /** Line feeds and tabs stay as they are. */
+    /** Escapes all control characters except line feeds and tabs. */
     public static String text(String text) {
         return shown(text, "\n\t");
     }
 
-    /** Whether {@link #text} shows it as it is. */
+    /** Whether {@link #text} would return the text unchanged. */
     public static boolean isText(String text) {
         return text.chars().noneMatch(each -> isControl((char) each) && each != '\n' && each != '\t');
     }

@@ -9,9 +9,9 @@ public enum QuorumLoss {
     STOP,
     /** Like STOP, but promoted instances are demoted and may keep running. */
     DEMOTE,
-    /** Resources keep running there, so others can take over only after fencing. */
+    /** Resources keep running on nodes without quorum, so other nodes can take over only after fencing. */
     FREEZE,
-    /** The nodes keep their resources, and go on deciding where they can. */
+    /** Nodes without quorum keep their resources, and continue to make decisions if they can. */
     IGNORE,
     /** Like STOP, and other nodes take over after fencing. */
     FENCE;
@@ -31,7 +31,7 @@ public enum QuorumLoss {
         return this == FREEZE || this == IGNORE;
     }
 
-    /** Whether others take over from such a node only when it was fenced. */
+    /** Whether a takeover from a node without quorum requires fencing. */
     public boolean needsFencing() {
         return isKeeping() || this == FENCE;
     }

@@ -159,14 +159,14 @@ public sealed interface Resource {
             }
         }
 
-        /** How it was written. */
+        /** The keyword that defined the clone. */
         public enum Form {
             CLONE,
-            /** The older word for a promotable clone. */
+            /** The legacy keyword for a promotable clone. */
             MS
         }
 
-        /** Whether some of its instances are promoted. */
+        /** Whether the clone's instances can be promoted. */
         public boolean isPromotable() {
             return form == Form.MS || NvSet.unconditional(meta, "promotable")
                     .filter(OptionKind::isTrue).isPresent();
@@ -184,9 +184,10 @@ public sealed interface Resource {
     }
 
     /**
-     * Containers that a container engine runs, with a resource in each where it has a member.
+     * A set of containers run by a container engine. If the bundle has a member, each container runs an
+     * instance of it.
      *
-     * @param members none or one primitive
+     * @param members at most one primitive
      */
     record Bundle(ResourceId id, Container container, List<ResourceId> members, List<NvSet> meta,
             Extras extras) implements Resource {

@@ -10,11 +10,11 @@ import java.util.SequencedMap;
 import org.quorate.model.Resource.Primitive;
 
 /**
- * The resources of a configuration, to be found by id.
+ * An index of a configuration's resources by id.
  *
  * @param containers the group, clone or bundle of each member
- * @param primitives whole, in order of definition
- * @param instances as they run; numbered in a globally unique clone
+ * @param primitives with templates and references resolved, in order of definition
+ * @param instances the primitives, with one numbered entry per instance of a globally unique clone
  */
 record ResourceIndex(Map<ResourceId, Resource> byId, Map<ResourceId, Resource> containers,
         SequencedMap<ResourceId, Primitive> primitives, SequencedMap<ResourceId, Primitive> instances) {

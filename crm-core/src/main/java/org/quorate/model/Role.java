@@ -8,7 +8,7 @@ public enum Role {
 
     STOPPED, STARTED, UNPROMOTED, PROMOTED;
 
-    /** Reads the word in any case, {@code Master} and {@code Slave} included. */
+    /** Parses a role, ignoring case. {@code Master} and {@code Slave} are accepted. */
     public static Optional<Role> parse(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "stopped" -> Optional.of(STOPPED);
@@ -19,7 +19,7 @@ public enum Role {
         };
     }
 
-    /** The word of the crm language: {@code Started}, ... */
+    /** The role's name in the crm language, such as {@code Started}. */
     public String word() {
         return name().charAt(0) + name().substring(1).toLowerCase(Locale.ROOT);
     }

@@ -3,11 +3,11 @@ package org.quorate.model;
 import java.util.Optional;
 
 /**
- * A rule: where its expression holds, its score counts.
+ * A rule. Its score applies wherever its expression is true.
  *
- * @param scoreAttribute the node attribute that holds the score, empty where {@code score} counts
- * @param extras {@code role} if it applies to that role only; {@code id-ref} if it refers to another rule, in
- *     which case the expression is ignored
+ * @param scoreAttribute the node attribute that holds the score; empty to use {@code score}
+ * @param extras {@code role} if the rule applies to one role only; {@code id-ref} if it refers to another
+ *     rule, in which case the expression is ignored
  */
 public record Rule(String id, Score score, String scoreAttribute, Expression expression, Extras extras) {
 

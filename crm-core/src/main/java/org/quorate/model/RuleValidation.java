@@ -54,10 +54,10 @@ final class RuleValidation {
                 }
             }
             case Expression.Unread _ -> {
-                // kept as it is
+                // An uninterpreted expression is not validated.
             }
             case Expression.After _,Expression.Before _,Expression.OfAgent _,Expression.OfOperation _ -> {
-                // any content is valid
+                // Any content is valid.
             }
         }
     }

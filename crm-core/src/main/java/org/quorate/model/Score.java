@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much a placement is wanted: from -INFINITY (never) to INFINITY (always), 1,000,000 being infinite.
+ * The preference for a placement, from -INFINITY (never) to INFINITY (always). INFINITY is 1,000,000.
  *
- * <p>Addition as in Pacemaker Explained, "Scores": -INFINITY absorbs all, then INFINITY, else the sum
- * clamped.
+ * <p>Addition follows Pacemaker Explained, "Scores". -INFINITY plus anything is -INFINITY. INFINITY plus
+ * anything else is INFINITY. Other sums are clamped to the range.
  */
 public record Score(int value) implements Comparable<Score> {
 

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The parameters of a configuration whose values only the nodes of the cluster can read. */
+/** Finds the sealed parameters of a configuration. Only the cluster's nodes can decrypt their values. */
 public final class SealedValues {
 
     /**
-     * One of them.
+     * One parameter value.
      *
-     * @param path its place, as {@code primitive db params password}
+     * @param path its location, such as {@code primitive db params password}
      */
     public record Place(ResourceId resource, String path, String name, String value) {}
 

@@ -19,13 +19,16 @@ public final class Secrets {
     /** A shorter value would match unrelated words. */
     private static final int SHORTEST = 4;
 
-    /** {@code password=x}, {@code password="x y"}, as people type it and {@code configure show} prints it. */
+    /**
+     * Matches {@code password=x} and {@code password="x y"}, in commands and in the output of
+     * {@code configure show}.
+     */
     private static final Pattern PAIR = Pattern
             .compile("([\\w.-]+)=(\"(?:[^\"\\\\]|\\\\.)*\"|'[^']*'|[^\\s\"'][^\\s]*)");
-    /** {@code param web set password x}. */
+    /** Matches {@code param web set password x}. */
     private static final Pattern SET = Pattern
             .compile("(\\sset\\s+)([\\w.-]+)(\\s+)(\"[^\"]*\"|'[^']*'|\\S+)");
-    /** {@code <nvpair id="i" name="password" value="x"/>}. */
+    /** Matches {@code <nvpair id="i" name="password" value="x"/>}. */
     private static final Pattern XML = Pattern
             .compile("(<nvpair\\b[^>]*\\bname=\"([^\"]*)\"[^>]*\\bvalue=\")([^\"]*)");
 
@@ -37,7 +40,7 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** Whether a value is one that only the nodes of the cluster can read. */
+    /** Whether a value is encrypted so that only the cluster's nodes can read it. */
     public static boolean isSealed(String value) {
         return value.startsWith(SEALED);
     }
@@ -54,7 +57,7 @@ public final class Secrets {
         return lower.contains("passw") || lower.contains("secret") || lower.contains("token");
     }
 
-    /** The text without the secrets among these values, wherever it repeats them. */
+    /** Masks every occurrence in the text of the values that have secret names. */
     public static String masked(String text, Map<String, String> values) {
         return without(text, values.entrySet().stream().filter(value -> isSecret(value.getKey()))
                 .map(Map.Entry::getValue).toList());

@@ -5,15 +5,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Finds the right word nearest to a wrong one, for "did you mean". */
+/** Finds the closest match for a misspelled word, for "did you mean" hints. */
 public final class Suggestion {
 
     private Suggestion() {}
 
     /**
-     * The candidate that needs the fewest edits (insert, delete, replace, swap of neighbours; case ignored)
-     * to become {@code word}, if they are at most a third of its length, and at least one. Ties go to the
-     * first in order.
+     * The candidate with the smallest edit distance to {@code word}, ignoring case. An edit inserts, deletes
+     * or replaces a character, or swaps two neighbours. The distance limit is a third of the word's length,
+     * but at least 1. The first candidate wins a tie.
      */
     public static Optional<String> nearest(String word, Collection<String> candidates) {
         var wanted = word.toLowerCase(Locale.ROOT);
@@ -33,7 +33,9 @@ public final class Suggestion {
         return best;
     }
 
-    /** {@code "; did you mean 'x'?"}, or nothing when no candidate is near: for the end of a message. */
+    /**
+     * A suffix for a message: {@code "; did you mean 'x'?"}, or the empty string if no candidate is close.
+     */
     public static String hint(String word, Collection<String> candidates) {
         return nearest(word, candidates).map(near -> "; did you mean '" + near + "'?").orElse("");
     }

@@ -191,7 +191,7 @@ public final class TextMap extends AbstractMap<String, String> implements Sequen
         return Collections.unmodifiableSequencedMap(new LinkedHashMap<>(this)).reversed();
     }
 
-    /** One after the other. */
+    /** A view of the entries, in the map's order. */
     private final class Entries extends AbstractSet<Entry<String, String>> {
 
         @Override

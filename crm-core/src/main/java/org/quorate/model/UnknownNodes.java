@@ -28,7 +28,7 @@ final class UnknownNodes {
         configuration.nodes().forEach(node -> known.add(node.name().value()));
     }
 
-    /** None where no node is known at all. */
+    /** Reports the unknown nodes. The check is skipped if there are no members and no configured nodes. */
     static List<Problem> of(Configuration configuration, Collection<NodeName> members) {
         var unknown = new UnknownNodes(configuration, members);
         if (!unknown.known.isEmpty()) {

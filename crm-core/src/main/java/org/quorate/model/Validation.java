@@ -28,7 +28,7 @@ public final class Validation {
         configuration.resources().forEach(resource -> resourceIds.add(resource.id().value()));
     }
 
-    /** Why the configuration cannot be taken; empty when it can. */
+    /** The errors of the configuration; empty if it is valid. */
     public static List<Problem> problems(Configuration configuration) {
         var validation = new Validation(configuration);
         validation.checkIds();

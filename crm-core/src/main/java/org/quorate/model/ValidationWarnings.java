@@ -24,7 +24,9 @@ final class ValidationWarnings {
         return List.copyOf(warnings);
     }
 
-    /** Pacemaker keeps secrets in files of its nodes, and has this in their place. */
+    /**
+     * Warns of the value {@code lrm://}, Pacemaker's placeholder for a secret stored in files on its nodes.
+     */
     private static void keptElsewhere(Configuration configuration, List<Problem> warnings) {
         SealedValues.places(configuration).filter(place -> place.value().equals("lrm://"))
                 .forEach(place -> warnings.add(new Problem(place.path(),
@@ -32,9 +34,9 @@ final class ValidationWarnings {
                                 + "set it here with crm resource secret")));
     }
 
-    /** An unknown name is kept and has no effect. */
+    /** Warns of unknown options. They are stored but have no effect. */
     static void unknownOptions(Configuration configuration, List<Problem> warnings) {
-        // Sets of other names hold what agents keep there.
+        // Other property sets are not checked, because agents store their own data there.
         unknown("property", OptionCatalog.PROPERTIES, configuration.properties().stream()
                 .filter(set -> set.id().isEmpty() || set.id().equals("cib-bootstrap-options")).toList(),
                 warnings);
@@ -84,7 +86,10 @@ final class ValidationWarnings {
         }
     }
 
-    /** Warns only below the default. Otherwise the status of each node reports missing prerequisites. */
+    /**
+     * Warns if failure-detection is below the default. For other values, each node's status reports missing
+     * prerequisites.
+     */
     private static void hasty(Configuration configuration, List<Problem> warnings) {
         Durations.parse(OptionCatalog.property(configuration, FAILURE_DETECTION))
                 .filter(detection -> detection.compareTo(Timings.DEFAULT.failureDetection()) < 0)

@@ -38,7 +38,9 @@ final class WholePrimitives {
         };
     }
 
-    /** Its own values come first: among sets of one score the first counts. */
+    /**
+     * Merges a primitive with its template. The primitive's sets come first, so they win among equal scores.
+     */
     private static Primitive joined(Derived derived, Primitive template) {
         var operations = new ArrayList<>(derived.operations());
         var own = new HashSet<>(operations.stream().map(Operation::key).toList());

@@ -20,7 +20,7 @@ final class CibPatch {
 
     // ----- creating a patch
 
-    /** An element {@code diff}; without changes where the configurations are the same. */
+    /** A {@code <diff>} element. It lists no changes if the configurations are equal. */
     static Element between(Cib before, Cib after) {
         var changes = new ArrayList<Element>();
         for (var section : after.configuration().children()) {

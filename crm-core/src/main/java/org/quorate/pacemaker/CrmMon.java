@@ -34,7 +34,7 @@ final class CrmMon {
         return given.text("output-as").filter("html"::equals).isPresent();
     }
 
-    /** The page makes a browser reload it as often as it is written. */
+    /** Renders an HTML page. Its refresh interval matches the interval at which it is rewritten. */
     private static String html(Report report, String interval) {
         var head = Element.of("head").withChildren(List.of(
                 new Element("title", new LinkedHashMap<>(), List.of(), "Cluster status"),

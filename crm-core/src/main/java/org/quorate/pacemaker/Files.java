@@ -13,7 +13,7 @@ import org.quorate.model.LeadingNumber;
 /** Gives a command the contents of the caller's files. */
 record Files(Invocation call, LocalCluster cluster, Xml xml) {
 
-    /** A file must be read first. */
+    /** Thrown if the command needs a file that the caller has not sent yet. */
     static final class Wanted extends RuntimeException {
 
         private static final long serialVersionUID = 1;

@@ -25,7 +25,7 @@ public record Invocation(String command, List<String> arguments, SortedMap<Strin
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
     }
 
-    /** A variable that is set, and not empty. */
+    /** The value of an environment variable, unless it is unset or empty. */
     Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
     }

@@ -21,7 +21,7 @@ import org.quorate.state.NodeStatus;
 public record LocalCluster(ClusterState state, NodeName self, String dc, Quorum quorum, Set<NodeName> unclean,
         Instant now) {
 
-    /** Whether a majority is heard. */
+    /** Whether this node is in contact with a majority of voters. */
     public enum Quorum {
         HELD, LOST
     }

@@ -53,7 +53,7 @@ record Report(Cluster cluster) {
                 : ScheduledResource.withoutNumber(resource.id());
     }
 
-    /** Where a resource, or anything in it, is active. */
+    /** The nodes and roles in which a resource or its descendants are active. */
     static List<Place> places(ScheduledResource resource) {
         var places = new ArrayList<Place>();
         for (var primitive : resource.primitives()) {
@@ -83,7 +83,7 @@ record Report(Cluster cluster) {
                 .map(parent -> parent.is(Flag.PROMOTABLE) || isInPromotable(parent)).orElse(false);
     }
 
-    /** {@code ocf:heartbeat:IPaddr2}, {@code systemd:nginx}. */
+    /** The agent's full name, such as {@code ocf:heartbeat:IPaddr2} or {@code systemd:nginx}. */
     static String agent(Primitive primitive) {
         return primitive.agentClass() + ":"
                 + (primitive.provider().isEmpty() ? "" : primitive.provider() + ":") + primitive.agentType();

@@ -27,7 +27,7 @@ final class ResourceRecords {
     private static final int NOT_RUNNING = 7;
     private static final int RUNNING_PROMOTED = 8;
     private static final int DEGRADED_PROMOTED = 191;
-    /** Exit code and status of an operation that is under way. */
+    /** The exit code and status of a pending operation. */
     private static final int UNKNOWN = 193;
     private static final int PENDING = -1;
     private static final String NO_TRANSITION = "00000000-0000-0000-0000-000000000000";
@@ -39,7 +39,7 @@ final class ResourceRecords {
         this.primitive = primitive;
     }
 
-    /** Empty where nothing is known and nothing is under way. */
+    /** Empty if the resource has no known state and no pending action on the node. */
     static Optional<Element> element(Primitive primitive, ResourceOnNode known, NodeName node,
             Progress progress) {
         var history = new ResourceRecords(primitive);

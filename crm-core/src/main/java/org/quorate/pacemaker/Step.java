@@ -44,7 +44,8 @@ public sealed interface Step {
      * Commit these transient attributes, then exit.
      *
      * @param values an empty value removes the attribute
-     * @param delay how long no node must change them before they take effect
+     * @param delay the dampening: how long the values must stay unchanged on all nodes before they take
+     *     effect
      */
     record Attributes(NodeName node, SortedMap<String, String> values, Duration delay, Says then)
             implements

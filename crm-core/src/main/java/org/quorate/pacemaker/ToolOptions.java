@@ -14,10 +14,10 @@ import org.quorate.model.Suggestion;
  */
 final class ToolOptions {
 
-    /** Whether a value comes after an option. */
+    /** Whether an option takes a value. */
     enum Value {
         NONE, GIVEN,
-        /** The next word is its value, unless that is an option. */
+        /** The value is optional. The next word is taken unless it is an option. */
         PERHAPS
     }
 
@@ -34,7 +34,7 @@ final class ToolOptions {
                 .with(Value.NONE, "version", "-$");
     }
 
-    /** All spellings in order, those with a value marked. */
+    /** Lists all spellings of the options, and marks those that take a value. */
     String help() {
         return options.entrySet().stream()
                 .map(entry -> entry.getKey() + (entry.getValue().value() == Value.NONE ? "" : " ..."))
@@ -77,7 +77,7 @@ final class ToolOptions {
                     ExitStatus.USAGE, "--" + name + " is missing"));
         }
 
-        /** The one of these options that was given, or the first where none was. */
+        /** Which of these options was given. The default is the first. */
         String oneOf(String... names) {
             var given = List.of(names).stream().filter(this::has).toList();
             if (given.size() > 1) {
@@ -88,7 +88,10 @@ final class ToolOptions {
         }
     }
 
-    /** Throws {@link Refused} where an option is not known or has no value; other words are kept. */
+    /**
+     * Parses the arguments and keeps those that are not options. Throws {@link Refused} for an unknown option
+     * or a missing value.
+     */
     Given parse(List<String> arguments) {
         var given = new Given(new TreeMap<>(), new ArrayList<>());
         var words = new ArrayList<>(arguments);

@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.quorate.pacemaker.ToolOptions.Given;
 
-/** Pacemaker's commands by their names. */
+/** Runs Pacemaker's commands by name. */
 public final class Tools {
 
     /** The version of Pacemaker that these commands emulate. It matches the feature set that agents get. */
@@ -84,7 +84,7 @@ public final class Tools {
         return step;
     }
 
-    /** The one line with which a command fails. */
+    /** The result of a failed command, with a one-line error. */
     public static Step.Says failed(Invocation call, ExitStatus exit, String why) {
         return new Step.Says(exit, "", call.command() + ": " + why + "\n");
     }

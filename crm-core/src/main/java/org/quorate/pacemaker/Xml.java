@@ -15,7 +15,7 @@ public interface Xml {
      */
     List<List<Integer>> select(Element root, String xpath);
 
-    /** Says in one line what is wrong with a text. */
+    /** A parse error, with a one-line message. */
     final class Unreadable extends RuntimeException {
 
         private static final long serialVersionUID = 1;

@@ -7,9 +7,7 @@ import org.quorate.model.Durations;
 import org.quorate.model.QuorumLoss;
 import org.quorate.model.Score;
 
-/**
- * The cluster options that decide over placement and recovery, with Pacemaker's names, aliases and defaults.
- */
+/** The cluster options that control placement and recovery, with Pacemaker's names, aliases and defaults. */
 public record ClusterOptions(Membership membership, Fencing fencing, StartFailure startFailure,
         Removed removed) {
 
@@ -30,7 +28,7 @@ public record ClusterOptions(Membership membership, Fencing fencing, StartFailur
         FATAL, COUNTED
     }
 
-    /** What happens to resources, and to recurring actions, that left the configuration. */
+    /** The handling of resources and recurring actions that were removed from the configuration. */
     public record Removed(boolean stopResources, boolean cancelActions) {}
 
     public static ClusterOptions of(Configuration configuration) {

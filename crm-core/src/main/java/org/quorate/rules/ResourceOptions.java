@@ -68,7 +68,7 @@ public record ResourceOptions(Role targetRole, Control control, Score priority, 
         return word(meta, "is-managed").map(Words::isTrue).orElse(true) ? Control.MANAGED : Control.UNMANAGED;
     }
 
-    /** 0 is read as never, as in Pacemaker. */
+    /** Reads migration-threshold. As in Pacemaker, 0 means no limit. */
     private static int threshold(SortedMap<String, String> meta) {
         return word(meta, "migration-threshold").flatMap(Score::parse).map(Score::value).filter(n -> n > 0)
                 .orElse(Recovery.NO_THRESHOLD);

@@ -23,7 +23,7 @@ class ConfigurationReaderTest {
         return read("<resources>" + inside + "</resources>");
     }
 
-    /** What was read, as it is written again. */
+    /** Parses the sections and writes them back as XML. */
     private static String written(String sections) {
         return ElementText.line(ConfigurationCib.element(read(sections)));
     }

@@ -7,7 +7,9 @@ import org.quorate.codec.CibXml;
 
 class ElementTextTest {
 
-    /** XML has no way to write most control characters; what an old version stored is saved all the same. */
+    /**
+     * XML cannot represent most control characters. A value stored by an older version must still be saved.
+     */
     @Test
     void whatXmlCannotHoldIsWrittenOutAndReadsInAgain() {
         var written = CibXml.write(Element.of("nvpair", "value", "a\u001b[1m\n\t\u00fc\ud83d\ude00\ud83d"));

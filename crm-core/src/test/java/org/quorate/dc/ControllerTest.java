@@ -68,7 +68,10 @@ class ControllerTest {
         return effects.stream().filter(DcEffect.TransferLeadership.class::isInstance).toList();
     }
 
-    /** What the scheduler wants is done, with these exit codes for what it orders, until it wants nothing. */
+    /**
+     * Adopts and runs transitions until the DC proposes no more. Probes find nothing, and other actions
+     * succeed.
+     */
     private void settle() {
         for (var round = 0; round < 10 && !proposals().isEmpty(); round++) {
             var open = proposal();

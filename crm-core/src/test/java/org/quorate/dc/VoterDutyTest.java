@@ -19,7 +19,7 @@ import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 
-/** How a change of voters is carried through, whoever is DC. */
+/** A change of voters completes even if the DC changes. */
 class VoterDutyTest {
 
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");

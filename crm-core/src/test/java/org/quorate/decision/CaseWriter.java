@@ -89,7 +89,7 @@ final class CaseWriter {
         return "place " + placement.resource() + " " + choice + " [" + scores(placement) + "]";
     }
 
-    /** Who runs where in the end. */
+    /** Describes the final state of the nodes and resources. */
     static String after(ClusterState state, Decision decision) {
         var lines = new ArrayList<String>();
         state.nodes().forEach((name, status) -> {

@@ -23,7 +23,7 @@ import org.quorate.state.Outcome;
 import org.quorate.state.Story;
 import org.quorate.state.Work;
 
-/** How many actions run at once, and when a cluster at rest decides again. */
+/** Tests the limits on concurrent actions, and the timers for date rules. */
 class LimitsAndDatesTest {
 
     private final Story story = Story.ofUpgraded(3);

@@ -33,7 +33,7 @@ class NotificationsOnceTest {
 
     }
 
-    /** Agents write attributes while they promote, and each makes the DC decide again. */
+    /** Agents set attributes during a promotion, and each change triggers a new decision. */
     @Test
     void aDecisionMeanwhileAnnouncesItNoSecondTime() {
         var second = Scheduler.schedule(story.state(), Story.NOON).transition();

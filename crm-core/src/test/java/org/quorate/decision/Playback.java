@@ -33,7 +33,7 @@ import org.quorate.transition.Readiness;
  */
 final class Playback {
 
-    /** So many log entries without rest are taken for a loop. */
+    /** A cluster that is not idle after this many log entries counts as looping. */
     private static final int MAX_STEPS = 2000;
 
     private final World world;
@@ -71,7 +71,7 @@ final class Playback {
         return running;
     }
 
-    /** Runs until nothing is to be done; the number of actions carried out. */
+    /** Runs until the cluster is idle. Returns the number of executed actions. */
     int toRest() {
         for (int steps = 0; steps < MAX_STEPS; steps++) {
             if (!step()) {
@@ -83,7 +83,8 @@ final class Playback {
     }
 
     /**
-     * Schedules when the DC would, adopts what is new, and carries out one action; whether there was one.
+     * Schedules if the DC would, adopts any new transition, and executes one action. Returns false if there
+     * was none.
      */
     boolean step() {
         if (isToBeDecided()) {
@@ -111,7 +112,7 @@ final class Playback {
                 .filter(this::mayRun).toList();
     }
 
-    /** The rule of the node that starts: every other possible owner must be lost, as its own log says. */
+    /** The starting node's check: according to its log, every other possible owner must be lost. */
     private boolean mayRun(Action action) {
         return !(action.work() instanceof Work.Run run) || run.task() != Work.Task.START
                 || MetaAttributes.exclusivity(state.configuration(), run

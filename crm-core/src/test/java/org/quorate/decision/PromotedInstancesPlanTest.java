@@ -43,7 +43,7 @@ class PromotedInstancesPlanTest {
                 Extras.NONE.with("role", "Promoted")))));
     }
 
-    /** Everything ordered succeeds; probes find what is known. */
+    /** Runs until the cluster is idle. All actions succeed, and probes confirm the known state. */
     private List<String> settle() {
         return Settling.settle(story, this::exit).stream()
                 .map(run -> run.task().word() + " " + run.resource() + " " + run.node()).toList();

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Small random clusters as case text: nothing is known of any resource yet, some run somewhere. */
+/**
+ * Generates small random clusters in the format of golden cases. No resource is probed yet, but some are
+ * running.
+ */
 final class RandomCluster {
 
     private final RandomGenerator random;

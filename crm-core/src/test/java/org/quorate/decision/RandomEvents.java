@@ -18,7 +18,7 @@ import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.OpRecord;
 
-/** What may happen to a cluster: nodes come and go, services fail, operators ask. */
+/** Generates random events: nodes join and leave, resources fail, and operators make requests. */
 final class RandomEvents {
 
     private static final Origin ORIGIN = new Origin("root", "n1", "test");
@@ -52,7 +52,9 @@ final class RandomEvents {
         return member(state).map(node -> new Command.NodeLeaving(node, incarnation(state, node), now));
     }
 
-    /** A daemon comes back; what ran there goes on running, or not; an agent may be gone meanwhile. */
+    /**
+     * A daemon rejoins. Its resources may or may not have survived, and an agent may have been uninstalled.
+     */
     private Optional<Command> joined(ClusterState state, World world, Instant now) {
         var gone = state.nodes().entrySet().stream().filter(e -> !e.getValue().isMember()).toList();
         if (gone.isEmpty()) {

@@ -35,12 +35,15 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Work;
 import org.quorate.transition.Readiness;
 
-/** Laws that hold for every cluster, tried on random ones that live through random events. */
+/** Checks the scheduler's invariants on random clusters under random events. */
 class SchedulerPropertyTest {
 
     private static final int EVENTS = 12;
 
-    /** What was ready, or could run ahead of the log: a node may have begun it, whatever happened since. */
+    /**
+     * The actions that were ready or could run ahead of the log. A node may have begun them, regardless of
+     * later events.
+     */
     private final Set<ActionId> underWay = new HashSet<>();
 
     static Stream<Integer> seeds() {
@@ -106,7 +109,10 @@ class SchedulerPropertyTest {
         return action.work() instanceof Work.Run run && run.task() == Work.Task.START;
     }
 
-    /** No cycles: ids ascend along prerequisites; all there; each with a reason that can be said in words. */
+    /**
+     * Checks that each prerequisite exists and has a lower id, which rules out cycles, and that each reason
+     * has a text.
+     */
     private static void graphIsSound(Playback playback) {
         var seen = new HashSet<ActionId>();
         for (var action : playback.state().progress().transition().actions()) {
@@ -119,7 +125,9 @@ class SchedulerPropertyTest {
         }
     }
 
-    /** It runs nowhere else, except on a lost node whose takeover wait has ended it. */
+    /**
+     * Checks that the resource runs nowhere else, except on a lost node where the takeover wait has ended it.
+     */
     private static void startIsSafe(Playback playback, Work.Run run) {
         var state = playback.state();
         if (MetaAttributes.exclusivity(state.configuration(), run.resource()) == Exclusivity.AT_LEAST_ONE) {
@@ -142,7 +150,7 @@ class SchedulerPropertyTest {
         }
     }
 
-    /** When it becomes ready, what it needs runs. */
+    /** Checks that the resources that a start depends on are active when it becomes ready. */
     private static void startIsInOrder(ClusterState state, Work.Run run) {
         for (var first : requirementsOf(state.configuration(), run.resource())) {
             var isActive = state.resource(first).nodes().values().stream()
@@ -151,7 +159,10 @@ class SchedulerPropertyTest {
         }
     }
 
-    /** What must run before it starts: the member before it, and what mandatory orders put first. */
+    /**
+     * The resources that must start first: the previous group member, and the first resources of mandatory
+     * orders.
+     */
     private static List<ResourceId> requirementsOf(Configuration configuration, ResourceId then) {
         var requirements = new ArrayList<ResourceId>();
         configuration.groupOf(then).map(Resource.Group::members).filter(all -> all.indexOf(then) > 0)

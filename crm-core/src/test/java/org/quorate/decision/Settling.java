@@ -10,7 +10,7 @@ import org.quorate.state.Outcome;
 import org.quorate.state.Story;
 import org.quorate.state.Work;
 
-/** Does what is planned, one transition after the other, until nothing is left to do. */
+/** Executes transitions until the cluster is idle. */
 final class Settling {
 
     private static final int MOST_TRANSITIONS = 10;

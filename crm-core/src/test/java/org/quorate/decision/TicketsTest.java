@@ -33,7 +33,7 @@ class TicketsTest {
                 .orElseThrow().choice();
     }
 
-    /** Where nothing can fence it, the resource is stopped at least. */
+    /** If the node cannot be fenced, the resource is still stopped. */
     @Test
     void whoRunsWhatNeedsATicketIsFencedWhenThatIsLost() {
         var needs = new Constraint.Subject.One(new Constraint.ResourceRole(r("db"), Role.STARTED));

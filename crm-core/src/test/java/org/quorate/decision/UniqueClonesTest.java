@@ -33,7 +33,7 @@ class UniqueClonesTest {
         settle();
     }
 
-    /** Everything ordered succeeds; probes find nothing. */
+    /** Runs until the cluster is idle. All actions succeed, and probes find nothing. */
     private List<String> settle() {
         return Settling.settle(story, run -> run.isProbe() ? 7 : 0).stream()
                 .map(run -> run.task().word() + " " + run.resource()).toList();

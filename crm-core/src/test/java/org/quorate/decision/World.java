@@ -9,7 +9,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Work;
 
-/** What really runs where, and which agents fail, in a playback. */
+/** The simulated machines of a {@link Playback}: where resources really run, and which agents fail. */
 final class World {
 
     private static final int ALWAYS = 1_000_000;
@@ -30,7 +30,7 @@ final class World {
         running.values().forEach(nodes -> nodes.remove(node));
     }
 
-    /** Where it runs. */
+    /** The nodes on which the resource runs. */
     List<NodeName> nodes(ResourceId resource) {
         return List.copyOf(running.getOrDefault(resource, new TreeSet<>()));
     }
@@ -46,7 +46,7 @@ final class World {
         return task + " " + resource + " " + node;
     }
 
-    /** Runs the agent: its exit code. */
+    /** Runs the agent and returns its exit code. */
     int run(Work.Run run) {
         var failure = failure(key(run.isProbe() ? "probe" : run.task().word(), run.resource().value(),
                 run.node().value()));
@@ -72,7 +72,7 @@ final class World {
         };
     }
 
-    /** Fences: 0 and everything is gone there, or the failure. */
+    /** Fences the target and returns the exit code. Success removes all resources from the target. */
     int run(Work.Fence fence) {
         var failure = failure(key("fence", fence.device().value(), fence.target().value()));
         if (failure == 0) {

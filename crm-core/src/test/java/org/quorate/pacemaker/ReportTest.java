@@ -10,7 +10,9 @@ import org.quorate.model.Role;
 
 class ReportTest {
 
-    /** Galera's agent joins a promoted instance where there is one, and would wait for itself. */
+    /**
+     * Galera's agent joins any promoted instance. If a pending promotion counted, it would wait for itself.
+     */
     @Test
     void anInstanceIsNotPromotedWhileItsPromotionIsUnderWay() throws ElementText.Malformed {
         var report = Report.of(new Cib(ElementText.read("""

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.quorate.policy.Plan.Step;
 import org.quorate.policy.Plan.What;
 
-/** Which steps of a plan come before which, also by way of others. */
+/** The transitive order of a plan's steps. */
 final class PlanOrder {
 
     private final Map<Integer, Step> steps = new HashMap<>();

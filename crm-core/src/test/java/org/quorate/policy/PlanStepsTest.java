@@ -11,7 +11,7 @@ import org.quorate.cib.Cib;
 import org.quorate.codec.CibXml;
 import org.quorate.policy.play.Player;
 
-/** What a plan holds besides what an operator sees. */
+/** Tests the steps of a plan that its summary does not show. */
 class PlanStepsTest {
 
     private static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");

@@ -29,7 +29,9 @@ import org.quorate.policy.play.Simulation;
 /** Invariants of every decision. Each seed is a cluster with faults. */
 class PolicyLawsTest {
 
-    /** Two resources that each move away from where the other was (docs/differences.md). */
+    /**
+     * In these seeds, two resources keep moving away from each other's previous node (docs/differences.md).
+     */
     private static final Set<Integer> RESTLESS = Set.of(94);
 
     static Stream<Integer> seeds() {
@@ -73,7 +75,7 @@ class PolicyLawsTest {
         }
     }
 
-    /** Whether it is certain before a start that the resource runs on that node no longer. */
+    /** Whether the resource is certainly inactive on the node before the start runs. */
     private static boolean isFree(Primitive resource, Node node, PlanOrder order, Step start) {
         if (!node.is(Node.Flag.ONLINE) && !node.is(Node.Flag.UNCLEAN)) {
             return true;
@@ -112,7 +114,7 @@ class PolicyLawsTest {
         assertThat(real(simulation(once.cib()).plan())).allMatch(step -> isOfPromotion(step.what()));
     }
 
-    /** What was demoted for a restart is promoted by the next transition, as in Pacemaker. */
+    /** An instance that was demoted for a restart is promoted by the next transition, as in Pacemaker. */
     private static boolean isOfPromotion(What what) {
         return what.task().equals(Task.PROMOTE) || what.task().equals(Task.NOTIFY)
                 || (what.task().equals(Task.MONITOR) && what.intervalMs() > 0)
@@ -158,7 +160,7 @@ class PolicyLawsTest {
             case "constraints", "nodes", "lrm_resources", "instance_attributes", "meta_attributes" ->
                 Collections.shuffle(children, random);
             default -> {
-                // Order counts, or there is only one child.
+                // Not shuffled: the order of the children matters, or there is only one.
             }
         }
         return element.withChildren(children);

@@ -10,8 +10,8 @@ import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.WhatIf;
 
 /**
- * A small cluster of a bit of everything, settled, and then in trouble. Resources are r0, r1, ..., nodes n0,
- * n1, ...; the same seed gives the same cluster.
+ * Generates a small cluster with mixed features, lets it settle, and adds faults. Resources are r0, r1, ...
+ * and nodes are n0, n1, ... The same seed gives the same cluster.
  */
 final class RandomCib {
 

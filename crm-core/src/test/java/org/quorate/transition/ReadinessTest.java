@@ -30,7 +30,7 @@ class ReadinessTest {
     private static final NodeName N2 = new NodeName("n2");
     private static final Incarnation FIRST = new Incarnation(1);
 
-    /** a and then b on n1, then c on n2. */
+    /** A chain of three actions: the first two on n1, the third on n2. */
     private static final ClusterState CHAIN = state(action(1, N1), action(2, N1, 1), action(3, N2, 2));
 
     @Test

@@ -22,7 +22,7 @@ public final class Drafts {
                 case Work.Fence fence ->
                     fences.computeIfAbsent(fence.target(), _ -> new ArrayList<>()).add(draft);
                 case Work.Cancel _ -> {
-                    // Only the monitor that follows waits for a cancel.
+                    // Cancellations are not indexed. Only the replacement monitor waits for one.
                 }
             }
         }

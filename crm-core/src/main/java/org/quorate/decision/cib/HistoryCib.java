@@ -32,7 +32,7 @@ final class HistoryCib {
     private static final int ERROR = 1;
     private static final int NOT_RUNNING = 7;
     private static final int LAST_ORDINARY = 7;
-    /** Wrong arguments, not installed, not running. */
+    /** The exit codes for invalid arguments, not installed and not running. */
     private static final Set<Integer> FOUND_NOTHING = Set.of(2, 5, NOT_RUNNING);
 
     private final ResourceId resource;
@@ -73,7 +73,7 @@ final class HistoryCib {
                 agent.provider(), "type", agent.type()).withChildren(history.operations);
     }
 
-    /** The failed operation that it has to recover from; empty for none. */
+    /** The failed operation that the resource must recover from; empty if there is none. */
     private static String current(ResourceView resource, Observed observed) {
         return switch (observed.activity()) {
             case Activity.Failing(_, var key) -> resource.onFail(key) == FailureResponse.IGNORE ? "" : key;

@@ -72,7 +72,7 @@ public final class ImplicitLocations {
         }).orElse(List.of());
     }
 
-    /** Where the operator wants it to be. */
+    /** The node that an operator's move request asks for. */
     private static Optional<NodeName> goal(Request request) {
         return switch (request) {
             case Request.Move(var to, _, _) -> Optional.of(to);

@@ -62,7 +62,7 @@ public final class PlanCib {
         return bans;
     }
 
-    /** The resource that such a location names: the unique instance, the clone or the primitive. */
+    /** The resource that a {@link #HOLD} location names: the unique instance, the clone or the primitive. */
     static ResourceId claimed(Situation situation, ResourceId id) {
         return id.isInstance() ? id : situation.configuration().cloneOf(id).map(Resource::id).orElse(id);
     }

@@ -1,5 +1,6 @@
 /**
- * A situation as {@code policy} reads it: a CIB with the configuration in force and a status section.
+ * Converts a situation to the input of {@code policy}: a CIB with the current configuration and a status
+ * section.
  *
  * <p>Kind: pure.
  */

@@ -30,9 +30,9 @@ import org.quorate.state.Reason;
 import org.quorate.state.Work.FenceKind;
 
 /**
- * The nodes that must be fenced and whether they can be.
+ * The nodes that must be fenced, and whether fencing each is possible.
  *
- * @param needs why, by node
+ * @param needs the reason for fencing, by node
  */
 public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, FenceVerdict> verdicts) {
 

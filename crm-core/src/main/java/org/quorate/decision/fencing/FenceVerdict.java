@@ -6,10 +6,13 @@ import org.quorate.model.ResourceId;
 /** Whether a node can be fenced. */
 public sealed interface FenceVerdict {
 
-    /** It can be fenced with this device from this node. {@code failed} counts the earlier attempts. */
+    /**
+     * The node can be fenced with {@code device}, run on node {@code by}. {@code failed} counts the earlier
+     * attempts.
+     */
     record Possible(ResourceId device, NodeName by, int failed) implements FenceVerdict {}
 
-    /** It cannot be fenced. */
+    /** The node cannot be fenced. */
     record Impossible(Why why) implements FenceVerdict {}
 
     /** Why a node cannot be fenced. */

@@ -20,11 +20,11 @@ public final class KillableAgents {
 
     /** Why killing is enough. */
     enum Why {
-        /** Stop removes an address; so does the guardian. */
+        /** The agent's stop removes an IP address, which the guardian can do too. */
         ADDRESS,
-        /** Stop ends processes that the guardian finds too. */
+        /** The agent's stop ends processes that the guardian can find too. */
         PROCESS,
-        /** It holds nothing outside its own state file. */
+        /** The resource holds nothing but its own state file. */
         NOTHING
     }
 

@@ -5,7 +5,7 @@ import org.quorate.decision.actions.Draft;
 /** {@code then} runs only after {@code first} has succeeded. */
 public record Edge(Draft first, Draft then, Strength strength) {
 
-    /** Decides which edge is dropped from a cycle. The weakest is first. */
+    /** Decides which edge is dropped from a cycle. The constants are ordered from weakest to strongest. */
     public enum Strength {
         /** Optional and serialize orders. */
         WISH,

@@ -32,9 +32,7 @@ public record Candidate(NodeName node, Score score, List<Reason> reasons, List<R
         return score.value() >= 0;
     }
 
-    /**
-     * The reason for which the resource must never run there; empty when only the sum of scores forbids it.
-     */
+    /** The reason why the resource is banned from the node; empty if no single score is -INFINITY. */
     public Optional<Reason> ban() {
         return bans.stream().findFirst();
     }

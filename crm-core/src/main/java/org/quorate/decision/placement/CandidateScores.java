@@ -155,7 +155,7 @@ final class CandidateScores {
                 .orElseGet(() -> candidate.influenced(part.score(), influence));
     }
 
-    /** Whether the name is that of the resource, or of a member where it is a group. */
+    /** Whether the name refers to the resource or, for a group, to one of its members. */
     private boolean names(ResourceId resource, String name) {
         return resource.value().equals(name) || situation.configuration().resource(resource)
                 .filter(org.quorate.model.Resource.Group.class::isInstance)

@@ -46,7 +46,7 @@ public final class Holds {
         return reasons;
     }
 
-    /** Whether it is in maintenance, which also pauses its recurring monitors. */
+    /** Whether the resource is in maintenance, which also pauses its recurring monitors. */
     public static boolean isInMaintenance(Situation situation, ResourceView resource) {
         return situation.options().membership().maintenance()
                 || resource.options().control() == Control.MAINTENANCE

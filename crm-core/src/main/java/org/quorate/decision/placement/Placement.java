@@ -10,8 +10,8 @@ import org.quorate.state.Reason;
 /**
  * Where a resource should run.
  *
- * @param choice the node, or that there is none
- * @param candidates every node of the cluster that runs resources, best first
+ * @param choice the chosen nodes, if any
+ * @param candidates all nodes that can run resources, best first
  */
 public record Placement(ResourceId resource, Choice choice, List<Candidate> candidates) {
 
@@ -19,7 +19,7 @@ public record Placement(ResourceId resource, Choice choice, List<Candidate> cand
         candidates = List.copyOf(candidates);
     }
 
-    /** What was chosen, and why. */
+    /** The chosen placement, with its reasons. */
     public sealed interface Choice {
 
         List<Reason> reasons();
@@ -49,7 +49,7 @@ public record Placement(ResourceId resource, Choice choice, List<Candidate> cand
             }
         }
 
-        /** Leave it alone, wherever it is. */
+        /** Leave the resource as it is. */
         record Untouched(List<NodeName> nodes, List<Reason> reasons) implements Choice {
 
             public Untouched {

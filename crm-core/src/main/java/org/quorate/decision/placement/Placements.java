@@ -64,7 +64,7 @@ public final class Placements {
                 sorted);
     }
 
-    /** Whether it can run on several nodes or in two roles. */
+    /** Whether the resource can run on several nodes or in two roles. */
     private boolean hasSpots(ResourceView resource) {
         return situation.configuration().cloneOf(resource.id())
                 .filter(clone -> clone.isPromotable() || !resource.id().isInstance()).isPresent();
@@ -84,7 +84,10 @@ public final class Placements {
                 : reasons);
     }
 
-    /** Why it is left alone. Policy may have blocked it because of another member of its group. */
+    /**
+     * The reasons why the resource is left alone. Policy may have blocked it because of another member of its
+     * group.
+     */
     private List<Reason> holds(ResourceView resource, Assigned.Seat seat) {
         var own = Holds.of(situation, resource);
         if (!own.isEmpty() || seat.control() == Control.MANAGED) {

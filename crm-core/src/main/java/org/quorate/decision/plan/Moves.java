@@ -55,7 +55,9 @@ final class Moves {
         return moves;
     }
 
-    /** The node where it runs healthy and could stay; empty if an operator moves it. */
+    /**
+     * The node on which the resource is healthy and could stay; empty if an operator has requested a move.
+     */
     private static Optional<NodeName> home(Situation situation, ResourceView resource) {
         var active = resource.history().activeNodes();
         var isAsked = resource.requests().stream().anyMatch(request -> !(request instanceof Request.Restart));

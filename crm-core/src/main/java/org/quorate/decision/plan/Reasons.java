@@ -109,7 +109,7 @@ final class Reasons {
                 .map(owner -> Reason.of(Reason.Kind.NODE_LOST, "node", owner.node().value()));
     }
 
-    /** The failure that it recovers from, with its exit code and what the agent said. */
+    /** The failure that the resource is recovering from, with the exit code and the agent's message. */
     static Optional<Reason> failure(ResourceView resource) {
         for (var entry : resource.history().on().entrySet()) {
             if (resource.isToRecover(entry.getValue())) {

@@ -149,7 +149,7 @@ final class Steps {
         return draft.isCarried() && carried.contains(draft.id());
     }
 
-    /** Whether the plan has a step that is that action. */
+    /** Whether a step of the plan matches the action. */
     boolean has(Action action) {
         return carried.contains(action.id());
     }

@@ -4,14 +4,14 @@ package org.quorate.decision.situation;
 public enum Availability {
 
     AVAILABLE, STANDBY,
-    /** Its resources are left alone. */
+    /** The node's resources are left alone. */
     MAINTENANCE,
-    /** It is shutting down cleanly. */
+    /** The node is shutting down cleanly. */
     LEAVING,
-    /** It is a member, but must be fenced because the state of its resources is uncertain. */
+    /** The node is a member, but must be fenced because the state of its resources is uncertain. */
     TO_BE_FENCED, LEFT, LOST, FENCED, NEVER_JOINED;
 
-    /** Whether agents can be run there. */
+    /** Whether the node can run agents. */
     public boolean isMember() {
         return switch (this) {
             case AVAILABLE, STANDBY, MAINTENANCE, LEAVING, TO_BE_FENCED -> true;
@@ -19,7 +19,7 @@ public enum Availability {
         };
     }
 
-    /** Whether actions other than probes may be scheduled on it. */
+    /** Whether actions other than probes may be scheduled on the node. */
     public boolean isManaged() {
         return switch (this) {
             case AVAILABLE, STANDBY, LEAVING -> true;

@@ -10,7 +10,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ResourceStatus;
 
-/** What is known of a resource, configured or not, on the member nodes. */
+/** The known state of a configured or removed resource on the member nodes. */
 public record History(ResourceId resource, ResourceStatus status, SortedMap<NodeName, Observed> on) {
 
     public History {
@@ -21,7 +21,7 @@ public record History(ResourceId resource, ResourceStatus status, SortedMap<Node
         return Optional.ofNullable(on.get(node));
     }
 
-    /** The nodes where it runs or may run, by name. */
+    /** The nodes on which the resource is or may be active, sorted by name. */
     public List<NodeName> activeNodes() {
         return on.entrySet().stream().filter(e -> e.getValue().isActive()).map(Map.Entry::getKey).toList();
     }

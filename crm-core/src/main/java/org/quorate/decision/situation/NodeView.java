@@ -7,7 +7,7 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Reason;
 
 /**
- * A node that can run resources, so not an arbiter.
+ * A node that can run resources. Arbiters have no view.
  *
  * @param why the reason for {@code availability}
  */

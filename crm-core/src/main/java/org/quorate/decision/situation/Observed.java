@@ -34,7 +34,7 @@ public record Observed(ResourceOnNode known, Activity activity, List<Action> inF
         return activity instanceof Activity.Unknown;
     }
 
-    /** Its possible role on the node; empty if it is stopped or its state is unknown. */
+    /** The role that the resource may have on the node; empty if it is stopped or its state is unknown. */
     public Optional<Role> role() {
         return switch (activity) {
             case Activity.Unknown() -> Optional.empty();

@@ -32,7 +32,7 @@ public record ResourceView(Primitive primitive, ResourceOptions options, History
         return onFail.getOrDefault(key, FailureResponse.RESTART);
     }
 
-    /** Whether it has failed on the node and must be stopped to recover. */
+    /** Whether the resource has failed on the node and must be stopped to recover. */
     public boolean isToRecover(Observed observed) {
         return switch (observed.activity()) {
             case Activity.Failing(_, var key) -> onFail(key) != FailureResponse.IGNORE;

@@ -48,7 +48,7 @@ public final class Probes {
         }
         var probes = new Probes(cluster);
         var nodes = cluster.nodes().stream().filter(probes::isProbed).toList();
-        // Create the probes of one resource together, because later phases read them together many times.
+        // Create all probes of one resource in a row, because later phases often read them together.
         for (var resource : cluster.resources()) {
             nodes.forEach(node -> probes.probe(resource, node));
         }
@@ -73,7 +73,7 @@ public final class Probes {
                                 node.name(), "resource", connection.id())));
     }
 
-    /** Before version 1.1.14 of Pacemaker a node said itself whether all its probes were done. */
+    /** Before Pacemaker 1.1.14, each node reported whether its probes were complete. */
     private static boolean waitsForReprobe(Node node) {
         return node.attribute("probe_complete").map(value -> value.toLowerCase(Locale.ROOT))
                 .filter(value -> !value.equals("true") && !value.equals("1")).isPresent();

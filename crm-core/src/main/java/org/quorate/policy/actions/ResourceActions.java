@@ -19,7 +19,7 @@ public final class ResourceActions {
 
     private ResourceActions() {}
 
-    /** An action that must be carried out. */
+    /** Creates a required action. */
     public static GraphAction require(Cluster cluster, ScheduledResource resource, String task,
             @Nullable Node node,
             Reason why) {

@@ -232,7 +232,7 @@ final class RoleChanges {
         }
     }
 
-    /** It is promoted only if it runs or can start. */
+    /** Schedules the promotion, which can run only if the resource is active or can start. */
     private void promote(Need need, @Nullable Node node) {
         var canStart = required(Task.START, node).map(start -> start.is(GraphAction.Flag.RUNNABLE))
                 .orElse(true);

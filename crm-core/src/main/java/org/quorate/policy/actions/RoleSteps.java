@@ -6,12 +6,12 @@ import org.quorate.policy.cluster.Task;
 /** The steps from one role to another. For example, a promoted resource is demoted before it is stopped. */
 final class RoleSteps {
 
-    /** Started and unpromoted are one state to an agent. */
+    /** No task is needed, because started and unpromoted are the same state to an agent. */
     static final String NOTHING = "";
 
     private RoleSteps() {}
 
-    /** The role after the first step of the way. */
+    /** The next role on the path from one role to the other. */
     static Role after(Role from, Role to) {
         return switch (task(from, to)) {
             case Task.START -> to == Role.STARTED ? Role.STARTED : Role.UNPROMOTED;
@@ -21,7 +21,7 @@ final class RoleSteps {
         };
     }
 
-    /** The task that makes the first step; the roles differ. */
+    /** The task for the first step between two different roles. */
     static String task(Role from, Role to) {
         return switch (from) {
             case STOPPED -> Task.START;

@@ -1,5 +1,5 @@
 /**
- * The actions that take each resource from where it is to where it belongs.
+ * Creates the actions that take each resource from its current to its assigned node and role.
  *
  * <p>Kind: pure.
  */

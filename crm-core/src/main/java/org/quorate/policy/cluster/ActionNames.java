@@ -16,7 +16,7 @@ final class ActionNames {
     private @Nullable Node[] nodes = new Node[FIRST_SIZE];
     private int size;
 
-    /** @param node null where none was named */
+    /** @param node null for an action that was requested without a node */
     @Nullable
     GraphAction get(String key, @Nullable Node node) {
         return actions[place(key, node)];

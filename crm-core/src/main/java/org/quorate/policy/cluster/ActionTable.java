@@ -69,7 +69,7 @@ public final class ActionTable {
         return found;
     }
 
-    /** A new action, whether or not there is one of that name. */
+    /** Creates an action, even if one with the same key exists. */
     public GraphAction add(@Nullable ScheduledResource resource, String task, long intervalMs,
             @Nullable Node node,
             String key) {
@@ -129,7 +129,7 @@ public final class ActionTable {
         return Collections.unmodifiableList(all);
     }
 
-    /** Whether this is the first call with that word; for things to be done once in a decision. */
+    /** Whether this is the first call with that key. It guards work that must run once per decision. */
     public boolean isFirst(String word) {
         return singletons.add(word);
     }

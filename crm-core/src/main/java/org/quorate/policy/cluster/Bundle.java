@@ -12,7 +12,7 @@ import org.quorate.cib.Element;
  */
 public final class Bundle extends ScheduledResource {
 
-    /** One container of the bundle with what belongs to it. */
+    /** One container of the bundle, with its address, connection and inner resource. */
     public record Replica(int index, Primitive container, @Nullable Primitive address,
             @Nullable Primitive connection,
             @Nullable ScheduledResource inner, @Nullable Node node) {}

@@ -6,13 +6,13 @@ import org.quorate.cib.Element;
 public final class Clone extends ScheduledResource {
 
     /**
-     * Limits of a clone.
+     * The limits of a clone.
      *
-     * @param max instances in the cluster
-     * @param nodeMax instances on a node
-     * @param min instances that must run before what depends on the clone may
-     * @param promotedMax instances promoted in the cluster
-     * @param promotedNodeMax instances promoted on a node
+     * @param max the maximum number of instances in the cluster
+     * @param nodeMax the maximum number of instances per node
+     * @param min the number of instances that must run before the clone's dependents may start
+     * @param promotedMax the maximum number of promoted instances in the cluster
+     * @param promotedNodeMax the maximum number of promoted instances per node
      */
     public record Limits(int max, int nodeMax, int min, int promotedMax, int promotedNodeMax) {}
 

@@ -98,7 +98,7 @@ public final class Cluster {
         return Collections.unmodifiableCollection(resources);
     }
 
-    /** Adds an outermost resource; everything inside is found by id from then on. */
+    /** Adds a top-level resource, and indexes it and its descendants by id. */
     public void add(ScheduledResource resource) {
         resources.add(resource);
         index(resource);
@@ -110,7 +110,7 @@ public final class Cluster {
         resource.children().forEach(this::index);
     }
 
-    /** Any resource, also inside others, also by an instance's id such as {@code db:0}. */
+    /** Finds a resource at any depth. The id may be that of an instance, such as {@code db:0}. */
     public Optional<ScheduledResource> resource(String id) {
         return Optional.ofNullable(byId.get(id));
     }
@@ -138,7 +138,7 @@ public final class Cluster {
         return tickets;
     }
 
-    /** Ids of what each tag names. */
+    /** The member ids of each tag. */
     public SortedMap<String, List<String>> tags() {
         return tags;
     }
@@ -159,7 +159,7 @@ public final class Cluster {
         return actions;
     }
 
-    /** What an operator should know about the configuration, in whole sentences. */
+    /** Configuration warnings for the operator, as whole sentences. */
     public List<String> warnings() {
         return warnings;
     }

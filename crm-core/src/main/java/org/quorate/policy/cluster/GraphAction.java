@@ -15,25 +15,25 @@ public final class GraphAction {
     /** The boolean properties of an action. */
     public enum Flag {
 
-        /** It is not executed. It only orders other actions. */
+        /** The action is not executed. It only orders other actions. */
         PSEUDO,
-        /** It can be carried out. New actions are runnable. */
+        /** The action can be executed. New actions are runnable. */
         RUNNABLE,
-        /** It need not be carried out. New actions are optional until something requires them. */
+        /** The action need not be executed. New actions are optional until a rule requires them. */
         OPTIONAL,
-        /** It is part of the graph even if it is optional. */
+        /** The action is part of the graph even if it is optional. */
         ALWAYS_IN_GRAPH,
-        /** It can be replaced by a migration. */
+        /** A migration can replace the action. */
         MIGRATABLE,
-        /** It is runnable only if {@link Action#requiredFirsts} of its predecessors are. */
+        /** The action is runnable only if {@link GraphAction#requiredFirsts} of its predecessors are. */
         MIN_RUNNABLE,
         /** A recurring monitor that is out of date and must be scheduled again. */
         RESCHEDULE,
-        /** A notification that exists for a change that takes place. */
+        /** The notification is needed, because the change that it announces takes place. */
         NOTIFY_NEEDED,
         /** Its node is gone. Fencing implies the action, so it is not executed. */
         IMPLIED_BY_FENCING,
-        /** A stop that ends a migration that was left half done. */
+        /** A stop that completes a dangling migration. */
         ENDS_MIGRATION, DETECTED_LOOP, DUMPED, HANDLED, RELOAD;
 
         /** Flags are read very often, so they are stored as bits and not in a set. */
@@ -41,7 +41,7 @@ public final class GraphAction {
         private final long bit = 1L << ordinal();
     }
 
-    /** An ordering of two actions; both have it in their lists. */
+    /** An ordering of two actions. Both actions refer to the same link. */
     public static final class Link {
 
         private final GraphAction first;
@@ -85,7 +85,7 @@ public final class GraphAction {
             return isFirstOfPrimitive && isOnly(Relation.ORDERED);
         }
 
-        /** Whether it has no relation any more, so that the order does not matter. */
+        /** Whether all relations were dropped, so that the link orders nothing. */
         public boolean isVoid() {
             return relations == 0;
         }

@@ -21,21 +21,21 @@ public final class Node implements Comparable<Node> {
     /** The boolean properties of a node. */
     public enum Flag {
 
-        /** It is a member and can be given work. */
+        /** The node is a member and can run actions. */
         ONLINE,
-        /** What runs there is not known or not under control; it must be fenced. */
+        /** The node's resources are in an unknown or uncontrolled state, so it must be fenced. */
         UNCLEAN,
-        /** It is a member but not yet ready for work. */
+        /** The node is a member but cannot run actions yet. */
         PENDING,
-        /** It has asked to leave. */
+        /** The node has requested a shutdown. */
         SHUTDOWN, STANDBY, STANDBY_BY_FAILURE, MAINTENANCE,
-        /** It has never been seen (no status at all). */
+        /** The node has never been seen, and has no status. */
         UNSEEN, DC,
-        /** Remote only: it was fenced, or must be before its connection is used again. */
+        /** The remote node was fenced, or must be fenced before its connection is used again. */
         REMOTE_FENCED, REMOTE_NEEDS_RESET,
-        /** Probes are not done there ({@code resource-discovery-enabled=false}). */
+        /** Resources are not probed on the node ({@code resource-discovery-enabled=false}). */
         NO_DISCOVERY,
-        /** It was unfenced, and may be used by resources that need unfencing. */
+        /** The node was unfenced, and may run resources that require unfencing. */
         UNFENCED;
 
         /** Flags are read very often, so they are stored as bits and not in a set. */
@@ -43,10 +43,7 @@ public final class Node implements Comparable<Node> {
         private final long bit = 1L << ordinal();
     }
 
-    /**
-     * By name, numbers in names as numbers: {@code n2} before {@code n10}. Ties between nodes are broken by
-     * it.
-     */
+    /** Natural order of names: {@code n2} comes before {@code n10}. It breaks ties between nodes. */
     public static final Comparator<String> NAME_ORDER = Node::compareNames;
 
     private final String id;

@@ -40,7 +40,7 @@ public record Options(SortedMap<String, String> values) {
         return isOn("fencing-enabled");
     }
 
-    /** Whether a node that was never seen counts as dangerous until it is fenced. */
+    /** Whether a node that was never seen counts as unclean until it is fenced. */
     public boolean isStartupFencing() {
         return isFencingEnabled() && isOn("startup-fencing");
     }

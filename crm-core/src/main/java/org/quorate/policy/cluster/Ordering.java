@@ -21,10 +21,10 @@ public record Ordering(End first, End then, Set<Relation> relations, String cons
     }
 
     /**
-     * One end.
+     * One side of an ordering.
      *
-     * @param resource null where only an action is meant
-     * @param task of that resource, or of the action
+     * @param resource null if the side is an action without a resource
+     * @param task the task of the resource or action
      * @param key {@code resource_task_interval}, as in {@link GraphAction#key}
      * @param action null until it is looked up
      */

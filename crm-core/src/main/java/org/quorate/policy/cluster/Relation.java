@@ -1,49 +1,53 @@
 package org.quorate.policy.cluster;
 
 /**
- * What an ordering means beyond "first, then". An ordering can have several relations. With none it is void.
+ * The effect of an ordering on its two actions, {@code first} and {@code then}. An ordering can have several
+ * relations. Without any it has no effect.
  */
 public enum Relation {
 
-    /** If both run, first runs before then. */
+    /** If both actions run, {@code first} runs before {@code then}. */
     ORDERED,
-    /** If first cannot run, then cannot either. */
+    /** If {@code first} is unrunnable, so is {@code then}. */
     UNRUNNABLE_FIRST_BLOCKS,
-    /** If first must run, then must too (a stop that forces a stop). */
+    /** If {@code first} is required, so is {@code then}. For example, one stop forces another. */
     FIRST_IMPLIES_THEN,
-    /** If then must run, first must too. */
+    /** If {@code then} is required, so is {@code first}. */
     THEN_IMPLIES_FIRST,
-    /** The same, as long as then's resource is to be promoted. */
+    /** If {@code then} is required and its resource is currently promoted, {@code first} is required. */
     PROMOTED_THEN_IMPLIES_FIRST,
-    /** If first must run, then must on the same node. */
+    /** If {@code first} is required, so is {@code then} on the same node. */
     FIRST_IMPLIES_SAME_NODE_THEN,
-    /** If then cannot migrate, first cannot either, and stays mandatory. */
+    /**
+     * If {@code then} cannot migrate or run, {@code first} is unrunnable. If {@code then} is required, so is
+     * {@code first}.
+     */
     UNMIGRATABLE_THEN_BLOCKS,
-    /** Holds only if first cannot migrate. */
+    /** Applies only if {@code first} cannot migrate. */
     IF_FIRST_UNMIGRATABLE,
-    /** Holds only if both are on the same node. */
+    /** Applies only if both actions are on the same node. */
     IF_ON_SAME_NODE,
-    /** Holds only if then must run on the same node. */
+    /** Applies only if {@code first} is required and the actions are not on different nodes. */
     IF_REQUIRED_ON_SAME_NODE,
-    /** Holds only on the same node, or where then's resource is to migrate to. */
+    /** Applies only if {@code first} is on the node of {@code then} or, for a migration, on its target. */
     IF_ON_SAME_NODE_OR_TARGET,
-    /** If one is in the graph, the other is too, even if it is optional. */
+    /** If one action is in the graph, so is the other, even if it is optional. */
     THEN_IMPLIES_FIRST_GRAPHED, FIRST_IMPLIES_THEN_GRAPHED,
-    /** The reverse does not hold. */
+    /** The ordering has no inverse ({@code symmetrical=false}). */
     ASYMMETRIC,
-    /** Allowed even though an action is on a guest whose own actions are implied. */
+    /** The ordering is valid even between an action on a guest node and an action of that guest. */
     GUEST_ALLOWED,
-    /** A stop in the middle of a move: first moves, so then stops. */
+    /** Links the stop and start of a restart or move. A required start makes the stop required. */
     INTERMEDIATE_STOP,
-    /** Of two actions one must run: then when first does not. */
+    /** If {@code first} is unrunnable, {@code then} becomes a real action that cannot migrate. */
     FIRST_ELSE_THEN,
     /** Orders the probe of a connection after the start of its container. */
     NESTED_REMOTE_PROBE,
-    /** Enough of the firsts must be able to run (clone-min, require-all=false). */
+    /** A minimum number of the {@code first} actions must be runnable (clone-min, require-all=false). */
     MIN_RUNNABLE,
-    /** From a probe to what waits for it. */
+    /** Links a probe to an action that waits for it. */
     PROBE,
-    /** If then must run, first is cancelled. For example, a stop cancels a reload. */
+    /** If {@code then} is required, {@code first} is cancelled. For example, a stop cancels a reload. */
     THEN_CANCELS_FIRST;
 
     /** Relations are read very often, so a link stores them as bits. */

@@ -22,17 +22,17 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
     /** What kind of resource it is, and what the cluster may do with it. */
     public enum Flag {
 
-        /** The cluster may start and stop it. */
+        /** The cluster may start and stop the resource. */
         MANAGED,
-        /** It is left alone until a cleanup (on-fail=block, a failed stop, multiple-active). */
+        /** The resource is left alone until a cleanup (on-fail=block, a failed stop, multiple-active). */
         BLOCKED,
-        /** It is no longer configured. */
+        /** The resource is no longer configured. */
         REMOVED,
-        /** It is a removed connection to a guest node. */
+        /** A removed connection to a guest node. */
         REMOVED_GUEST,
-        /** It is an instance beyond clone-max. */
+        /** A clone instance beyond clone-max. */
         SURPLUS,
-        /** It is not an anonymous clone or a part of one. */
+        /** The resource is neither an anonymous clone nor part of one. */
         UNIQUE,
         /** These follow from the meta-attributes of the same names. */
         MAINTENANCE, NOTIFY, PROMOTABLE, ALLOW_MIGRATE, CRITICAL,
@@ -48,7 +48,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         private final long bit = 1L << ordinal();
     }
 
-    /** What to do when it is active more than once (multiple-active). */
+    /** The response to a resource that is active on several nodes (multiple-active). */
     public enum MultipleActive {
         STOP_START, STOP_ONLY, BLOCK, STOP_UNEXPECTED
     }
@@ -232,12 +232,12 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         return status.active();
     }
 
-    /** The resources that live inside what this one runs (a guest's, a container's). */
+    /** The resources that run inside this guest or container. */
     public List<ScheduledResource> contained() {
         return contained;
     }
 
-    /** The resource whose machine or container it lives in. */
+    /** The guest or container in which this resource runs. */
     public Optional<ScheduledResource> container() {
         return Optional.ofNullable(container);
     }
@@ -263,7 +263,7 @@ public abstract sealed class ScheduledResource permits Primitive, Group, Clone, 
         stickiness = changed;
     }
 
-    /** Failures on a node until it is banned there; 0 for never. */
+    /** The number of failures that ban the resource from a node; 0 for no limit. */
     public int migrationThreshold() {
         return migrationThreshold;
     }

@@ -90,7 +90,7 @@ public final class StatusFindings {
         migrationTarget = target;
     }
 
-    /** Nodes on which a live migration ended in the middle, so that it must be stopped there. */
+    /** The nodes with a dangling migration. The resource must still be stopped on them. */
     public List<Node> danglingMigrations() {
         return danglingMigrations;
     }

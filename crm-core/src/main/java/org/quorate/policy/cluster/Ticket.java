@@ -1,4 +1,4 @@
 package org.quorate.policy.cluster;
 
-/** A permission that a site holds. */
+/** A cluster ticket, which permits a site to run certain resources. */
 public record Ticket(String id, boolean isGranted, boolean isStandby) {}

@@ -17,7 +17,7 @@ public final class Weight {
     /** A linked list of parts, the newest first. Copies of a weight share the older parts. */
     private record Note(@Nullable Note before, Part part) {}
 
-    /** A part of the score: what gave it, and how much. */
+    /** One contribution to the score, with its reason. */
     public record Part(Reason reason, Score score) {}
 
     private final Node node;

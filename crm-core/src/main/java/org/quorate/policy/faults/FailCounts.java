@@ -28,7 +28,7 @@ public final class FailCounts {
     private final Cluster cluster;
     private final Map<Node, Map<String, Tally>> tallies = new HashMap<>();
 
-    /** @param count failures of all operations, added as scores are */
+    /** @param count the failures of all operations, summed with score arithmetic */
     private record Tally(Score count, Instant last) {
 
         static final Tally NONE = new Tally(Score.ZERO, Instant.EPOCH);

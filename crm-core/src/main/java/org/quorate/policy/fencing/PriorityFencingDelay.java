@@ -11,9 +11,8 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.faults.FenceActions;
 
 /**
- * Delays the fencing of the node with the most important resources where a partition without a clear majority
- * may be
- * fenced by the other (priority-fencing-delay).
+ * Applies priority-fencing-delay. If partitions without a clear majority could fence each other, it delays
+ * the fencing of the node with the most important resources.
  */
 final class PriorityFencingDelay {
 

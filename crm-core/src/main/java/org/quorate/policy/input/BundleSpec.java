@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
 
 /**
- * A bundle as it is defined.
+ * The definition of a bundle.
  *
  * @param launcher the element {@code docker}, {@code podman} or {@code rkt}
- * @param network the element {@code network}, empty of attributes where there is none
- * @param inner what runs inside, null for nothing
+ * @param network the element {@code network}; it has no attributes if none is configured
+ * @param inner the primitive that runs inside; null if there is none
  */
 record BundleSpec(Element xml, Element launcher, Element network, @Nullable Element inner, Counts counts) {
 
@@ -23,10 +23,10 @@ record BundleSpec(Element xml, Element launcher, Element network, @Nullable Elem
     /** The number of replicas in total, per host, and promoted. */
     record Counts(int replicas, int perHost, int promoted) {}
 
-    /** A directory or file of the host inside the container. */
+    /** A host directory or file that is mounted in the container. */
     record Mount(String source, String target, String options, boolean isPerReplica) {}
 
-    /** A port of the host inside the container. */
+    /** A host port that is mapped into the container. */
     record Port(String source, String target) {}
 
     /** Empty if the bundle names no container launcher. */

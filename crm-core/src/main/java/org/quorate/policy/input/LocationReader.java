@@ -159,7 +159,7 @@ final class LocationReader {
                 (source, text) -> value(target.resource(), node, source, text));
     }
 
-    /** Whether a value is a parameter of the resource, which may differ from node to node. */
+    /** Whether the rule uses {@code value-source}. Such a value may differ from node to node. */
     private static boolean looksUpValues(Element rule) {
         return rule.children().stream()
                 .anyMatch(child -> child.attribute("value-source").isPresent() || looksUpValues(child));

@@ -47,7 +47,7 @@ record NodesReader(Cluster cluster, NvSets sets, GuestNodes guests) {
         }
     }
 
-    /** Gives a node the attributes that every node has. */
+    /** Sets the built-in attributes of a node. */
     static void introduce(Node node, Options options) {
         var attributes = node.attributes();
         attributes.put("#uname", node.name());

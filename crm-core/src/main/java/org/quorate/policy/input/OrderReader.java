@@ -24,11 +24,11 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
     }
 
     private enum Symmetry {
-        /** Only as it is written. */
+        /** The order has no inverse. */
         NONE,
-        /** As it is written, and the inverse for the inverse actions. */
+        /** The configured direction of a symmetrical order. */
         FORWARD,
-        /** The inverse of one that is symmetric. */
+        /** The inverse direction of a symmetrical order. */
         INVERSE
     }
 

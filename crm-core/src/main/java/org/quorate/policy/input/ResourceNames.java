@@ -36,7 +36,7 @@ final class ResourceNames {
             case Clone clone -> clone.children().forEach(instance -> indexInstance(instance, clone));
             case Bundle bundle -> bundle.inside().ifPresent(this::index);
             default -> {
-                // It is already found by its own id.
+                // Other resources are found by their own ids.
             }
         }
     }
@@ -80,7 +80,7 @@ final class ResourceNames {
         return result;
     }
 
-    /** The resource; empty, with a warning, where there is none. */
+    /** Finds a resource. An unknown name gives an empty result and a warning. */
     Optional<ScheduledResource> named(String name, String constraint) {
         var found = resource(name);
         if (found.isEmpty()) {

@@ -106,7 +106,7 @@ record ResourceSettings(Cluster cluster) {
             }
             case "quorum" -> resource.set(Flag.NEEDS_QUORUM);
             default -> {
-                // It requires nothing.
+                // The resource has no requirements.
             }
         }
     }

@@ -27,7 +27,8 @@ import org.quorate.model.Score;
 record RuleUnpacker(References references, UnaryOperator<String> names, ValueSource values) {
 
     /**
-     * Looks up a value: {@code literal} is the text itself, {@code param} and {@code meta} are of a resource.
+     * Resolves a value-source: {@code literal} is the text itself; {@code param} and {@code meta} name a
+     * parameter or meta attribute of the resource.
      */
     @FunctionalInterface
     interface ValueSource {

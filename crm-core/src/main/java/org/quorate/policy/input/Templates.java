@@ -8,7 +8,7 @@ import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 import org.quorate.model.Role;
 
-/** Merges a primitive with the template that it names; what the primitive says wins. */
+/** Merges a primitive with its template. The primitive's values win. */
 record Templates(Cib cib) {
 
     Element merged(Element primitive) {

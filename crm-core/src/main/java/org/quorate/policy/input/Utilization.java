@@ -7,7 +7,7 @@ public final class Utilization {
 
     private Utilization() {}
 
-    /** The whole number with which the text begins; 0 where it begins with none. */
+    /** The integer at the start of the text; 0 if there is none. */
     public static int amount(String text) {
         return Math.clamp(LeadingNumber.parse(text).orElse(0L), Integer.MIN_VALUE, Integer.MAX_VALUE);
     }

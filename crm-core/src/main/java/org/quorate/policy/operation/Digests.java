@@ -32,7 +32,7 @@ public final class Digests {
         DIFFERENT,
         /** Only parameters that the agent can reload changed. */
         RELOADABLE,
-        /** Parameters changed that the agent takes only when it starts. */
+        /** A parameter changed that the agent reads only at start. */
         NEEDS_RESTART
     }
 
@@ -49,10 +49,7 @@ public final class Digests {
     private static final Set<String> NOT_DIGESTED = Set.of("id", "crm_feature_set", "op-digest", "on_node",
             "on_node_uuid", "physical-host");
 
-    /**
-     * What the cluster adds to the parameters of every fence device, besides those that begin with
-     * {@code pcmk_}.
-     */
+    /** The cluster's own fence device parameters, apart from those that begin with {@code pcmk_}. */
     private static final Set<String> FENCE_PARAMETERS = Set.of("provides", "stonith-timeout");
 
     private final OperationSettings settings;
@@ -106,7 +103,7 @@ public final class Digests {
         return (told == null ? compareAll(resource, entry, node) : told) != Verdict.SAME;
     }
 
-    /** The verdict in the entry itself, if its writer has compared already. */
+    /** The verdict stored in the entry; null if the writer of the CIB did not compare the definitions. */
     private static @Nullable Verdict told(HistoryEntry entry) {
         return switch (entry.detail().xml().attribute(DEFINITION, "")) {
             case SAME -> Verdict.SAME;
@@ -192,7 +189,7 @@ public final class Digests {
         return secure.get().equals(digest(kept));
     }
 
-    /** Before feature set 3.16 only what the agent itself declares went into this digest. */
+    /** Before feature set 3.16, this digest covered only the parameters that the agent declares. */
     private static boolean isFromBefore316(Element recorded) {
         var version = recorded.attribute("crm_feature_set", "").split("\\.", -1);
         return version.length < 2 || number(version[0]) < 3

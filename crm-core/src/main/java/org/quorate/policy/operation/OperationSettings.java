@@ -97,7 +97,7 @@ public final class OperationSettings {
         return meta;
     }
 
-    /** A probe may take as long as the most frequent monitor. */
+    /** The timeout of the most frequent monitor, which also applies to probes. */
     private static Optional<String> timeoutOfMonitor(Primitive resource) {
         return resource.operations().stream()
                 .filter(spec -> spec.isEnabled() && spec.name().equals(Task.MONITOR) && spec.intervalMs() > 0)

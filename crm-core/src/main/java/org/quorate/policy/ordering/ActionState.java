@@ -6,7 +6,7 @@ import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 
-/** Whether an action must and can be carried out, as an ordering sees it. */
+/** Whether an action is required and runnable, for the purposes of an ordering. */
 enum ActionState {
 
     NEITHER(false, false, false), OPTIONAL(true, false, false), RUNNABLE(false, true,

@@ -8,7 +8,7 @@ import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
-/** Which actions are carried out, and which orderings hold between them. */
+/** Decides which actions and orderings are part of the final graph. */
 public final class Inclusion {
 
     private Inclusion() {}

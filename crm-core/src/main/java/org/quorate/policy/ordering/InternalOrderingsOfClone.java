@@ -69,10 +69,7 @@ final class InternalOrderingsOfClone {
         orderings.between(instance, begin, clone, done, Relation.FIRST_IMPLIES_THEN_GRAPHED);
     }
 
-    /**
-     * All are demoted before any is stopped, all are stopped before any is started, all are started before
-     * any is promoted.
-     */
+    /** Orders the phases of a promotable resource across all instances: demote, stop, start, promote. */
     static void addRestart(InternalOrderings orderings, ScheduledResource promotable) {
         orderings.between(promotable, Task.STOPPED, promotable, Task.START, Relation.ORDERED);
         orderings.between(promotable, Task.STOPPED, promotable, Task.PROMOTE, Relation.ORDERED);

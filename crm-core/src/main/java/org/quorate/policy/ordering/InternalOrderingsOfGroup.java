@@ -7,7 +7,7 @@ import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 
-/** Members of a group start one after the other and stop the other way round. */
+/** The implicit orderings of a group: members start in order and stop in reverse. */
 final class InternalOrderingsOfGroup {
 
     private final InternalOrderings orderings;
@@ -46,7 +46,7 @@ final class InternalOrderingsOfGroup {
         orderings.between(group, begin, member, begin, Relation.THEN_IMPLIES_FIRST_GRAPHED);
     }
 
-    /** The first member is the last to stop: only its stop says that the group is stopped. */
+    /** The first member stops last, so only its stop marks the group as stopped. */
     private void addFalls(Group group, ScheduledResource member, String begin, String done) {
         var relations = EnumSet.of(Relation.THEN_IMPLIES_FIRST_GRAPHED);
         var isLast = group.isOrdered() && previous == null;

@@ -102,7 +102,7 @@ public final class Orderings {
         return found;
     }
 
-    /** The highest role that it has now, anywhere. */
+    /** The resource's highest current role on any node. */
     static Role role(ScheduledResource resource) {
         return switch (resource) {
             case Primitive primitive -> primitive.status().role();

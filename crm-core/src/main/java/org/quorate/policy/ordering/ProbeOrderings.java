@@ -84,7 +84,7 @@ final class ProbeOrderings {
         }
     }
 
-    /** Where a probe cannot run no further instance is started; those that run are left alone. */
+    /** An unrunnable probe blocks the start of further clone instances. Active instances are not affected. */
     private void addBlockedStarts(GraphAction probe, GraphAction.Link link) {
         var clone = link.then().resource().orElse(null);
         if (!(clone instanceof Clone) || probe.is(GraphAction.Flag.RUNNABLE) || !isStart(link.then())
@@ -142,7 +142,7 @@ final class ProbeOrderings {
                 .orElse(null);
     }
 
-    /** Whether an action of a group or clone leads on to a member of it. */
+    /** Whether {@code next} is an action of a member of the group or clone. */
     private static boolean isMember(GraphAction probe, @Nullable ScheduledResource container,
             GraphAction next,
             @Nullable ScheduledResource partner) {

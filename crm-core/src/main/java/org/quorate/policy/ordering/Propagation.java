@@ -154,7 +154,7 @@ final class Propagation {
                 states.forOrdering(then, firstNode));
     }
 
-    /** Where an action takes place; for the start of a group, where the group will be. */
+    /** The node of an action. For the start of a group, it is the group's assigned node. */
     private static @Nullable Node node(GraphAction action) {
         if (action.task().equals(Task.START) && action.resource().orElse(null) instanceof Group group) {
             var location = InterleavedInstances.location(group, InterleavedInstances.When.NEXT);
@@ -172,7 +172,10 @@ final class Propagation {
         }
     }
 
-    /** Whether then belongs to a resource outside first's. It then waits for that resource as a whole. */
+    /**
+     * Whether {@code then} belongs to a resource outside that of {@code first}. If so, it waits for that
+     * resource as a whole.
+     */
     private static boolean isBetweenResources(GraphAction first, GraphAction then) {
         var one = first.resource().orElse(null);
         var other = then.resource().orElse(null);

@@ -26,15 +26,15 @@ public final class RemoteOrderings {
 
     /** The state of a connection. */
     private enum Connection {
-        /** It is down. Its start will show whether it works. */
+        /** The connection is down. Its start will show whether it works. */
         UNKNOWN,
-        /** It can be used now. */
+        /** The connection is usable. */
         ALIVE,
-        /** It cannot be used until it is up elsewhere. */
+        /** The connection is unusable until it has started on another node. */
         RESTING,
-        /** It is down and does not come back. */
+        /** The connection is down and will not recover. */
         FAILED,
-        /** It stops cleanly. */
+        /** The connection stops cleanly. */
         STOPPED
     }
 

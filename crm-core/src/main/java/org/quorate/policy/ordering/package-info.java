@@ -1,5 +1,5 @@
 /**
- * What must happen before what, and what follows for actions when others cannot run.
+ * Orders actions, and propagates the effects of required and unrunnable actions.
  *
  * <p>Kind: pure.
  */

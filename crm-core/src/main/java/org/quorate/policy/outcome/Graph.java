@@ -231,7 +231,7 @@ final class Graph {
         return left;
     }
 
-    /** Whether a link is on a cycle, because first also waits for then. */
+    /** Whether a link is on a cycle, because {@code first} also waits for {@code then}. */
     private boolean isBetween(GraphAction first, GraphAction then) {
         var waiting = new ArrayDeque<GraphAction>(List.of(first));
         var seen = new BitSet(inputs.size());

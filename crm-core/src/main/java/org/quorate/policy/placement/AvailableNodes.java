@@ -5,7 +5,7 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Weight;
 
-/** Whether nodes can be given work. */
+/** Checks whether nodes can run resources. */
 final class AvailableNodes {
 
     private AvailableNodes() {}

@@ -20,9 +20,9 @@ import org.quorate.policy.placement.ColocationLists.End;
  */
 final class ColocatedPreferences {
 
-    /** How to add. */
+    /** Options for adding scores. */
     enum Option {
-        /** Where no node would be left, nothing is added. */
+        /** Discard the sum if it would leave the resource no node. */
         KEEP_ACTIVE,
         /** A node whose score would become negative is left out of the sum instead. */
         NO_NEGATIVE,
@@ -136,7 +136,7 @@ final class ColocatedPreferences {
         return result;
     }
 
-    /** Whose scores are added to whose, by which colocation. */
+    /** A source whose scores are added to a target, and the colocation that links them. */
     private record Pairing(ScheduledResource source, ScheduledResource target, Colocation via) {
 
         /**

@@ -14,9 +14,9 @@ final class Ledger {
 
     /** What it means when a resource gets no node. */
     enum OnFailure {
-        /** It stops. */
+        /** The resource stops. */
         STOP,
-        /** Nothing happens, because the assignment was only a trial. */
+        /** The resource is unaffected, because the assignment was only a trial. */
         TRY_AGAIN
     }
 

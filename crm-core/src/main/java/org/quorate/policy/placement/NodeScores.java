@@ -31,7 +31,7 @@ final class NodeScores {
         return new NodeScores(nodes, scores);
     }
 
-    /** One node alone, with no score yet. */
+    /** Creates the scores for a single node, starting at 0. */
     static NodeScores of(Node node) {
         return new NodeScores(new Node[]{node}, new int[]{0});
     }

@@ -31,7 +31,7 @@ final class ShutdownLocks {
             case Group group -> group.children().forEach(member -> lock(cluster, member));
             case Primitive primitive -> lockPrimitive(cluster, primitive);
             case Clone _,Bundle _ -> {
-                // They run on other nodes anyway.
+                // Clones and bundles already run on other nodes.
             }
         }
     }

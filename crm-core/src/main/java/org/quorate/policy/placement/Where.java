@@ -33,7 +33,7 @@ final class Where {
         resource.children().forEach(child -> collectNext(child, nodes));
     }
 
-    /** The one node it will be on; empty for none or several. */
+    /** The resource's assigned node; empty if it has none or several. */
     static Optional<Node> nextNode(ScheduledResource resource) {
         if (resource instanceof Primitive) {
             return resource.placement().assignedTo();
@@ -79,7 +79,7 @@ final class Where {
                 .or(() -> first);
     }
 
-    /** The highest role it has now. */
+    /** The resource's highest current role. */
     static Role role(ScheduledResource resource) {
         return resource instanceof Primitive
                 ? resource.status().role()
@@ -123,7 +123,7 @@ final class Where {
                 : container.get().placement().assignedTo().flatMap(host -> host.attribute(name));
     }
 
-    /** Whether it sees the attributes of the host instead of those of the container it runs in. */
+    /** Whether the resource uses the node attributes of its container's host. */
     static boolean looksAtHost(ScheduledResource resource) {
         return resource.meta("container-attribute-target").filter(CONTAINER_HOST::contains).isPresent()
                 || resource.top().parent().filter(Bundle.class::isInstance).map(Bundle.class::cast)

@@ -1,5 +1,5 @@
 /**
- * Which node each resource is assigned to, in which role.
+ * Assigns each resource to a node and a role.
  *
  * <p>Kind: pure.
  */

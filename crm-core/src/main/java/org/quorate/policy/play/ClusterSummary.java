@@ -47,7 +47,7 @@ public record ClusterSummary(SortedMap<String, SortedMap<String, Shown>> resourc
         return of(cluster);
     }
 
-    /** From a working set whose status has been read. */
+    /** Summarizes a working set whose status has been read. */
     public static ClusterSummary of(Cluster cluster) {
         var resources = new TreeMap<String, SortedMap<String, Shown>>();
         cluster.resources().forEach(resource -> add(resource, resources));

@@ -12,7 +12,7 @@ import org.quorate.model.Numbers;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 
-/** The status of one node as it changes. */
+/** The mutable status of one node during a simulation. */
 final class NodeTrace {
 
     private final Instant now;

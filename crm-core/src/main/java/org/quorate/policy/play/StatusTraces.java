@@ -18,7 +18,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.operation.Digests;
 import org.quorate.policy.operation.OperationSettings;
 
-/** The status section of a CIB while it is changed. */
+/** The mutable status section of a CIB during a simulation. */
 final class StatusTraces {
 
     private final Cluster before;

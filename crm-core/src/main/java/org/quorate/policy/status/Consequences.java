@@ -47,7 +47,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
         keepAtTarget(findings);
     }
 
-    /** A stop at the source of a migration does not stop what is already at the target. */
+    /** A stop on the source of a migration leaves the resource active on the target. */
     private static void keepAtTarget(Findings findings) {
         var source = findings.resource().status().migrationSource();
         var isSource = source.isPresent() && source.get() == findings.node();

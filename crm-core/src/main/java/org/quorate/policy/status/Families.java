@@ -134,7 +134,10 @@ final class Families {
         }
     }
 
-    /** Clone instances depend on each other. A resource in a container or bundle depends on that. */
+    /**
+     * Whether the resource is independent. Clone instances depend on each other, and a contained resource
+     * depends on its container or bundle.
+     */
     private static boolean isAlone(@Nullable ScheduledResource about) {
         return about instanceof Primitive resource && !resource.is(Flag.REMOTE_CONNECTION)
                 && resource.container().isEmpty() && resource.contained().isEmpty()

@@ -42,12 +42,12 @@ final class Findings {
         return role != null && role != Role.STOPPED;
     }
 
-    /** It is known not to run. */
+    /** Whether the resource is known to be stopped. */
     boolean isStopped() {
         return role == Role.STOPPED;
     }
 
-    /** Marks it as active in the lowest role, unless it is active already. */
+    /** Marks the resource as active in the lowest role, unless it is active already. */
     void atLeastActive() {
         if (!isActive()) {
             activate();

@@ -22,7 +22,7 @@ record NodeAttributes(NvSets sets) {
         mark(node);
     }
 
-    /** Turns the attributes that mean something to the cluster into flags. */
+    /** Sets the node's flags from special attributes such as {@code standby}. */
     static void mark(Node node) {
         if (isOn(node.attribute("standby"))) {
             node.set(Flag.STANDBY);

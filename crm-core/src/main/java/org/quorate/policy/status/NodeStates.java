@@ -48,7 +48,7 @@ final class NodeStates {
         cluster.cib().nodeStates().forEach(states::read);
     }
 
-    /** Until something is known of a node, it may be doing anything. */
+    /** Sets the initial state. A node counts as unseen until its status has been read. */
     private void assumeTheWorst(Node node) {
         node.attributes().put("#is_dc", Boolean.toString(isDc(node)));
         if (isDc(node)) {
@@ -179,7 +179,7 @@ final class NodeStates {
         } else {
             switch (presence.join) {
                 case MEMBER -> {
-                    // Ready for work.
+                    // The node has joined and can run resources.
                 }
                 case "pending", DOWN -> hold(node);
                 default -> fence(node, "its state is not known");

@@ -13,9 +13,9 @@ import org.quorate.policy.cluster.Task;
 enum OnFail {
 
     IGNORE, DEMOTE, RESTART, RESET_REMOTE, RESTART_CONTAINER,
-    /** It runs elsewhere or not at all. */
+    /** The resource is banned from the node. */
     BAN,
-    /** Nothing is done with it until somebody cleans up. */
+    /** The resource is left alone until a cleanup. */
     BLOCK, STOP, STANDBY, FENCE;
 
     boolean isGraverThan(OnFail other) {
@@ -84,7 +84,10 @@ enum OnFail {
         return RESTART;
     }
 
-    /** Only probes and starts of a connection may fail without the remote node being lost. */
+    /**
+     * Whether the failure means that a remote node is lost. A failed probe or start of its connection does
+     * not.
+     */
     private static boolean isRemoteLost(Cluster cluster, Primitive resource, OperationSpec operation) {
         var isProbe = operation.name().equals(Task.MONITOR) && operation.intervalMs() == 0;
         return resource.is(Flag.REMOTE_CONNECTION) && !isProbe && !operation.name().equals(Task.START)

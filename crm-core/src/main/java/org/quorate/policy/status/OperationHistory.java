@@ -211,7 +211,10 @@ final class OperationHistory {
         }
     }
 
-    /** If it stayed promoted, it would be demoted again and again. Its recovery stops it anyway. */
+    /**
+     * Handles a failed demote. If the resource stayed promoted, it would be demoted repeatedly. Its recovery
+     * stops it anyway.
+     */
     private static void failDemotion(Findings findings, Result result, Failure failure) {
         if (failure.onFail == OnFail.BLOCK) {
             findings.role(Role.PROMOTED);

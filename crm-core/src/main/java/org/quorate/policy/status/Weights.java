@@ -7,7 +7,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.state.Reason;
 
-/** What the status section says about where a resource may or should run. */
+/** Adjusts the node weights of resources while the status section is read. */
 final class Weights {
 
     private Weights() {}

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a class of a pure package must not do; only the architecture test reads it. */
+/** Deliberately breaks the rules for pure packages. Only the architecture test uses it. */
 public final class ImpureModel {
 
     private ImpureModel() {}

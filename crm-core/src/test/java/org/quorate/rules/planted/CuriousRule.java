@@ -2,7 +2,10 @@ package org.quorate.rules.planted;
 
 import org.quorate.state.ActionId;
 
-/** Looks up from rules to state, against the arrows; only the architecture test reads it. */
+/**
+ * Deliberately makes {@code rules} depend on {@code state}, which is forbidden. Only the architecture test
+ * uses it.
+ */
 public final class CuriousRule {
 
     private CuriousRule() {}
