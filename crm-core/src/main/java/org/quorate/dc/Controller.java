@@ -123,11 +123,11 @@ public final class Controller {
         var answered = state.answered(ended.proposal());
         return switch (ended.answer()) {
             case TOOK_EFFECT -> decided(answered, now);
-            case CAME_TO_NOTHING -> cameToNothing(answered, now);
+            case CAME_TO_NOTHING -> proposalFailed(answered, now);
         };
     }
 
-    private static Step cameToNothing(DcState state, Instant now) {
+    private static Step proposalFailed(DcState state, Instant now) {
         var considered = state.considered();
         if (state.cluster().position().relevant() > considered.index()
                 || !considered.hasProgressOf(state.cluster())) {
@@ -145,7 +145,7 @@ public final class Controller {
         var decision = Scheduler.schedule(cluster, now);
         var considered = state.decided(Considered.of(cluster), notSoonerThan(now, decision.nextLook()));
         if (!decision.isNeeded(cluster)) {
-            return atRest(considered, now);
+            return whenIdle(considered, now);
         }
         var number = state.lastNumber() + 1;
         var transition = decision.transition();
@@ -187,7 +187,7 @@ public final class Controller {
      * No transition is needed. If the DC's node runs services and another node is free, leadership moves
      * there.
      */
-    private static Step atRest(DcState state, Instant now) {
+    private static Step whenIdle(DcState state, Instant now) {
         var effects = new ArrayList<DcEffect>();
         var wake = state.nextLook();
         var better = Readiness.isComplete(state.cluster().progress())

@@ -20,7 +20,7 @@ public final class Sentences {
     }
 
     /** Formats an action key: {@code web_start_0} becomes {@code web (start)}. */
-    private static String doneTo(String action) {
+    private static String actionText(String action) {
         var match = java.util.regex.Pattern.compile("(.+)_([a-z-]+)_\\d+").matcher(action);
         return match.matches() ? match.group(1) + " (" + match.group(2) + ")" : action;
     }
@@ -125,7 +125,7 @@ public final class Sentences {
 
     private String ordered() {
         return facts.containsKey("action")
-                ? "it follows from what is done to " + doneTo(of("action"))
+                ? "it follows from what is done to " + actionText(of("action"))
                 : facts.containsKey("untouched")
                         ? "order " + of("constraint", "group") + " wants " + of("untouched")
                                 + " stopped before, and the cluster may not touch that"

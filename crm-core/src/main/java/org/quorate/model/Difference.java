@@ -89,7 +89,7 @@ public final class Difference {
             before.keySet().stream().filter(key -> !after.containsKey(key))
                     .forEach(key -> edits.add(new ConfigurationEdit.UnsetNodeAttribute(name, key)));
             to.node(name).filter(node -> !isBare(node) || from.node(name).isPresent())
-                    .filter(node -> !saysNothingElse(node, from.node(name)))
+                    .filter(node -> !differsOnlyInAttributes(node, from.node(name)))
                     .ifPresent(node -> edits.add(new ConfigurationEdit.PutNode(node)));
             after.forEach((key, value) -> {
                 if (!value.equals(before.get(key))) {
@@ -100,7 +100,7 @@ public final class Difference {
     }
 
     /** Whether the old and new node entries differ only in their attribute values. */
-    private static boolean saysNothingElse(NodeEntry node, Optional<NodeEntry> before) {
+    private static boolean differsOnlyInAttributes(NodeEntry node, Optional<NodeEntry> before) {
         return node.utilization().equals(before.map(NodeEntry::utilization).orElse(List.of()))
                 && node.extras().equals(before.map(NodeEntry::extras).orElse(Extras.NONE))
                 && node.attributes().extras().isEmpty()

@@ -19,15 +19,15 @@ final class ValidationWarnings {
         unknownOptions(configuration, warnings);
         namedTwice(configuration, warnings);
         unsafe(configuration, warnings);
-        hasty(configuration, warnings);
-        keptElsewhere(configuration, warnings);
+        warnOfShortFailureDetection(configuration, warnings);
+        warnOfPacemakerSecrets(configuration, warnings);
         return List.copyOf(warnings);
     }
 
     /**
      * Warns of the value {@code lrm://}, Pacemaker's placeholder for a secret stored in files on its nodes.
      */
-    private static void keptElsewhere(Configuration configuration, List<Problem> warnings) {
+    private static void warnOfPacemakerSecrets(Configuration configuration, List<Problem> warnings) {
         SealedValues.places(configuration).filter(place -> place.value().equals("lrm://"))
                 .forEach(place -> warnings.add(new Problem(place.path(),
                         "its value is in files on the nodes that ran Pacemaker; "
@@ -90,7 +90,7 @@ final class ValidationWarnings {
      * Warns if failure-detection is below the default. For other values, each node's status reports missing
      * prerequisites.
      */
-    private static void hasty(Configuration configuration, List<Problem> warnings) {
+    private static void warnOfShortFailureDetection(Configuration configuration, List<Problem> warnings) {
         Durations.parse(OptionCatalog.property(configuration, FAILURE_DETECTION))
                 .filter(detection -> detection.compareTo(Timings.DEFAULT.failureDetection()) < 0)
                 .ifPresent(detection -> warnings.add(new Problem("property " + FAILURE_DETECTION,

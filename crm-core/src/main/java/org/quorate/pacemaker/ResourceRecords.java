@@ -65,7 +65,7 @@ final class ResourceRecords {
         known.failures().forEach((key, failures) -> results.put(failures.last().action(),
                 Map.entry(key, failures.last())));
         known.operations().forEach((key, record) -> results.put(record.action(), Map.entry(key, record)));
-        addUntold(known);
+        addImplied(known);
         results.values().forEach(result -> add(result.getKey(), result.getValue(),
                 expected(result.getKey(), result.getValue(), known.activity()),
                 !result.getValue().equals(known.operations().get(result.getKey()))));
@@ -77,7 +77,7 @@ final class ResourceRecords {
     }
 
     /** Adds a start and a promote that the role implies, if their records are gone. */
-    private void addUntold(ResourceOnNode known) {
+    private void addImplied(ResourceOnNode known) {
         var role = switch (known.activity()) {
             case Activity.Active(var active) -> active;
             case Activity.Failing(var failing, _) -> failing;

@@ -52,7 +52,7 @@ class ConfigurationReaderTest {
                     + " devices=\"a,b\"/>",
             "<tag id=\"t\"><obj_ref id=\"p\"/><obj_ref id=\"q\"/></tag>",
             "<rsc_unheard id=\"u\"><inside a=\"1\"/></rsc_unheard>"})
-    void writesWhatItRead(String element) {
+    void roundTripsAConfiguration(String element) {
         var name = element.substring(1, element.indexOf(' '));
         var section = switch (name) {
             case "node" -> "nodes";
@@ -75,7 +75,7 @@ class ConfigurationReaderTest {
     }
 
     @Test
-    void keepsWhatItCannotReadInItsSection() {
+    void keepsUnreadableElementsInTheirSection() {
         var both = "<resources><primitive class=\"ocf\" id=\"a\" type=\"NoProvider\"/><primitive id=\"b\""
                 + " class=\"lsb\" type=\"x\"/></resources>";
 
@@ -85,7 +85,7 @@ class ConfigurationReaderTest {
     }
 
     @Test
-    void membersOfWhatCannotBeReadStayInsideIt() {
+    void anUnreadableContainerKeepsItsMembers() {
         var two = "<clone id=\"c\"><primitive class=\"lsb\" id=\"a\" type=\"x\"/><primitive class=\"lsb\""
                 + " id=\"b\" type=\"x\"/></clone>";
 
@@ -113,7 +113,7 @@ class ConfigurationReaderTest {
     }
 
     @Test
-    void idsThatSomethingRefersToStay() {
+    void keepsReferencedIds() {
         var text = "<resources><primitive id=\"a\" class=\"lsb\" type=\"x\"><meta_attributes id=\"mine\">"
                 + "<nvpair id=\"pair\" name=\"is-managed\" value=\"true\"/></meta_attributes></primitive>"
                 + "<primitive id=\"b\" class=\"lsb\" type=\"x\"><meta_attributes id-ref=\"mine\"/>"
@@ -124,7 +124,7 @@ class ConfigurationReaderTest {
     }
 
     @Test
-    void oldWordsMeanTheSame() {
+    void acceptsLegacyKeywords() {
         var configuration = read("<constraints><rsc_colocation id=\"c\" score=\"INFINITY\" rsc=\"a\""
                 + " with-rsc=\"m\" with-rsc-role=\"Master\"/><rsc_order id=\"o\" score=\"0\" first=\"a\""
                 + " then=\"m\"/></constraints>");
@@ -138,7 +138,7 @@ class ConfigurationReaderTest {
     }
 
     @Test
-    void aTestThatIsNotUnderstoodStaysAsItIs() {
+    void keepsAnUnknownExpressionUnchanged() {
         var rule = "<expression id=\"e\" attribute=\"a\" operation=\"eq\" value=\"v\""
                 + " value-source=\"param\"/>";
 
@@ -149,7 +149,7 @@ class ConfigurationReaderTest {
     }
 
     @Test
-    void anElementThatEndsNowhereIsRefusedWithItsPlace() {
+    void rejectsAnUnclosedElementWithItsPosition() {
         for (var text : List.of("<a", "<a>", "<a b>", "<a b=c/>", "<a>&x;</a>", "<a/><b/>", "", "<a></b>")) {
             assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> ElementText.read(text))).as(text)
                     .isInstanceOf(ElementText.Malformed.class).hasMessageContaining("at character");

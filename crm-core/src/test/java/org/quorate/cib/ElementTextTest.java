@@ -11,7 +11,7 @@ class ElementTextTest {
      * XML cannot represent most control characters. A value stored by an older version must still be saved.
      */
     @Test
-    void whatXmlCannotHoldIsWrittenOutAndReadsInAgain() {
+    void escapesCharactersThatXmlForbids() {
         var written = CibXml.write(Element.of("nvpair", "value", "a\u001b[1m\n\t\u00fc\ud83d\ude00\ud83d"));
 
         var read = CibXml.readElement(written.getBytes(java.nio.charset.StandardCharsets.UTF_8));

@@ -23,7 +23,7 @@ class OldSchemaTest {
             "is_managed_default,false,rsc_defaults,is-managed,false",
             "default-action-timeout,240s,op_defaults,timeout,240s",
             "default-resource-failure-stickiness,-INFINITY,rsc_defaults,migration-threshold,1"})
-    void makesDefaultsOfWhatWereClusterOptions(String name, String value, String section, String today,
+    void convertsLegacyClusterOptionsToDefaults(String name, String value, String section, String today,
             String expected) {
         var upgraded = OldSchema.upgraded(cib("pacemaker-1.2", name, value));
 
@@ -35,7 +35,7 @@ class OldSchemaTest {
     }
 
     @Test
-    void leavesDefaultsThatAreThereAndSchemasOfToday() {
+    void leavesExistingDefaultsAndCurrentSchemasUnchanged() {
         var set = Element.of("meta_attributes", "id", "d")
                 .withChild(Element.of("nvpair", "id", "y", "name", "resource-stickiness", "value", "1"));
         var section = Element.of("rsc_defaults").withChild(set);
@@ -47,7 +47,7 @@ class OldSchemaTest {
     }
 
     @Test
-    void asksOfTheResourceWhatWasAskedOfItsStart() {
+    void movesRequiresFromTheStartToTheResource() {
         var start = Element.of("op", "id", "s", "name", "start", "interval", "0", "requires", "nothing");
         var primitive = Element.of("primitive", "id", "p")
                 .withChild(Element.of("operations").withChild(start));

@@ -34,7 +34,7 @@ class OptionNamesTest {
     }
 
     @Test
-    void areAllKnownWhereNothingIsWarnedOf() {
+    void passesIfValidationFindsNoUnknownOption() {
         var plain = configuration(pair("stonith-enabled"), pair("resource-stickiness"), "timeout=\"20s\"");
 
         assertThat(OptionNames.areAllKnown(plain)).isTrue();
@@ -43,7 +43,7 @@ class OptionNamesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void areNotAllKnownWhereOneIsWarnedOf(int place) {
+    void failsIfValidationFindsAnUnknownOption(int place) {
         var odd = configuration(place == 0 ? pair("stonith-enabeld") : "",
                 place == 1 ? pair("resource-stickyness") : "", place == 2 ? "timeuot=\"20s\"" : "");
 
@@ -52,7 +52,7 @@ class OptionNamesTest {
     }
 
     @Test
-    void areNotCertainWhereSetsStandElsewhere() {
+    void failsIfAPairIsAReference() {
         var referring = configuration("", "<nvpair id-ref=\"elsewhere\"/>", "");
 
         assertThat(OptionNames.areAllKnown(referring)).isFalse();

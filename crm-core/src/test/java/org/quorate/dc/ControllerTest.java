@@ -88,7 +88,7 @@ class ControllerTest {
     }
 
     @Test
-    void proposesNothingOutOfOffice() {
+    void proposesNothingUnlessItIsDc() {
         applied();
         assertThat(effects).isEmpty();
 
@@ -126,7 +126,7 @@ class ControllerTest {
     }
 
     @Test
-    void goesOnWhenAllHasEnded() {
+    void decidesAgainWhenTheTransitionIsComplete() {
         applied();
         lead();
 
@@ -137,7 +137,7 @@ class ControllerTest {
     }
 
     @Test
-    void looksAgainWhenAnAttributeChanges() {
+    void decidesAgainWhenAnAttributeChanges() {
         applied();
         lead();
         settle();
@@ -152,7 +152,7 @@ class ControllerTest {
     }
 
     @Test
-    void heedsADampenedAttributeWhenItsDelayIsOver() {
+    void appliesADampenedAttributeAfterItsDelay() {
         applied();
         lead();
         settle();
@@ -186,7 +186,7 @@ class ControllerTest {
     }
 
     @Test
-    void theEntryOfARefusedProposalIsNoNews() {
+    void aRefusedLogEntryTriggersNoDecision() {
         applied();
         lead();
         var open = proposal();
@@ -200,7 +200,7 @@ class ControllerTest {
     }
 
     @Test
-    void decidesAnewAtOnceWhenSomethingElseHappened() {
+    void retriesAtOnceIfTheStateHasChanged() {
         applied();
         lead();
         var open = proposal();
@@ -216,7 +216,7 @@ class ControllerTest {
     }
 
     @Test
-    void whatHappenedMeanwhileIsSeenWhenAProposalTookEffect() {
+    void decidesAgainIfTheStateChangedDuringAProposal() {
         applied();
         lead();
         var open = proposal();
@@ -230,7 +230,7 @@ class ControllerTest {
     }
 
     @Test
-    void anAnswerToAnEarlierTermMeansNothing() {
+    void ignoresAnAnswerFromAnEarlierTerm() {
         applied();
         lead();
         var earlier = proposal();
@@ -262,7 +262,7 @@ class ControllerTest {
     }
 
     @Test
-    void expectsADaemonThatIsBeingRestartedBackWithinItsWindow() {
+    void declaresARestartingNodeLostOnlyAfterItsWindow() {
         story.apply(new Command.NodeRestarting(n("n2"), i(1), Command.NodeRestarting.WINDOW, NOON));
         applied();
         lead();
@@ -276,7 +276,7 @@ class ControllerTest {
     }
 
     @Test
-    void movesAwayFromTheServicesWhenAllHasBeenQuiet() {
+    void leavesABusyNodeOnceTheClusterIsIdle() {
         moveAwayFromTheServices();
     }
 
@@ -307,7 +307,7 @@ class ControllerTest {
     }
 
     @Test
-    void staysWhileSomethingIsUnderWay() {
+    void staysWhileAnActionIsInFlight() {
         story.adopt(fresh(start("n1", 1, "db")));
         applied();
         lead();
@@ -319,7 +319,7 @@ class ControllerTest {
     }
 
     @Test
-    void movesToANodeBeforeTheArbiter() {
+    void prefersADataNodeToTheArbiter() {
         story.apply(new Command.NodeJoined(n("a1"), i(1), "life",
                 new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE, 1), NOON));
         story.started("n1", 1, "db");
@@ -346,7 +346,7 @@ class ControllerTest {
     }
 
     @Test
-    void restsAfterALongDecisionUnlessThereIsNews() {
+    void pausesAfterALongDecisionUnlessTheStateChanges() {
         applied();
         lead();
         ended(proposal(), Answer.CAME_TO_NOTHING);
@@ -364,7 +364,7 @@ class ControllerTest {
     }
 
     @Test
-    void anExpiredFailureKeepsNothingAway() {
+    void anExpiredFailureNoLongerBansTheResource() {
         var alone = Story.ofMembers(1).configure(
                 Story.primitive("db", "failure-timeout", "30s", "migration-threshold", "1"));
         alone.adopt(fresh(start("n1", 1, "db")));

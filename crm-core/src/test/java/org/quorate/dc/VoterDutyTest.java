@@ -89,7 +89,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void oneThatComesHasAReplicaBeforeItVotes() {
+    void aNewVoterHasAReplicaBeforeItVotes() {
         ask(new VoterChange.Add(N4, Kind.NODE, "n4:7480", List.of("n4:7481")));
 
         carryThrough();
@@ -99,7 +99,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void oneIsTakenInOnlyWhenThePresentOnesWouldBeAMajorityOfTheLargerListByThemselves() {
+    void addsAReplicaOnlyIfTheAnsweringVotersAreAMajorityOfTheLargerList() {
         ask(new VoterChange.Add(N4, Kind.NODE, "n4:7480", List.of("n4:7481")));
         silent.add(N3);
 
@@ -110,7 +110,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void oneThatHasAReplicaVotesOnlyWhenThePresentOnesWouldBeAMajorityByThemselves() {
+    void addsAVoterOnlyIfTheAnsweringVotersAreAMajorityOfTheLargerList() {
         ask(new VoterChange.Add(N4, Kind.NODE, "n4:7480", List.of("n4:7481")));
         peers.add(peer("n4", 1));
         silent.add(N3);
@@ -121,7 +121,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void oneThatIsMissingGoesWhileAnotherIsAwaitedWhichThenComes() {
+    void removingAMissingVoterAdmitsTheAwaitedOne() {
         ask("come", new VoterChange.Add(N4, Kind.NODE, "n4:7480", List.of("n4:7481")));
         silent.add(N3);
 
@@ -133,7 +133,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void twoOfTwoSufficeForAThirdAndOneAloneForASecond() {
+    void twoVotersCanAdmitAThirdAndOneCanAdmitASecond() {
         ask(new VoterChange.Remove(N3));
         carryThrough();
         ask("again", new VoterChange.Add(N4, Kind.NODE, "n4:7480", List.of("n4:7481")));
@@ -151,7 +151,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void oneThatGoesVotesNoMoreBeforeItsReplicaGoes() {
+    void aLeavingVoterLosesItsVoteBeforeItsReplica() {
         ask(new VoterChange.Remove(N3));
 
         carryThrough();
@@ -161,7 +161,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void oneThatReturnsIsAnotherReplica() {
+    void aReturningVoterGetsANewReplica() {
         ask(new VoterChange.Replace(N3, "", List.of()));
 
         carryThrough();
@@ -171,7 +171,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void whileTheOldOneHasNotSettledTheNewOneIsNotTakenIn() {
+    void admitsNoVoterUntilThePreviousChangeHasSettled() {
         ask(new VoterChange.Replace(N3, "", List.of()));
         peers = new TreeSet<>(List.of(peer("n1", 1), peer("n2", 1)));
 
@@ -183,7 +183,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void oneThatIsGivenUpLeavesNoReplicaBehind() {
+    void anAbandonedJoinLeavesNoReplica() {
         ask(new VoterChange.Add(N4, Kind.NODE, "n4:7480", List.of("n4:7481")));
         peers.add(peer("n4", 1));
         apply(new Command.ChangeVoters("give up", NOON, new Origin("root", "n1", "crm"), -1, List.of(),
@@ -195,7 +195,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void nothingIsDoneWhileTheReplicasChangeOrTheLogSaysNothingOfVoters() {
+    void doesNothingWhileReplicasChangeOrTheLogHasNoVoterList() {
         assertThat(next(1)).isEqualTo(new VoterDuty.Nothing());
         ask(new VoterChange.Remove(N3));
         peers = new TreeSet<>();
@@ -204,7 +204,7 @@ class VoterDutyTest {
     }
 
     @Test
-    void isOpenUntilAllIsDone() {
+    void aChangeIsOpenUntilItsLastStep() {
         assertThat(VoterDuty.isOpen(state.voters(), peers)).isFalse();
         ask(new VoterChange.Remove(N3));
         assertThat(VoterDuty.isOpen(state.voters(), peers)).isTrue();

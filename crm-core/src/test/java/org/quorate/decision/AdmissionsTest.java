@@ -38,7 +38,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void isFreeForWhatNeedsNoneAndForDevicesThemselves() {
+    void exemptsFenceDevicesAndResourcesThatNeedNoUnfencing() {
         assertThat(admission(SHARED_DISK, "b")).isEqualTo(Admission.FREE);
         assertThat(admission(SHARED_DISK, "other")).isEqualTo(Admission.FREE);
         assertThat(admission(SHARED_DISK + "property fencing-enabled=false\n", "a"))

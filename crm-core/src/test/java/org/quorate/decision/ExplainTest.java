@@ -39,7 +39,7 @@ class ExplainTest {
     }
 
     @Test
-    void tellsFailuresFromTheirCleanup() {
+    void listsFailuresAndSuggestsACleanup() {
         var lines = why("""
                 node n1
                 node n2
@@ -53,7 +53,7 @@ class ExplainTest {
     }
 
     @Test
-    void aCleanupNamesWhatTheShellKnows() {
+    void aSuggestedCleanupOmitsTheInstanceNumber() {
         var failed = Reason.of(Reason.Kind.FAILED, "node", "n2");
 
         assertThat(Remedies.of(failed, new ResourceId("disk:1")))
@@ -93,7 +93,7 @@ class ExplainTest {
     }
 
     @Test
-    void namesWhatIsToRunWithItAndCannotRunThere() {
+    void namesTheDependentThatCannotRunOnTheNode() {
         var rest = """
                 location far b -inf: n2
                 runs b n1
@@ -109,7 +109,7 @@ class ExplainTest {
     }
 
     @Test
-    void sendsAMemberOfAGroupToTheOneBefore() {
+    void refersToThePreviousGroupMember() {
         var lines = why("""
                 node n1
                 node n2
@@ -139,7 +139,7 @@ class ExplainTest {
     }
 
     @Test
-    void explainsNothingThatIsNotThere() {
+    void hasNoExplanationForAnUnknownResource() {
         var state = CaseReader.read("node n1").state();
 
         assertThat(Explain.why(state, CaseReader.NOON, A)).isEmpty();

@@ -45,7 +45,7 @@ class FenceOrdersTest {
     }
 
     @Test
-    void isNothingForADeviceThatIsGone() {
+    void isEmptyForARemovedDevice() {
         assertThat(order(TWO_SUPPLIES, "was-removed")).isEmpty();
         assertThat(order(TWO_SUPPLIES, "a")).isEmpty();
         assertThat(order(TWO_SUPPLIES, "fencing-level-2")).isEmpty();

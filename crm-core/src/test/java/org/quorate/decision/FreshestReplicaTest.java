@@ -61,7 +61,7 @@ class FreshestReplicaTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"allow", "ask", "refuse"})
-    void theNodeThatLacksNothingIsPromotedBeforeOneWithABetterScore(String dataLoss) {
+    void anUpToDateNodeIsPromotedBeforeOneWithABetterScore(String dataLoss) {
         running(dataLoss);
         positions(20, 15, 20);
         story.apply(Story.lost("n1", 1));
@@ -82,7 +82,7 @@ class FreshestReplicaTest {
     }
 
     @Test
-    void aFresherNodeThatCannotBePromotedHoldsNobodyUp() {
+    void aFresherNodeThatCannotBePromotedDoesNotBlockPromotion() {
         running("allow");
         positions(20, 15, 20);
         set("n3", "master-a", "");
@@ -144,7 +144,7 @@ class FreshestReplicaTest {
     }
 
     @Test
-    void whatIsRestartedIsNotPromotedByAScoreFromBeforeItsStop() {
+    void aRestartedInstanceIsNotPromotedOnItsOldScore() {
         running("allow");
         story.apply(new Command.RestartResource("again", r("c"), Story.NOON));
 

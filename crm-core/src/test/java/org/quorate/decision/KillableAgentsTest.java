@@ -23,13 +23,13 @@ class KillableAgentsTest {
             "ocf:heartbeat:Squid, '', true", "ocf:heartbeat:Filesystem, '', false",
             "ocf:linbit:drbd, '', false", "systemd:nginx, '', false", "systemd:nginx, kill, true",
             "ocf:heartbeat:IPaddr2, fence, false", "nagios:check_http, '', true"})
-    void onlyWhatKillingEndsForCertainUnlessTheOperatorSays(String agent, String isolation,
+    void onlyListedAgentsAreKillableUnlessOverridden(String agent, String isolation,
             boolean expected) {
         assertThat(isKillable(agent, Map.of(), isolation)).isEqualTo(expected);
     }
 
     @Test
-    void notWhatSystemdStartsForTheAgent() {
+    void aServiceStartedThroughSystemdIsNotKillable() {
         assertThat(isKillable("ocf:heartbeat:tomcat", Map.of("force_systemd", "false"), "")).isTrue();
         assertThat(isKillable("ocf:heartbeat:tomcat", Map.of("force_systemd", "true"), "")).isFalse();
     }

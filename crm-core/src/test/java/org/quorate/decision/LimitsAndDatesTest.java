@@ -59,7 +59,7 @@ class LimitsAndDatesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5})
-    void noMoreStartAtOnceThanTheBatchLimit(int limit) {
+    void batchLimitCapsConcurrentStarts(int limit) {
         nineResources();
         story.apply(story.edit(Story.property("batch-limit", Integer.toString(limit))));
 
@@ -68,7 +68,7 @@ class LimitsAndDatesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void aNodeHandsOverNoMoreAtOnceThanTheMigrationLimit(int limit) {
+    void migrationLimitCapsConcurrentMigrationsPerNode(int limit) {
         nineResources();
         widest(Work.Run::isStart);
         story.apply(story.edit(Story.property("migration-limit", Integer.toString(limit))));
@@ -86,7 +86,7 @@ class LimitsAndDatesTest {
     }
 
     @Test
-    void theClusterLooksAgainWhenARuleWithADateChanges() {
+    void decidesAgainWhenADateRuleChangesItsResult() {
         var night = new Expression.Calendar(
                 new TreeMap<>(Map.of(Expression.DateField.HOURS, new Expression.Bounds(2, 3))));
 

@@ -35,7 +35,7 @@ class NotificationsOnceTest {
 
     /** Agents set attributes during a promotion, and each change triggers a new decision. */
     @Test
-    void aDecisionMeanwhileAnnouncesItNoSecondTime() {
+    void aNewDecisionDoesNotRepeatThePreNotification() {
         var second = Scheduler.schedule(story.state(), Story.NOON).transition();
 
         assertThat(notifications(second, "pre")).isEmpty();
@@ -44,7 +44,7 @@ class NotificationsOnceTest {
     }
 
     @Test
-    void allHearOfItThoughItIsWantedNoMore() {
+    void allInstancesAreNotifiedOfAPromotionThatIsNoLongerWanted() {
         story.apply(story.edit(new ConfigurationEdit.SetMeta(r("c"), "target-role", "Unpromoted")));
 
         var second = Scheduler.schedule(story.state(), Story.NOON).transition();

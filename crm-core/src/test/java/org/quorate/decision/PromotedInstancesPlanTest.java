@@ -69,12 +69,12 @@ class PromotedInstancesPlanTest {
     }
 
     @Test
-    void oneIsPromoted() {
+    void promotesOneInstance() {
         assertThat(promoted()).isEqualTo("[n1]");
     }
 
     @Test
-    void anotherIsPromotedWhenTheBetterPlaceChanges() {
+    void promotesAnotherInstanceWhenThePreferredNodeChanges() {
         prefer("n3", 70);
 
         var done = settle();
@@ -84,7 +84,7 @@ class PromotedInstancesPlanTest {
     }
 
     @Test
-    void thePromotedOneIsWhatMoves() {
+    void aMoveAppliesToThePromotedInstance() {
         var move = new Command.MoveResource("k", r("c"), n("n3"), Story.NOON.plusSeconds(60), Story.NOON);
         assertThat(Explain.whyNotThere(story.state(), Story.NOON, move)).isEmpty();
         story.apply(move);
@@ -105,7 +105,7 @@ class PromotedInstancesPlanTest {
     }
 
     @Test
-    void whatMayStillBePromotedIsLookedAtFirst() {
+    void aPossiblyPromotedInstanceIsProbedFirst() {
         prefer("n3", 70);
         var moving = Scheduler.schedule(story.state(), Story.NOON).transition();
         story.apply(new Command.AdoptTransition(moving, Story.NOON));

@@ -52,7 +52,7 @@ class SchedulerPropertyTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void keepsItsLawsWhateverHappens(int seed) {
+    void keepsItsInvariantsUnderRandomEvents(int seed) {
         var random = new Random(seed);
         var text = RandomCluster.text(random);
         var given = CaseReader.read(text);
@@ -180,7 +180,7 @@ class SchedulerPropertyTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void restsAfterOneTransitionOnceAllIsKnown(int seed) {
+    void settlesInOneTransitionOnceAllResourcesAreProbed(int seed) {
         var given = CaseReader.read(RandomCluster.text(new Random(seed))
                 .replaceAll("(?m)^(fresh|world) .*$", ""));
         var adopted = new TreeSet<Long>();

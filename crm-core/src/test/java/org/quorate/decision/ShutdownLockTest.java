@@ -42,14 +42,14 @@ class ShutdownLockTest {
     }
 
     @Test
-    void aCleanupLetsItGo() {
+    void aCleanupReleasesTheLock() {
         story.apply(new Command.Forget("f", Command.What.CLEANUP, List.of(r("db")), List.of(), Story.NOON));
 
         assertThat(settle()).singleElement().asString().startsWith("start");
     }
 
     @Test
-    void itWaitsNoLongerThanTheLimit() {
+    void theLockExpiresAtItsLimit() {
         story.apply(story.edit(Story.property("shutdown-lock-limit", "60s")));
         var end = Story.NOON.plusSeconds(60);
 

@@ -35,7 +35,7 @@ class TicketsTest {
 
     /** If the node cannot be fenced, the resource is still stopped. */
     @Test
-    void whoRunsWhatNeedsATicketIsFencedWhenThatIsLost() {
+    void losingATicketFencesTheNodeThatRunsItsResource() {
         var needs = new Constraint.Subject.One(new Constraint.ResourceRole(r("db"), Role.STARTED));
         story.apply(story.edit(Tickets.set("T", Map.of("granted", "true")),
                 new PutConstraint(new Constraint.Ticket(r("k"), "T", needs, "fence", Extras.NONE))));
@@ -60,7 +60,7 @@ class TicketsTest {
     }
 
     @Test
-    void aResourceRunsWithItsTicketAlone() {
+    void aResourceRunsOnlyWithItsTicket() {
         var needs = new Constraint.Subject.One(new Constraint.ResourceRole(r("db"), Role.STARTED));
         story.apply(
                 story.edit(new PutConstraint(new Constraint.Ticket(r("k"), "T", needs, "", Extras.NONE))));

@@ -50,7 +50,7 @@ class UniqueClonesTest {
     }
 
     @Test
-    void eachHasANodeOfItsOwnWhereThatIsEnough() {
+    void eachInstanceGetsItsOwnNodeIfThereAreEnough() {
         configure("2", "1");
 
         assertThat(places()).matches("a:0=n(\\d) a:1=n(?!\\1)\\d");
@@ -58,14 +58,14 @@ class UniqueClonesTest {
     }
 
     @Test
-    void severalShareANodeWhereTheyMay() {
+    void instancesShareANodeIfAllowed() {
         configure("5", "2");
 
         assertThat(places().split(" ", -1)).hasSize(5);
     }
 
     @Test
-    void oneLostIsStartedElsewhereAndTheOthersStay() {
+    void aLostInstanceStartsElsewhereAndTheOthersStay() {
         configure("3", "2");
         var before = places();
         var lost = before.substring("a:0=".length(), "a:0=n1".length());
@@ -77,7 +77,7 @@ class UniqueClonesTest {
     }
 
     @Test
-    void aRestartOfTheirResourceRestartsThemAll() {
+    void restartingTheResourceRestartsAllInstances() {
         configure("2", "1");
         story.apply(new Command.RestartResource("k", r("a"), Story.NOON));
 
@@ -86,7 +86,7 @@ class UniqueClonesTest {
     }
 
     @Test
-    void fewerInstancesStopThoseBeyond() {
+    void loweringCloneMaxStopsTheSurplusInstances() {
         configure("3", "1");
 
         configure("2", "1");
@@ -95,7 +95,7 @@ class UniqueClonesTest {
     }
 
     @Test
-    void whatRunsUnderOneNameDoesNotGetAnother() {
+    void aRunningResourceCannotChangeItsInstanceName() {
         configure("2", "1");
 
         assertThat(story.apply(story.edit(new ConfigurationEdit.PutResource(clone(Map.of())))))

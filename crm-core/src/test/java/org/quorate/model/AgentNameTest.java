@@ -11,7 +11,7 @@ class AgentNameTest {
     @ParameterizedTest
     @ValueSource(strings = {"ocf:quorate:IPaddr", "lsb:nginx", "systemd:getty@tty1", "stonith:fence_ipmilan",
             "service:nginx", "heresy:x"})
-    void printsWhatItRead(String text) {
+    void roundTripsAName(String text) {
         assertThat(AgentName.parse(text)).hasValueSatisfying(name -> assertThat(name).hasToString(text));
     }
 
@@ -19,7 +19,7 @@ class AgentNameTest {
     @ValueSource(strings = {"", "IPaddr", "ocf:IPaddr", "ocf::IPaddr", "ocf:x:", "ocf:..:x",
             "ocf:x:../../bin/sh",
             "lsb:", "lsb:a/b", "lsb:.", "Heresy:x", "ocf:a:b:c", "lsb:a b"})
-    void refusesWhatIsNoAgent(String text) {
+    void rejectsInvalidNames(String text) {
         assertThat(AgentName.parse(text)).isEmpty();
     }
 

@@ -20,14 +20,14 @@ class CloneFactsTest {
     }
 
     @Test
-    void tellsAPlainCloneOneInstanceForEachNode() {
+    void aPlainCloneDefaultsToOneInstancePerNode() {
         assertThat(told("drbd", Form.CLONE, Map.of())).containsExactlyInAnyOrderEntriesOf(
                 Map.of("clone", "0", "clone_max", "3", "clone_node_max", "1", "globally_unique", "false",
                         "interleave", "false", "notify", "false"));
     }
 
     @Test
-    void tellsAPromotableCloneInBothWords() {
+    void aPromotableCloneGetsCurrentAndLegacyVariables() {
         assertThat(told("drbd", Form.CLONE, Map.of("promotable", "yes", "clone-max", "2", "notify", "true")))
                 .containsEntry("promoted_max", "1").containsEntry("master_max", "1")
                 .containsEntry("promoted_node_max", "1").containsEntry("master_node_max", "1")
@@ -35,12 +35,12 @@ class CloneFactsTest {
     }
 
     @Test
-    void readsTheOldWordsOfAnOldDefinition() {
+    void readsLegacyMetaAttributes() {
         assertThat(told("drbd", Form.MS, Map.of("master-max", "2"))).containsEntry("promoted_max", "2");
     }
 
     @Test
-    void tellsAnInstanceItsNumberWhereTheyAreToldApart() {
+    void aUniqueInstanceGetsItsNumber() {
         assertThat(told("drbd:2", Form.CLONE, Map.of("globally-unique", "true"))).containsEntry("clone", "2")
                 .containsEntry("globally_unique", "true");
     }

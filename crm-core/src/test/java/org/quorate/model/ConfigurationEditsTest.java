@@ -33,7 +33,7 @@ class ConfigurationEditsTest {
     }
 
     @Test
-    void deletesWhatHangsOnAResourceWithIt() {
+    void deletesDependentObjectsWithAResource() {
         var before = edited(Configuration.EMPTY, put("a"), put("b"), put("c"),
                 new PutResource(new Resource.Group(id("g"), List.of(id("a"), id("b")), List.of(), List.of())),
                 location("l-a", "a"), location("l-g", "g"), location("l-c", "c"));
@@ -87,7 +87,7 @@ class ConfigurationEditsTest {
     }
 
     @Test
-    void writesDownANodeThatGetsItsFirstAttribute() {
+    void createsANodeEntryForItsFirstAttribute() {
         var n1 = new NodeName("n1");
 
         var after = edited(Configuration.EMPTY, new SetNodeAttribute(n1, "standby", "on"));
@@ -123,7 +123,7 @@ class ConfigurationEditsTest {
     }
 
     @Test
-    void deletesFromSetsTagsAndClonesAndWhatIsThenEmpty() {
+    void deletesFromSetsTagsAndClonesAndDropsEmptyOnes() {
         var sets = List.of(new ResourceSet("", List.of(id("a"), id("b")), new TreeMap<>()),
                 new ResourceSet("", List.of(id("c")), new TreeMap<>()));
         var before = edited(Configuration.EMPTY, put("a"), put("b"), put("c"),
@@ -144,7 +144,7 @@ class ConfigurationEditsTest {
     }
 
     @Test
-    void renamesWhereverItIsNamed() {
+    void renamesAllReferences() {
         var before = edited(Configuration.EMPTY, put("a"), put("b"),
                 new PutResource(new Resource.Group(id("g"), List.of(id("a"), id("b")), List.of(), List.of())),
                 new PutResource(new Resource.Tag(id("t"), List.of("a"), Extras.NONE)), location("l", "a"));
@@ -158,7 +158,7 @@ class ConfigurationEditsTest {
     }
 
     @Test
-    void aNodeThatIsPutKeepsWhatIsNotSaid() {
+    void putNodeKeepsUnspecifiedValues() {
         var node = new org.quorate.membership.NodeName("n1");
         var before = edited(Configuration.EMPTY,
                 new ConfigurationEdit.SetNodeAttribute(node, "site", "east"));

@@ -18,14 +18,14 @@ class DataPositionTest {
     @CsvSource(delimiter = '|', value = {"5|9|4", "9|5|0", "0|0-1-7|7", "0-1-7|0-2-9,1-2-3|5",
             "A:1-5|A:1-9|4",
             "A:1-3:7-9|A:1-10|4", "A:1-9|A:1-5, Z:4|1", "A:1-9|A:1-9:tag:1-2|2"})
-    void countsWhatOneLacksOfAnother(String own, String other, long lacks) {
+    void countsMissingTransactions(String own, String other, long lacks) {
         assertThat(read(own).orElseThrow().lacksOf(read(other).orElseThrow())).isEqualTo(lacks);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "soon", "-1", "0-1", "A", "A:9-2", "A:1-5:3-7", "x:1",
             "99999999999999999999"})
-    void takesNothingElseForAPosition(String text) {
+    void rejectsInvalidPositions(String text) {
         assertThat(read(text)).isEmpty();
     }
 }

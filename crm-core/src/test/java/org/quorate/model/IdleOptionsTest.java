@@ -18,7 +18,7 @@ class IdleOptionsTest {
     }
 
     @Test
-    void whatWouldBeMissedIsRefused() {
+    void refusesOptionsThatWouldBeIgnored() {
         for (var name : List.of("transition-delay", "crmd-transition-delay")) {
             assertThat(IdleOptions.of(with(name, "5s"))).singleElement().extracting(Problem::path)
                     .isEqualTo("property " + name);
@@ -29,7 +29,7 @@ class IdleOptionsTest {
     @ParameterizedTest
     @CsvSource({"monitor,start-delay,5s,0", "stop,start-delay,5s,1", "monitor,interval-origin,02:00,0",
             "monitor,interval-origin,night,1", "backup,interval,1h,1", "backup,interval,0,0"})
-    void anOperationKeepsItsTimesOrIsRefused(String action, String name, String value, int problems) {
+    void refusesOperationTimesThatCannotBeHonoured(String action, String name, String value, int problems) {
         var operation = new Operation(action, new TreeMap<>(Map.of(name, value)), NvSet.of(Map.of()));
         var primitive = Story.primitive("a").withOperations(List.of(operation));
 

@@ -29,7 +29,7 @@ class LiveLimitsTest {
     }
 
     @Test
-    void takesWhatTheSchedulerKnows() {
+    void acceptsSupportedFeatures() {
         var described = new Resource.Primitive(id("b"), primitive("b").agent(), List.of(), List.of(),
                 List.of(), List.of(NvSet.of(Map.of("cpu", "2"))), Extras.NONE.with("description", "x"));
         var configuration = of(List.of(primitive("a"), described,
@@ -43,7 +43,7 @@ class LiveLimitsTest {
     }
 
     @Test
-    void refusesEachObjectThatTheSchedulerDoesNotKnowOnce() {
+    void reportsEachUnsupportedObjectOnce() {
         var set = new ResourceSet("", List.of(id("a"), id("b")), new TreeMap<>());
         var role = new Constraint.ResourceRole(id("a"), Role.STARTED);
         var configuration = of(List.of(primitive("a"), primitive("b"),
@@ -79,7 +79,7 @@ class LiveLimitsTest {
     }
 
     @Test
-    void warnsOfWhatIsKeptAndDoesNothing() {
+    void warnsOfSectionsWithoutEffect() {
         var acls = Configuration.EMPTY.withExtras(Extras.NONE.with(Foreign.of("acls")));
         var unread = Configuration.EMPTY.withExtras(Extras.NONE.with(
                 Foreign.of("resources").withChildren(List.of(Foreign.of("odd", "id", "x")))));

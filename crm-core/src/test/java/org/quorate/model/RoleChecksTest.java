@@ -40,7 +40,7 @@ class RoleChecksTest {
     }
 
     @Test
-    void aSetOfWhichNothingIsEverPromotedIsNamed() {
+    void reportsAPromotedSetWithoutPromotableMembers() {
         var together = new ColocationOfSets(id("c"), Score.INFINITY,
                 List.of(set("role", "Started", "database"), set("role", "Promoted", "files")), Extras.NONE);
         var after = new OrderOfSets(id("o"), Kind.MANDATORY,
@@ -53,7 +53,7 @@ class RoleChecksTest {
     }
 
     @Test
-    void oneMemberThatIsPromotedIsEnough() {
+    void onePromotableMemberIsEnough() {
         var together = new ColocationOfSets(id("c"), Score.INFINITY,
                 List.of(set("role", "Promoted", "files", "disks")), Extras.NONE);
 

@@ -31,7 +31,7 @@ class SecretsTest {
     }
 
     @Test
-    void whatIsTooShortToBeFoundForCertainStays() {
+    void doesNotMaskVeryShortValues() {
         assertThat(Secrets.masked("a password is ab, or abcd", Map.of("password", "ab")))
                 .contains("ab, or abcd");
         assertThat(Secrets.masked("a password is ab, or abcd", Map.of("password", "abcd")))

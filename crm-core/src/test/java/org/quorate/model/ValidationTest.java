@@ -98,7 +98,7 @@ class ValidationTest {
     }
 
     @Test
-    void namesACircleOfOrdersThroughAGroup() {
+    void reportsAnOrderCycleThroughAGroup() {
         var circle = of(List.of(primitive("a"), primitive("b"), group("g", "a", "b"), primitive("c")),
                 List.of(order("o1", "g", "c"), order("o2", "c", "a")));
 
@@ -108,7 +108,7 @@ class ValidationTest {
     }
 
     @Test
-    void bearsAChainOfAThousandOrders() {
+    void handlesAChainOfAThousandOrders() {
         var resources = new ArrayList<Resource>();
         var orders = new ArrayList<Constraint>();
         for (int i = 0; i < 1_000; i++) {
@@ -198,7 +198,7 @@ class ValidationTest {
     }
 
     @Test
-    void hasADefaultForEachOptionThatItWouldTakeItself() {
+    void everyOptionDefaultIsValid() {
         for (var catalog : List.of(OptionCatalog.PROPERTIES, OptionCatalog.META, OptionCatalog.OPERATION,
                 OptionCatalog.FENCE_DEVICE)) {
             for (var option : catalog.options()) {

@@ -26,7 +26,7 @@ class PlanRulesTest {
 
     @ParameterizedTest
     @CsvSource({"start, 0, false", "start, 190, true", "monitor, 190, false"})
-    void degradedIsWellEnoughForMonitorsAlone(String task, int exit, boolean isFailure) {
+    void degradedCountsAsSuccessOnlyForMonitors(String task, int exit, boolean isFailure) {
         var plan = Policy.decide(cib("", dummy("web", ""), "", record("web", task, 0, exit + "", "")), NOW);
 
         assertThat(plan.changes().stream().map(Plan.Change::verb).toList())
@@ -34,7 +34,7 @@ class PlanRulesTest {
     }
 
     @Test
-    void oneThatRequiresUnfencingMakesAllThatStartsNeedIt() {
+    void oneResourceThatRequiresUnfencingMakesItTheDefault() {
         var fenced = property("stonith-enabled", "true");
 
         assertThat(steps(fenced, device() + dummy("web", "") + dummy("db", meta("requires", "unfencing")), "",
@@ -70,7 +70,7 @@ class PlanRulesTest {
     }
 
     @Test
-    void lockOfWhatRunsIsDeleted() {
+    void shutdownLockOfAnActiveResourceIsDeleted() {
         var locked = record("web", "start", 0, "0", "").replace("<lrm_resource id='web'",
                 "<lrm_resource id='web' shutdown-lock='1782900000'");
 
@@ -81,7 +81,7 @@ class PlanRulesTest {
 
     @ParameterizedTest
     @CsvSource({"4, 1, true", "1, 1, true", "7, 5, false"})
-    void failureWithAnotherSecretIsForgottenUnlessTheAgentIsMissing(String status, int exit,
+    void changedSecretClearsAFailureUnlessTheAgentIsMissing(String status, int exit,
             boolean isForgotten) {
         var digests = "op-digest='0' op-secure-params=' secret ' op-secure-digest='" + NO_PARAMETERS + "'";
         var failed = record("web", "monitor", 10_000, exit + "' op-status='" + status, digests)
@@ -96,7 +96,7 @@ class PlanRulesTest {
 
     @ParameterizedTest
     @CsvSource({"0, false", "0.5, false", "abc, false", "'', false", "1x, true", "INFINITY, true"})
-    void scoreOfAnOrderIsReadAsFarAsItGoes(String score, boolean isMandatory) {
+    void orderScoreUsesItsLeadingNumber(String score, boolean isMandatory) {
         var steps = steps("", dummy("web", "") + dummy("db", meta("target-role", "Stopped")),
                 "<rsc_order id='o' first='db' then='web' score='" + score + "'/>", "");
 
@@ -105,7 +105,7 @@ class PlanRulesTest {
 
     @ParameterizedTest
     @CsvSource({"1.5, 1", "2 instances, 2", "-1, 0", "many, 0", "+1, 1"})
-    void numberOfInstancesIsReadAsFarAsItGoes(String count, int instances) {
+    void cloneMaxUsesItsLeadingNumber(String count, int instances) {
         var steps = steps("", "<clone id='webs'>" + meta("clone-max", count) + dummy("web", "") + "</clone>",
                 "",
                 "");
@@ -115,7 +115,7 @@ class PlanRulesTest {
 
     @ParameterizedTest
     @CsvSource({"Promoted, , true", ", Promoted, false", ", chief, false", ", , true"})
-    void rolesOfRulesAreTheirOwn(String outer, String inner, boolean holds) {
+    void ruleDoesNotInheritTheRoleOfItsLocation(String outer, String inner, boolean holds) {
         var location = "<rsc_location id='l' rsc='web'" + role(outer) + "><rule id='r' score='-INFINITY'"
                 + role(inner) + "><expression id='e' attribute='#uname' operation='eq' value='n1'/></rule>"
                 + "</rsc_location>";
@@ -130,7 +130,7 @@ class PlanRulesTest {
     }
 
     @Test
-    void nobodyWaitsForAMigrationThatIsNotToBe() {
+    void migrationDoesNotWaitForAResourceThatStays() {
         var steps = steps("", dummy("db", meta("allow-migrate", "true"))
                 + dummy("web", meta("allow-migrate", "true")), """
                         <rsc_order id='o' first='db' then='web'/>
@@ -152,7 +152,7 @@ class PlanRulesTest {
 
     @ParameterizedTest
     @CsvSource({"4 GB, false", "2 GB, true", "much, true"})
-    void utilizationIsReadAsFarAsItGoes(String amount, boolean fits) {
+    void utilizationUsesItsLeadingNumber(String amount, boolean fits) {
         var steps = steps(property("placement-strategy", "utilization"), dummy("web",
                 "<utilization id='u'><nvpair id='uu' name='memory' value='" + amount + "'/></utilization>"),
                 "",
@@ -162,7 +162,7 @@ class PlanRulesTest {
     }
 
     @Test
-    void stopThatWasThoughtOfLastWaitsForTheFencingOfAnotherNode() {
+    void newestStopWaitsForTheFencingOfAnotherNode() {
         var running = record("web", "start", 0, "0", "");
         var xml = xml(property("stonith-enabled", "true"), device() + dummy("web", ""), "", running)
                 .replace("uname='n1' in_ccm='true' crmd='online'", "uname='n1' in_ccm='false' crmd='offline'")
@@ -175,7 +175,7 @@ class PlanRulesTest {
     }
 
     @Test
-    void whatIsFrozenIsNotStartedAgainWithNewParameters() {
+    void frozenResourceStopsButDoesNotStartWithNewParameters() {
         var changed = record("web", "start", 0, "0", "op-digest='0'");
         var xml = xml(property("no-quorum-policy", "freeze"), dummy("web", ""), "", changed);
 
@@ -187,7 +187,7 @@ class PlanRulesTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, true"})
-    void failureThatStopsForGoodStopsAllInstancesThatAreNotToldApart(boolean isUnique, boolean goesOn) {
+    void onFailStopStopsAllAnonymousInstances(boolean isUnique, boolean goesOn) {
         var monitor = "<operations><op id='o' name='monitor' interval='10s' on-fail='stop'/></operations>";
         var xml = xml("", "<clone id='webs'>" + meta("globally-unique", isUnique + "")
                 + dummy("web", monitor) + "</clone>", "",
@@ -204,7 +204,7 @@ class PlanRulesTest {
     }
 
     @Test
-    void fencingOfAGuestFollowsTheStopThatWasThoughtOfLast() {
+    void fencingOfAGuestFollowsTheNewestStop() {
         var xml = xml(property("stonith-enabled", "true"), device()
                 + dummy("box", meta("remote-node", "guest")), "", record("box", "monitor", 0, "1", ""))
                 .replace("<lrm id='n2'><lrm_resources/>", "<lrm id='n2'><lrm_resources>"
@@ -216,7 +216,7 @@ class PlanRulesTest {
     }
 
     @Test
-    void whoIsFencedIsToldOfNothingThatTheFencingImplies() {
+    void fencedNodeIsNotNotifiedOfImpliedActions() {
         var clone = "<clone id='dbs'>" + meta("promotable", "true") + meta("notify", "true") + dummy("db", "")
                 + "</clone>";
         var xml = xml(property("stonith-enabled", "true"),
@@ -239,7 +239,7 @@ class PlanRulesTest {
     }
 
     @Test
-    void playedCancellationLeavesATrace() {
+    void simulatedCancellationIsRecorded() {
         var before = cib("", dummy("web", ""), "", record("web", "monitor", 10_000, "0", ""));
         var working = Policy.read(before, NOW);
         var plan = Policy.decide(working);
@@ -252,7 +252,7 @@ class PlanRulesTest {
     }
 
     @Test
-    void whatIsPlayedCountsAsTheNewestWhateverTheClockSays() {
+    void simulatedResultIsNewestRegardlessOfTimestamps() {
         var running = record("web", "start", 0, "0", "on_node='n3' last-rc-change='1900000000'");
         var working = Policy.read(cib("", dummy("web", meta("target-role", "Stopped")), "", running), NOW);
         var after = new Player(working, List.of()).play(Policy.decide(working));
@@ -274,7 +274,7 @@ class PlanRulesTest {
     /** The order of the histories on the failing node counts, not the order on another node. */
     @ParameterizedTest
     @CsvSource({"db, web, FENCING", "web, db, FAILED"})
-    void whatFailedOnANodeThatMustBeFencedIsForgivenFromThenOn(String first, String second, String why) {
+    void laterFailuresOnANodeMarkedForFencingAreIgnored(String first, String second, String why) {
         var fenced = dummy("db",
                 "<operations><op id='m' name='monitor' interval='10s' on-fail='fence'/></operations>");
         var xml = xml(property("stonith-enabled", "true"), device() + dummy("web", "") + fenced, "",

@@ -19,7 +19,7 @@ class PlanStepsTest {
     private static final String DUMMY = "class='ocf' provider='test' type='Dummy'";
 
     @Test
-    void intervalMakesNoStartRecurring() {
+    void startWithAnIntervalDoesNotRecur() {
         var steps = steps(cib("""
                 <primitive id='web' %s><operations>
                 <op id='o1' name='start' interval='33s'/><op id='o2' name='monitor' interval='10s'/>
@@ -29,7 +29,7 @@ class PlanStepsTest {
     }
 
     @Test
-    void cloneWithoutInstancesIsNotLookedFor() {
+    void cloneWithoutInstancesIsNotProbed() {
         var steps = steps(cib("""
                 <clone id='webs'><meta_attributes id='m'><nvpair id='n' name='clone-max' value='0'/>
                 </meta_attributes><primitive id='web' %s/></clone>""".formatted(DUMMY), ""));
@@ -38,7 +38,7 @@ class PlanStepsTest {
     }
 
     @Test
-    void changedDefinitionForgetsNoFailuresOfWhatIsInside() {
+    void changedDefinitionKeepsTheFailuresOfContainedResources() {
         var steps = steps(cib("""
                 <primitive id='box' %1$s/>
                 <primitive id='in' %1$s><meta_attributes id='m'>
@@ -56,7 +56,7 @@ class PlanStepsTest {
     }
 
     @Test
-    void eachInstanceOnANodeIsPlayedByItsOwnName() {
+    void eachInstanceOnANodeIsRecordedUnderItsOwnName() {
         var before = cib("""
                 <clone id='webs'><meta_attributes id='m'>
                 <nvpair id='n' name='target-role' value='Stopped'/></meta_attributes>

@@ -48,7 +48,7 @@ class PolicyLawsTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void nothingIsDoneWithoutReason(int seed) {
+    void everyActionHasAReason(int seed) {
         for (var cib : List.of(RandomCib.cold(seed), RandomCib.inTrouble(seed))) {
             assertThat(real(simulation(cib).plan())).allMatch(step -> step.reason().isPresent());
         }
@@ -56,7 +56,7 @@ class PolicyLawsTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void nothingRunsTwiceThatMayRunOnce(int seed) {
+    void noResourceStartsWhileActiveElsewhere(int seed) {
         var simulation = simulation(RandomCib.inTrouble(seed));
         var before = Policy.read(RandomCib.inTrouble(seed), RandomCib.NOW);
         var order = new PlanOrder(simulation.plan());
@@ -103,7 +103,7 @@ class PolicyLawsTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void whatIsDoneIsDone(int seed) {
+    void executingThePlanSettlesTheCluster(int seed) {
         Assumptions.assumeFalse(RESTLESS.contains(seed), "does not come to rest in Pacemaker either");
         var once = simulation(RandomCib.inTrouble(seed));
         var promoted = real(simulation(once.cib()).plan()).stream().map(Step::what)
@@ -123,7 +123,7 @@ class PolicyLawsTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void otherNamesChangeNothing(int seed) {
+    void renamingDoesNotChangeThePlan(int seed) {
         var cib = RandomCib.inTrouble(seed);
         var renamed = CibXml.read(renamed(new String(CibXml.write(cib), StandardCharsets.UTF_8))
                 .getBytes(StandardCharsets.UTF_8));
@@ -145,7 +145,7 @@ class PolicyLawsTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void theOrderOfWhatHasNoOrderChangesNothing(int seed) {
+    void shufflingUnorderedElementsDoesNotChangeThePlan(int seed) {
         var cib = RandomCib.inTrouble(seed);
         var shuffled = new Cib(shuffled(cib.root(), new Random(seed)));
 
@@ -168,7 +168,7 @@ class PolicyLawsTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void withQuorumNoLessIsStarted(int seed) {
+    void quorumNeverPreventsAStart(int seed) {
         var cib = RandomCib.inTrouble(seed);
         var without = new Cib(cib.root().with("have-quorum", "0"));
 

@@ -46,7 +46,7 @@ class EffectiveAttributesTest {
     }
 
     @Test
-    void nothingSaidMeansTheDefaults() {
+    void unsetOptionsUseTheDefaults() {
         var web = primitive(List.of(), List.of());
         var configuration = Configuration.EMPTY.withResources(List.of(web));
 
@@ -61,7 +61,7 @@ class EffectiveAttributesTest {
     }
 
     @Test
-    void strongerSetThatHoldsWinsAName() {
+    void matchingSetWithTheHighestScoreWins() {
         var here = new Rule("", Score.ZERO, "", new Expression.Compare("site", Expression.Comparison.EQ,
                 Expression.ValueType.DEFAULT, "b"));
         var elsewhere = new Rule("", Score.ZERO, "", new Expression.Compare("site", Expression.Comparison.EQ,
@@ -88,7 +88,7 @@ class EffectiveAttributesTest {
     }
 
     @Test
-    void clusterOptionsAnswerToTheirOldNames() {
+    void clusterOptionsAcceptTheirOldNames() {
         var configuration = Configuration.EMPTY.withProperties(
                 List.of(NvSet.of(Map.of("stonith-enabled", "false", "stonith-timeout", "2min",
                         "no-quorum-policy", "freeze"))));

@@ -45,14 +45,14 @@ class RulesTest {
     }
 
     @Test
-    void knowsWhatIsDefined() {
+    void testsWhetherAnAttributeIsDefined() {
         assertThat(holds(new Defined("load"))).isTrue();
         assertThat(holds(new Defined("absent"))).isFalse();
         assertThat(holds(new NotDefined("absent"))).isTrue();
     }
 
     @Test
-    void joinsParts() {
+    void combinesExpressions() {
         Expression yes = new Defined("site");
         Expression no = new Defined("absent");
 

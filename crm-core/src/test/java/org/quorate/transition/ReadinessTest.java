@@ -34,7 +34,7 @@ class ReadinessTest {
     private static final ClusterState CHAIN = state(action(1, N1), action(2, N1, 1), action(3, N2, 2));
 
     @Test
-    void waitsForWhatComesBefore() {
+    void waitsForPrerequisites() {
         assertThat(ready(CHAIN, N1)).containsExactly(1);
         assertThat(ready(CHAIN, N2)).isEmpty();
     }
@@ -45,12 +45,12 @@ class ReadinessTest {
     }
 
     @Test
-    void repeatsNothingThatFailedHere() {
+    void doesNotRepeatALocallyFailedAction() {
         assertThat(Readiness.ready(CHAIN, N1, FIRST, Set.of(), Set.of(id(1)))).isEmpty();
     }
 
     @Test
-    void goesOnWhenTheLogSaysSo() {
+    void continuesOnceTheResultsAreCommitted() {
         var state = ended(ended(CHAIN, 1, Ending.SUCCEEDED), 2, Ending.SUCCEEDED);
 
         assertThat(ready(state, N1)).isEmpty();

@@ -54,14 +54,14 @@ final class HistoryCib {
 
     static Element element(Situation situation, NodeView node, ResourceView resource, Observed observed) {
         var history = new HistoryCib(situation, node, resource);
-        var current = current(resource, observed);
+        var current = unrecoveredFailure(resource, observed);
         observed.failures().entrySet().stream()
                 .filter(entry -> resource.onFail(entry.getKey()) != FailureResponse.IGNORE
                         && !entry.getKey().equals(current) && !entry.getKey().equals(Failures.MANUAL))
                 .sorted(Map.Entry.comparingByValue(Comparator.comparing(failure -> failure.at())))
                 .forEach(entry -> history.fail(entry.getKey(), entry.getValue().last()));
         history.settle(observed);
-        history.watch(observed, current);
+        history.addMonitors(observed, current);
         if (!current.isEmpty()) {
             var failure = observed.failures().get(current);
             history.fail(current, failure == null
@@ -74,7 +74,7 @@ final class HistoryCib {
     }
 
     /** The failed operation that the resource must recover from; empty if there is none. */
-    private static String current(ResourceView resource, Observed observed) {
+    private static String unrecoveredFailure(ResourceView resource, Observed observed) {
         return switch (observed.activity()) {
             case Activity.Failing(_, var key) -> resource.onFail(key) == FailureResponse.IGNORE ? "" : key;
             case Activity.StopFailed _ -> "stop_0";
@@ -98,7 +98,7 @@ final class HistoryCib {
     }
 
     /** Adds the recurring monitors, except the one that has just failed. */
-    private void watch(Observed observed, String current) {
+    private void addMonitors(Observed observed, String current) {
         if (observed.isActive()) {
             observed.monitors().stream().filter(key -> !key.equals(current)).sorted()
                     .forEach(key -> add(key, OK, OK, 0));

@@ -11,7 +11,7 @@ import org.quorate.decision.situation.Situation;
 final class NodesCib {
 
     /** These attributes are not copied. The node's availability decides them. */
-    private static final List<String> OURS = List.of("standby", "maintenance", "shutdown", "terminate");
+    private static final List<String> AVAILABILITY_ATTRIBUTES = List.of("standby", "maintenance", "shutdown", "terminate");
 
     private NodesCib() {}
 
@@ -24,7 +24,7 @@ final class NodesCib {
     private static Element node(Situation situation, NodeView node) {
         var attributes = new TreeMap<>(node.facts().attributes());
         attributes.keySet().removeIf(name -> name.startsWith("#") && !name.startsWith("#health"));
-        attributes.keySet().removeAll(OURS);
+        attributes.keySet().removeAll(AVAILABILITY_ATTRIBUTES);
         if (node.availability() == Availability.STANDBY) {
             attributes.put("standby", "on");
         } else if (node.availability() == Availability.MAINTENANCE) {

@@ -38,13 +38,13 @@ final class WholeConfiguration {
      * Options that are fixed for {@code policy}. The scheduler plans fencing, and writes shutdown locks as
      * locations.
      */
-    private static final Map<String, String> OURS = Map.of("fencing-enabled", "false", "shutdown-lock",
+    private static final Map<String, String> FIXED_OPTIONS = Map.of("fencing-enabled", "false", "shutdown-lock",
             "false", "have-watchdog", "false", "enable-startup-probes", "true");
-    /** Other names of the options in {@link #OURS}. */
+    /** Other names of the options in {@link #FIXED_OPTIONS}. */
     private static final List<String> ALIASES = List.of("stonith-enabled");
     private static final String MIGRATE = "allow-migrate";
     /** Meta-attributes that are handled outside {@code policy}, or that not every version supports. */
-    private static final Set<String> NOT_TOLD = Set.of("remote-node", MIGRATE, "requires", "provides",
+    private static final Set<String> HIDDEN_FROM_POLICY = Set.of("remote-node", MIGRATE, "requires", "provides",
             "isolation", "exclusivity");
 
     private final Situation situation;
@@ -68,7 +68,7 @@ final class WholeConfiguration {
                         .map(WholeConfiguration::withoutFencing).map(Layouts.REMOVED::in).toList())
                 .withProperties(List.of(properties(configured))).withOpDefaults(List.of())
                 .withRscDefaults(configured.rscDefaults().stream()
-                        .map(set -> set.withValues(told(set.values()))).toList())
+                        .map(set -> set.withValues(forPolicy(set.values()))).toList())
                 .withFencing(List.of());
     }
 
@@ -101,7 +101,7 @@ final class WholeConfiguration {
         var values = new TreeMap<String, String>();
         names.forEach(name -> configured.property(name).ifPresent(value -> values.put(name, value)));
         values.keySet().removeAll(ALIASES);
-        values.putAll(OURS);
+        values.putAll(FIXED_OPTIONS);
         return NvSet.of(values);
     }
 
@@ -139,7 +139,7 @@ final class WholeConfiguration {
             sets.add(new NvSet("", Score.INFINITY, List.of(), new TreeMap<>(Map.of("is-managed", "false"))));
         }
         primitive.meta().forEach(set -> {
-            var values = told(set.values());
+            var values = forPolicy(set.values());
             sets.add(new NvSet("", set.score(), set.rules(), values));
         });
         return sets;
@@ -147,7 +147,7 @@ final class WholeConfiguration {
 
     private List<NvSet> effective(Resource.Primitive primitive) {
         var all = situation.attributes().meta(primitive);
-        var meta = told(all);
+        var meta = forPolicy(all);
         if (all.containsKey(MIGRATE) && FeatureLevel.of(situation.state()) >= FeatureLevel.CLONES) {
             meta.put(MIGRATE, all.get(MIGRATE));
         }
@@ -162,9 +162,9 @@ final class WholeConfiguration {
         return List.of(NvSet.of(meta));
     }
 
-    private static SortedMap<String, String> told(SortedMap<String, String> meta) {
+    private static SortedMap<String, String> forPolicy(SortedMap<String, String> meta) {
         var told = new TreeMap<>(meta);
-        told.keySet().removeAll(NOT_TOLD);
+        told.keySet().removeAll(HIDDEN_FROM_POLICY);
         return told;
     }
 

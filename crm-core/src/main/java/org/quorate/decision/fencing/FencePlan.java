@@ -184,7 +184,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
                 var able = runners.stream()
                         .filter(node -> one.devices().stream()
                                 .noneMatch(device -> devices.isBanned(device, node.facts())))
-                        .sorted(Comparator.comparing(node -> !looksAfter(situation, one, node.name())))
+                        .sorted(Comparator.comparing(node -> !runsDevices(situation, one, node.name())))
                         .toList();
                 if (round < able.size()) {
                     ways.add(new Way(one, able.get(round).name()));
@@ -195,7 +195,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
     }
 
     /** Whether the devices are started on the node, which shows that it can reach them. */
-    private static boolean looksAfter(Situation situation, Means means, NodeName node) {
+    private static boolean runsDevices(Situation situation, Means means, NodeName node) {
         return means.devices().stream().allMatch(device -> situation.state().resource(device).on(node)
                 .activity() instanceof Activity.Active);
     }

@@ -124,7 +124,7 @@ final class ClaimCheck {
     private java.util.Optional<Reason> claimedElsewhere(Run claim) {
         return situation.inFlight().stream().map(Action::work).filter(Run.class::isInstance)
                 .map(Run.class::cast)
-                .filter(run -> Claims.isMadeBy(situation.state(), run) && isInTheWay(run, claim))
+                .filter(run -> Claims.isMadeBy(situation.state(), run) && conflictsWith(run, claim))
                 .findFirst()
                 .map(run -> Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", run.node().value(), "resource",
                         run.resource().value(), "why", "its start there is under way"));
@@ -134,7 +134,7 @@ final class ClaimCheck {
      * Whether the run claims the same resource elsewhere, or both promote in a clone that allows one
      * promotion.
      */
-    private boolean isInTheWay(Run run, Run claim) {
+    private boolean conflictsWith(Run run, Run claim) {
         return run.resource().equals(claim.resource())
                 ? !run.node().equals(claim.node())
                 : Claims.isSolePromotion(situation.state(), run)

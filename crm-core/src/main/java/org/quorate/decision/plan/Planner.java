@@ -119,8 +119,8 @@ public final class Planner {
         var freshest = new Freshest(this::look, restraints);
         for (int round = 1; round < ROUNDS; round++) {
             var look = freshest.look();
-            if (!countMore(look) && !restrain(look, denied) && !awaitStops(look, denied) && !support(look)
-                    && !keep(look)) {
+            if (!countMoreAsDone(look) && !restrain(look, denied) && !awaitStops(look, denied) && !freezeDependencies(look)
+                    && !cancelUnstableMoves(look)) {
                 return planned(freshest, denied, List.of());
             }
             freshest = new Freshest(this::look, restraints);
@@ -146,7 +146,7 @@ public final class Planner {
      * actions of the same resource on that node count as done too. Otherwise a dependency could be stopped
      * while a service starts.
      */
-    private boolean countMore(Round look) {
+    private boolean countMoreAsDone(Round look) {
         var more = new TreeSet<ActionId>();
         for (var action : inFlight) {
             if (action.work() instanceof Run run && Steps.changes(run) && !counted.contains(action.id())
@@ -217,7 +217,7 @@ public final class Planner {
     }
 
     /** Freezes the resources that another resource still depends on. */
-    private boolean support(Round look) {
+    private boolean freezeDependencies(Round look) {
         var before = restraints;
         restraints = restraints.freezing(Supports.takenAway(look.situation(), look.steps().drafts()));
         return !restraints.equals(before);
@@ -233,7 +233,7 @@ public final class Planner {
     }
 
     /** Cancels the moves that would not last. */
-    private boolean keep(Round look) {
+    private boolean cancelUnstableMoves(Round look) {
         var unstable = Moves.unstable(look.situation(), look.cluster(), look.steps().drafts(), restraints);
         var before = restraints;
         restraints = restraints.staying(unstable);

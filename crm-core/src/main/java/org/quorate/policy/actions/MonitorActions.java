@@ -51,14 +51,14 @@ final class MonitorActions {
 
     private void add() {
         var wanted = resource.operations().stream().filter(this::isWanted).toList();
-        if (next != null && isWatched(next)) {
+        if (next != null && isMonitored(next)) {
             // Needed even without monitors: a resource that stops on the way to its role starts again.
             var start = ResourceActions.offer(cluster, resource, Task.START, next);
             wanted.stream().filter(operation -> !isForStopped(operation))
-                    .forEach(operation -> watchActive(operation, start, next));
+                    .forEach(operation -> monitorActive(operation, start, next));
         }
         if (resource.is(ScheduledResource.Flag.UNIQUE) || !(resource.top() instanceof Clone)) {
-            wanted.stream().filter(MonitorActions::isForStopped).forEach(this::watchStopped);
+            wanted.stream().filter(MonitorActions::isForStopped).forEach(this::monitorStopped);
         }
     }
 
@@ -69,7 +69,7 @@ final class MonitorActions {
                         && other.intervalMs() == operation.intervalMs()).count() == 1;
     }
 
-    private boolean isWatched(Node node) {
+    private boolean isMonitored(Node node) {
         return !node.is(Node.Flag.MAINTENANCE)
                 && (resource.placement().nextRole() != Role.STOPPED
                         || !resource.is(ScheduledResource.Flag.MANAGED));
@@ -85,7 +85,7 @@ final class MonitorActions {
                 : Role.parse(operation.role().toLowerCase(Locale.ROOT));
     }
 
-    private void watchActive(OperationSpec operation, GraphAction start, Node node) {
+    private void monitorActive(OperationSpec operation, GraphAction start, Node node) {
         var runs = start.is(GraphAction.Flag.OPTIONAL) && runs(operation, node)
                 .filter(monitor -> !monitor.is(GraphAction.Flag.RESCHEDULE)).isPresent();
         if (!isForNextRole(operation)) {
@@ -161,12 +161,12 @@ final class MonitorActions {
      * Monitors the role Stopped on all nodes but the assigned one. Anonymous clones are exempt, because their
      * instances cannot be told apart.
      */
-    private void watchStopped(OperationSpec operation) {
+    private void monitorStopped(OperationSpec operation) {
         for (var node : cluster.nodes()) {
             if (node == next) {
                 runs(operation, node).ifPresent(monitor -> cancelStopped(operation, node));
             } else {
-                watchStopped(operation, node);
+                monitorStopped(operation, node);
             }
         }
     }
@@ -181,7 +181,7 @@ final class MonitorActions {
         }
     }
 
-    private void watchStopped(OperationSpec operation, Node node) {
+    private void monitorStopped(OperationSpec operation, Node node) {
         var runs = runs(operation, node).isPresent();
         var monitor = ResourceActions.recurring(cluster, resource, operation.name(), operation.intervalMs(),
                 node);

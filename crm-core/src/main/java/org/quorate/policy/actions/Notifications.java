@@ -174,7 +174,7 @@ public final class Notifications {
             tell(instance, node, points.pre(), points.preDone());
             if (points.task().equals(Task.DEMOTE) || stop.isEmpty()
                     || stop.get().is(GraphAction.Flag.OPTIONAL)) {
-                tellAfter(instance, node);
+                addPostNotification(instance, node);
             }
         }
     }
@@ -194,7 +194,7 @@ public final class Notifications {
         if (!isStarting) {
             tell(instance, node, points.pre(), points.preDone());
         }
-        tellAfter(instance, node);
+        addPostNotification(instance, node);
     }
 
     /** Whether an instance does not run on a node, or stops there now. */
@@ -214,7 +214,7 @@ public final class Notifications {
         return cluster.actions().find(instance.key(task), node);
     }
 
-    private void tellAfter(Primitive instance, Node node) {
+    private void addPostNotification(Primitive instance, Node node) {
         tell(instance, node, points.post(), points.postDone());
         for (var action : instance.schedule().actions()) {
             if (action.intervalMs() > 0 && !action.task().equals(Task.CANCEL)) {

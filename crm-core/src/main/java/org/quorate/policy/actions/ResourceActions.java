@@ -73,7 +73,7 @@ public final class ResourceActions {
         var node = action.node().orElse(null);
         if (node == null) {
             action.clear(GraphAction.Flag.RUNNABLE);
-        } else if (!takesWork(node) && !action.task().equals(Task.LRM_DELETE)) {
+        } else if (!canRunActions(node) && !action.task().equals(Task.LRM_DELETE)) {
             action.clear(GraphAction.Flag.RUNNABLE);
             fenceWhereStopIsOwed(cluster, action, resource, node);
         } else if (node.is(Node.Flag.PENDING) && !action.task().equals(Task.LRM_DELETE)) {
@@ -94,7 +94,7 @@ public final class ResourceActions {
     }
 
     /** A guest node counts as available while its container is about to start. */
-    private static boolean takesWork(Node node) {
+    private static boolean canRunActions(Node node) {
         return node.is(Node.Flag.ONLINE)
                 || (node.kind() == Node.Kind.GUEST && !node.is(Node.Flag.REMOTE_NEEDS_RESET));
     }

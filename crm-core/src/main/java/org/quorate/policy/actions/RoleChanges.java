@@ -64,7 +64,7 @@ final class RoleChanges {
         if (moves) {
             causes.add(Cause.MOVE);
         }
-        mayMigrate &= !losesMigration(mayMigrate);
+        mayMigrate &= !abortsMigration(mayMigrate);
         if (resource.status().isStartPending()) {
             ResourceActions.offer(cluster, resource, Task.START, next).set(GraphAction.Flag.ALWAYS_IN_GRAPH);
         }
@@ -87,7 +87,7 @@ final class RoleChanges {
      * Returns whether a partial live migration is aborted. Without a migration, it checks for
      * multiple-active.
      */
-    private boolean losesMigration(boolean mayMigrate) {
+    private boolean abortsMigration(boolean mayMigrate) {
         var source = resource.status().migrationSource();
         var target = resource.status().migrationTarget();
         if (source.isPresent() && target.isPresent() && mayMigrate && active.all() == 2
@@ -101,12 +101,12 @@ final class RoleChanges {
             resource.schedule().clearUnexpectedlyActive();
             return true;
         }
-        findTooMany();
+        checkMultipleActive();
         return false;
     }
 
     /** A resource that does not require fencing counts as active on clean nodes only. */
-    private void findTooMany() {
+    private void checkMultipleActive() {
         var count = resource.is(ScheduledResource.Flag.NEEDS_FENCING) ? active.all() : active.clean();
         if (count <= 1) {
             resource.schedule().clearUnexpectedlyActive();

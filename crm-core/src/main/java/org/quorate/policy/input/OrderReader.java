@@ -121,7 +121,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         var thenAction = constraint.attribute("then-action", firstAction);
         var relations = relations(kind, firstAction, symmetry);
         var end = Ordering.End.of(then.get(), thenAction);
-        var enough = enough(first.get(), constraint);
+        var enough = minRunnableInstances(first.get(), constraint);
         if (enough > 0 && first.get() instanceof Clone clone) {
             var point = point("clone-one-or-more:" + constraint.id(), enough);
             clone.children().forEach(instance -> addToPoint(constraint, instance, firstAction, point));
@@ -151,7 +151,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
     /**
      * How many instances of a clone must be runnable for the next action; 0 to wait for the clone as a whole.
      */
-    private static int enough(ScheduledResource first, Element constraint) {
+    private static int minRunnableInstances(ScheduledResource first, Element constraint) {
         if (!(first instanceof Clone clone)) {
             return 0;
         }

@@ -80,7 +80,7 @@ public final class Digests {
      * @param node where the operation ran
      */
     public Verdict compare(Primitive resource, HistoryEntry entry, Node node) {
-        var told = told(entry);
+        var told = recordedVerdict(entry);
         if (told != null) {
             return told;
         }
@@ -99,12 +99,12 @@ public final class Digests {
 
     /** Whether any parameter differs, including secret ones. If so, a recorded failure no longer counts. */
     public boolean differs(Primitive resource, HistoryEntry entry, Node node) {
-        var told = told(entry);
+        var told = recordedVerdict(entry);
         return (told == null ? compareAll(resource, entry, node) : told) != Verdict.SAME;
     }
 
     /** The verdict stored in the entry; null if the writer of the CIB did not compare the definitions. */
-    private static @Nullable Verdict told(HistoryEntry entry) {
+    private static @Nullable Verdict recordedVerdict(HistoryEntry entry) {
         return switch (entry.detail().xml().attribute(DEFINITION, "")) {
             case SAME -> Verdict.SAME;
             case CHANGED -> entry.intervalMs() == 0 ? Verdict.NEEDS_RESTART : Verdict.DIFFERENT;

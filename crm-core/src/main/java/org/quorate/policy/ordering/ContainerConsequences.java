@@ -44,17 +44,17 @@ final class ContainerConsequences {
         this.propagation = propagation;
     }
 
-    Changed draw(Before before, GraphAction then, Relation relation) {
+    Changed applyOrdering(Before before, GraphAction then, Relation relation) {
         var resource = then.resource().orElse(null);
         if (resource == null || isMereOrder(before.first, relation)) {
             return Changed.NOTHING;
         }
         return switch (resource) {
-            case Primitive _ -> drawForOne(before, then, relation);
-            case Group group -> drawForMembers(before, then, group, relation);
+            case Primitive _ -> applyToOne(before, then, relation);
+            case Group group -> applyToMembers(before, then, group, relation);
             case Clone _,Bundle _ -> canInterleave(before.first, resource, then)
-                    ? drawInterleaved(before, then, resource, relation)
-                    : drawForInstances(before, then, resource, relation);
+                    ? applyInterleaved(before, then, resource, relation)
+                    : applyToInstances(before, then, resource, relation);
         };
     }
 
@@ -66,8 +66,8 @@ final class ContainerConsequences {
                 && first.resource().filter(Remapping::isCollective).isEmpty();
     }
 
-    private Changed drawForOne(Before before, GraphAction then, Relation relation) {
-        var changed = RelationEffects.draw(before.first, then, before.state, relation);
+    private Changed applyToOne(Before before, GraphAction then, Relation relation) {
+        var changed = RelationEffects.applyOrdering(before.first, then, before.state, relation);
         if (changed.then()) {
             propagation.revisit(then);
             propagation.revisitThens(then);
@@ -75,12 +75,12 @@ final class ContainerConsequences {
         return changed;
     }
 
-    private Changed drawForMembers(Before before, GraphAction then, Group group, Relation relation) {
-        var changed = drawForOne(before, then, relation);
+    private Changed applyToMembers(Before before, GraphAction then, Group group, Relation relation) {
+        var changed = applyToOne(before, then, relation);
         for (var member : group.children()) {
             var action = ActionState.first(member, then.task(), before.node);
             if (action.isPresent()) {
-                changed = changed.and(draw(before, action.get(), relation));
+                changed = changed.and(applyOrdering(before, action.get(), relation));
             }
         }
         return changed;
@@ -103,7 +103,7 @@ final class ContainerConsequences {
         };
     }
 
-    private Changed drawInterleaved(Before before, GraphAction then, ScheduledResource resource,
+    private Changed applyInterleaved(Before before, GraphAction then, ScheduledResource resource,
             Relation relation) {
         var whole = before.first.resource().orElseThrow();
         var task = Remapping.ofInstances(before.first, InterleavedInstances.of(whole).getFirst());
@@ -114,23 +114,23 @@ final class ContainerConsequences {
         for (var instance : InterleavedInstances.of(resource)) {
             var partner = InterleavedInstances.compatible(instance, whole, when);
             if (partner.isEmpty()) {
-                changed = changed.and(drawWithoutPartner(instance, relation, when));
+                changed = changed.and(applyWithoutPartner(instance, relation, when));
                 continue;
             }
             var first = find(Side.FIRST, before, partner.get(), task);
             var action = find(Side.THEN, before, instance, then.task());
             if (first.isPresent() && action.isPresent()) {
-                changed = changed.and(drawBetween(first.get(), action.get(), before, relation));
+                changed = changed.and(applyBetween(first.get(), action.get(), before, relation));
             }
         }
         return changed;
     }
 
-    private Changed drawBetween(GraphAction first, GraphAction then, Before before, Relation relation) {
+    private Changed applyBetween(GraphAction first, GraphAction then, Before before, Relation relation) {
         var isNew = cluster.actions().order(first, then, EnumSet.of(relation));
         var state = first.resource().map(resource -> states.of(first, resource, before.node))
                 .orElseGet(() -> ActionState.of(first));
-        var changed = draw(new Before(first, state, before.node), then, relation);
+        var changed = applyOrdering(new Before(first, state, before.node), then, relation);
         if (changed.first()) {
             propagation.revisit(first);
             propagation.revisitThens(first);
@@ -141,7 +141,7 @@ final class ContainerConsequences {
     /**
      * An instance without a partner may still stop. It must not start if the ordering requires the partner.
      */
-    private Changed drawWithoutPartner(ScheduledResource instance, Relation relation,
+    private Changed applyWithoutPartner(ScheduledResource instance, Relation relation,
             InterleavedInstances.When when) {
         var needsPartner = relation == Relation.UNRUNNABLE_FIRST_BLOCKS
                 || relation == Relation.FIRST_IMPLIES_THEN;
@@ -200,13 +200,13 @@ final class ContainerConsequences {
                 .flatMap(replica -> Optional.ofNullable(replica.inner()));
     }
 
-    private Changed drawForInstances(Before before, GraphAction then, ScheduledResource resource,
+    private Changed applyToInstances(Before before, GraphAction then, ScheduledResource resource,
             Relation relation) {
-        var changed = drawForOne(before, then, relation);
+        var changed = applyToOne(before, then, relation);
         for (var instance : InterleavedInstances.of(resource)) {
             var action = ActionState.first(instance, then.task(), before.node);
             if (action.isPresent() && states.of(action.get(), instance, before.node).isRunnable()) {
-                changed = changed.and(draw(before, action.get(), relation));
+                changed = changed.and(applyOrdering(before, action.get(), relation));
             }
         }
         return changed;

@@ -28,10 +28,10 @@ public final class Inclusion {
             return true;
         }
         var node = action.node().orElse(null);
-        return node != null && takesWork(action, node);
+        return node != null && canRunActions(action, node);
     }
 
-    private static boolean takesWork(GraphAction action, Node node) {
+    private static boolean canRunActions(GraphAction action, Node node) {
         return action.task().equals(Task.LRM_DELETE)
                 || (node.kind() == Node.Kind.GUEST && !node.is(Node.Flag.REMOTE_NEEDS_RESET))
                 || (node.is(Node.Flag.ONLINE) && !node.is(Node.Flag.UNCLEAN));

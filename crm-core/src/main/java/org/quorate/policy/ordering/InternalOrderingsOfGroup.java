@@ -25,11 +25,11 @@ final class InternalOrderingsOfGroup {
         for (var member : group.children()) {
             orderings.add(member);
             var isPromotable = group.top().is(ScheduledResource.Flag.PROMOTABLE);
-            addRises(group, member, Task.START, Task.RUNNING);
-            addFalls(group, member, Task.STOP, Task.STOPPED);
+            addStartOrPromote(group, member, Task.START, Task.RUNNING);
+            addStopOrDemote(group, member, Task.STOP, Task.STOPPED);
             if (isPromotable) {
-                addRises(group, member, Task.PROMOTE, Task.PROMOTED);
-                addFalls(group, member, Task.DEMOTE, Task.DEMOTED);
+                addStartOrPromote(group, member, Task.PROMOTE, Task.PROMOTED);
+                addStopOrDemote(group, member, Task.DEMOTE, Task.DEMOTED);
             }
             if (group.isOrdered() && previous != null) {
                 addAfter(previous, member, isPromotable);
@@ -40,14 +40,14 @@ final class InternalOrderingsOfGroup {
     }
 
     /** Orders a member's start or promote between the two pseudo actions of the group. */
-    private void addRises(Group group, ScheduledResource member, String begin, String done) {
+    private void addStartOrPromote(Group group, ScheduledResource member, String begin, String done) {
         orderings.between(member, begin, group, done, Relation.UNRUNNABLE_FIRST_BLOCKS,
                 Relation.FIRST_IMPLIES_THEN, Relation.FIRST_IMPLIES_THEN_GRAPHED);
         orderings.between(group, begin, member, begin, Relation.THEN_IMPLIES_FIRST_GRAPHED);
     }
 
     /** The first member stops last, so only its stop marks the group as stopped. */
-    private void addFalls(Group group, ScheduledResource member, String begin, String done) {
+    private void addStopOrDemote(Group group, ScheduledResource member, String begin, String done) {
         var relations = EnumSet.of(Relation.THEN_IMPLIES_FIRST_GRAPHED);
         var isLast = group.isOrdered() && previous == null;
         if (isLast) {

@@ -150,7 +150,7 @@ final class Propagation {
             link.dropAll();
             return Changed.THEN;
         }
-        return draw(first, then, link, states.forOrdering(first, thenNode),
+        return applyOrdering(first, then, link, states.forOrdering(first, thenNode),
                 states.forOrdering(then, firstNode));
     }
 
@@ -191,13 +191,13 @@ final class Propagation {
         return false;
     }
 
-    private Changed draw(GraphAction first, GraphAction then, GraphAction.Link link, ActionState firstState,
+    private Changed applyOrdering(GraphAction first, GraphAction then, GraphAction.Link link, ActionState firstState,
             ActionState thenState) {
         if (link.isMereOrderBehindPrimitive()) {
             return Changed.NOTHING;
         }
-        var changed = drawStrong(first, then, link, firstState)
-                .and(drawWeak(first, then, link, firstState));
+        var changed = propagateRequired(first, then, link, firstState)
+                .and(propagateUnrunnable(first, then, link, firstState));
         if (link.has(Relation.FIRST_IMPLIES_THEN_GRAPHED) && first.is(Flag.RUNNABLE)
                 && !firstState.isOptional()) {
             then.set(Flag.ALWAYS_IN_GRAPH);
@@ -213,7 +213,7 @@ final class Propagation {
     }
 
     /** Applies the relations that make actions required. */
-    private Changed drawStrong(GraphAction first, GraphAction then, GraphAction.Link link,
+    private Changed propagateRequired(GraphAction first, GraphAction then, GraphAction.Link link,
             ActionState state) {
         var changed = Changed.NOTHING;
         var node = then.node().orElse(null);
@@ -225,7 +225,7 @@ final class Propagation {
         var before = new ContainerConsequences.Before(first, state, node);
         if (link.has(Relation.FIRST_IMPLIES_THEN)) {
             if (then.resource().isPresent()) {
-                changed = changed.and(consequences.draw(before, then, Relation.FIRST_IMPLIES_THEN));
+                changed = changed.and(consequences.applyOrdering(before, then, Relation.FIRST_IMPLIES_THEN));
             } else if (!state.isOptional() && then.is(Flag.OPTIONAL)) {
                 then.clear(Flag.OPTIONAL);
                 first.reason().ifPresent(then::explain);
@@ -233,11 +233,11 @@ final class Propagation {
             }
         }
         if (link.has(Relation.INTERMEDIATE_STOP)) {
-            changed = changed.and(consequences.draw(before, then, Relation.INTERMEDIATE_STOP));
+            changed = changed.and(consequences.applyOrdering(before, then, Relation.INTERMEDIATE_STOP));
         }
         if (link.has(Relation.THEN_IMPLIES_FIRST)) {
             if (first.resource().isPresent()) {
-                changed = changed.and(RelationEffects.draw(first, then, state, Relation.THEN_IMPLIES_FIRST));
+                changed = changed.and(RelationEffects.applyOrdering(first, then, state, Relation.THEN_IMPLIES_FIRST));
             } else if (!state.isOptional() && first.is(Flag.RUNNABLE)) {
                 first.clear(Flag.RUNNABLE);
                 changed = changed.and(Changed.FIRST);
@@ -245,13 +245,13 @@ final class Propagation {
         }
         if (link.has(Relation.PROMOTED_THEN_IMPLIES_FIRST)) {
             changed = changed.and(
-                    consequences.draw(before, then, Relation.PROMOTED_THEN_IMPLIES_FIRST));
+                    consequences.applyOrdering(before, then, Relation.PROMOTED_THEN_IMPLIES_FIRST));
         }
         return changed;
     }
 
     /** Applies the relations that make actions unrunnable or unable to migrate. */
-    private Changed drawWeak(GraphAction first, GraphAction then, GraphAction.Link link, ActionState state) {
+    private Changed propagateUnrunnable(GraphAction first, GraphAction then, GraphAction.Link link, ActionState state) {
         var changed = Changed.NOTHING;
         var before = new ContainerConsequences.Before(first, state, then.node().orElse(null));
         if (link.has(Relation.NESTED_REMOTE_PROBE) && then.resource().isPresent()) {
@@ -264,7 +264,7 @@ final class Propagation {
         }
         if (link.has(Relation.UNRUNNABLE_FIRST_BLOCKS)) {
             if (then.resource().isPresent()) {
-                changed = changed.and(consequences.draw(before, then, Relation.UNRUNNABLE_FIRST_BLOCKS));
+                changed = changed.and(consequences.applyOrdering(before, then, Relation.UNRUNNABLE_FIRST_BLOCKS));
             } else if (!state.isRunnable() && then.is(Flag.RUNNABLE)) {
                 then.clear(Flag.RUNNABLE);
                 changed = changed.and(Changed.THEN);
@@ -272,7 +272,7 @@ final class Propagation {
         }
         for (var relation : LAST) {
             if (link.has(relation)) {
-                changed = changed.and(consequences.draw(before, then, relation));
+                changed = changed.and(consequences.applyOrdering(before, then, relation));
             }
         }
         return changed;

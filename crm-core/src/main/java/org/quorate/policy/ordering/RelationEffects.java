@@ -15,7 +15,7 @@ final class RelationEffects {
     private RelationEffects() {}
 
     /** @param state of the first action, as the ordering sees it */
-    static Changed draw(GraphAction first, GraphAction then, ActionState state, Relation relation) {
+    static Changed applyOrdering(GraphAction first, GraphAction then, ActionState state, Relation relation) {
         var before = ActionState.of(first);
         var after = ActionState.of(then);
         switch (relation) {

@@ -99,12 +99,12 @@ final class ActionReasons {
     private static boolean isOfAnother(Reason reason, ScheduledResource resource) {
         var action = ACTION.matcher(reason.facts().getOrDefault("action", ""));
         var named = action.matches() ? action.group(1) : reason.facts().getOrDefault("resource", "");
-        return !named.isEmpty() && outwards(resource).stream().noneMatch(one -> one.id().equals(named)
+        return !named.isEmpty() && withAncestors(resource).stream().noneMatch(one -> one.id().equals(named)
                 || ScheduledResource.withoutNumber(one.id()).equals(ScheduledResource.withoutNumber(named)));
     }
 
     /** The resource and its ancestors. */
-    private static List<ScheduledResource> outwards(ScheduledResource resource) {
+    private static List<ScheduledResource> withAncestors(ScheduledResource resource) {
         var all = new ArrayList<ScheduledResource>();
         for (var one = Optional.of(resource); one.isPresent(); one = one.get().parent()) {
             all.add(one.get());
@@ -114,7 +114,7 @@ final class ActionReasons {
 
     /** The first constraint or group that ties the resource to one that changes. */
     private Optional<Reason> binding(ScheduledResource resource) {
-        for (var own : outwards(resource)) {
+        for (var own : withAncestors(resource)) {
             var found = ordered(own).or(() -> grouped(own)).or(() -> colocated(own));
             if (found.isPresent()) {
                 return found;

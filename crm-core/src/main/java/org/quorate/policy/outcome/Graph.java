@@ -196,7 +196,7 @@ final class Graph {
                 if (circular.get(action.id())) {
                     inputs.set(action.id(), new Inputs(inputs(action).links.stream()
                             .filter(link -> !circular.get(link.first().id()) || isKept(action, link)
-                                    || !weakness.isGivenUp(link) || !isBetween(link.first(), action))
+                                    || !weakness.isGivenUp(link) || !isOnCycle(link.first(), action))
                             .toList()));
                 }
             }
@@ -232,7 +232,7 @@ final class Graph {
     }
 
     /** Whether a link is on a cycle, because {@code first} also waits for {@code then}. */
-    private boolean isBetween(GraphAction first, GraphAction then) {
+    private boolean isOnCycle(GraphAction first, GraphAction then) {
         var waiting = new ArrayDeque<GraphAction>(List.of(first));
         var seen = new BitSet(inputs.size());
         while (!waiting.isEmpty()) {

@@ -23,7 +23,7 @@ public final class Candidates {
         ShutdownLocks.apply(cluster);
         new FailureThresholds(cluster).apply();
         cluster.resources().forEach(Candidates::applyExclusiveDiscovery);
-        cluster.resources().forEach(resource -> stick(cluster, resource));
+        cluster.resources().forEach(resource -> addStickiness(cluster, resource));
         cluster.resources().forEach(resource -> sort(cluster, resource));
     }
 
@@ -53,8 +53,8 @@ public final class Candidates {
     }
 
     /** Adds stickiness for a managed primitive that is active on exactly one node. */
-    private static void stick(Cluster cluster, ScheduledResource resource) {
-        resource.children().forEach(child -> stick(cluster, child));
+    private static void addStickiness(Cluster cluster, ScheduledResource resource) {
+        resource.children().forEach(child -> addStickiness(cluster, child));
         var active = resource.active();
         if (!resource.children().isEmpty() || !resource.is(Flag.MANAGED) || resource.stickiness().value() < 1
                 || active.size() != 1) {

@@ -184,7 +184,7 @@ final class PrimaryInfluence {
             clone.children().stream().filter(instance -> !CompatibleInstances.isBlocked(instance))
                     .forEach(instance -> Where.nextNode(instance)
                             .ifPresent(node -> nodes.put(node, Score.ZERO)));
-            keepTo(dependent, clone, colocation, nodes);
+            restrictTo(dependent, clone, colocation, nodes);
         } else {
             clone.children().forEach(instance -> apply(dependent, instance, colocation));
         }
@@ -208,20 +208,20 @@ final class PrimaryInfluence {
             var node = Where.nextNode(instance);
             if (node.isPresent() && Where.nextRole(instance) == colocation.primaryRole()) {
                 attract(dependent, clone, node.get(), colocation);
-                nodes.put(node.get(), chosenFor(instance, node.get()));
+                nodes.put(node.get(), instanceScore(instance, node.get()));
             }
         }
         var areBothPromoted = colocation.dependentRole() == Role.PROMOTED
                 && colocation.primaryRole() == Role.PROMOTED;
         if (colocation.score().isInfinite() && !areBothPromoted) {
-            keepTo(dependent, clone, colocation, nodes);
+            restrictTo(dependent, clone, colocation, nodes);
         }
     }
 
     /**
      * The score of the instance's first primitive on its node. An unmanaged one uses the node's own score.
      */
-    private static Score chosenFor(ScheduledResource instance, Node node) {
+    private static Score instanceScore(ScheduledResource instance, Node node) {
         var first = instance.primitives().getFirst();
         return first.is(Flag.MANAGED)
                 ? first.weight(node).map(Weight::score).orElse(Score.ZERO)
@@ -282,11 +282,11 @@ final class PrimaryInfluence {
                 replica.container().placement().assignedTo().ifPresent(node -> nodes.put(node, Score.ZERO));
             }
         }
-        keepTo(dependent, bundle, colocation, nodes);
+        restrictTo(dependent, bundle, colocation, nodes);
     }
 
     /** Bans all nodes that match none of the given nodes, and adds the given scores to the rest. */
-    private static void keepTo(ScheduledResource dependent, ScheduledResource primary, Colocation colocation,
+    private static void restrictTo(ScheduledResource dependent, ScheduledResource primary, Colocation colocation,
             Map<Node, Score> nodes) {
         var reason = reason(colocation, primary);
         for (var weight : dependent.allowed().values()) {

@@ -73,7 +73,7 @@ final class Families {
     private final int nodes;
     private final Map<String, Family> families = new LinkedHashMap<>();
     private final Map<String, ResolvedName> byName = new HashMap<>();
-    private final List<ResolvedName> meanings = new ArrayList<>();
+    private final List<ResolvedName> resolvedNames = new ArrayList<>();
     /** Equal agents share one object, because it is compared with every history. */
     private final Map<Agent, Agent> agents = new HashMap<>();
     private int next;
@@ -87,7 +87,7 @@ final class Families {
 
     /** @param isLock whether to keep a history without operations, which may hold a shutdown lock */
     void add(Node node, Element entry, boolean isLock) {
-        var meaning = meaning(entry);
+        var meaning = resolve(entry);
         var recorded = new Recorded(node, meaning.name, meaning.agent.named(entry),
                 RecordReader.entries(node, entry));
         if (isLock || !recorded.entries().isEmpty()) {
@@ -98,15 +98,15 @@ final class Families {
     }
 
     /** Nodes usually list the same resources in the same order, so the next known name is tried first. */
-    private ResolvedName meaning(Element entry) {
+    private ResolvedName resolve(Element entry) {
         var name = entry.id();
-        var meaning = next < meanings.size() ? meanings.get(next) : null;
+        var meaning = next < resolvedNames.size() ? resolvedNames.get(next) : null;
         if (meaning == null || !meaning.name.equals(name)) {
             meaning = byName.get(name);
             if (meaning == null) {
                 meaning = lookUp(name, entry);
                 byName.put(name, meaning);
-                meanings.add(meaning);
+                resolvedNames.add(meaning);
             }
         }
         next = meaning.place + 1;
@@ -118,7 +118,7 @@ final class Families {
         var agent = about instanceof Primitive primitive ? primitive.agent() : Agent.of(entry);
         var family = families.computeIfAbsent(about == null ? REMOVED : about.top().id(),
                 _ -> new Family(nodes));
-        return new ResolvedName(meanings.size(), name, about, agents.computeIfAbsent(agent, same -> same),
+        return new ResolvedName(resolvedNames.size(), name, about, agents.computeIfAbsent(agent, same -> same),
                 family,
                 isAlone(about));
     }

@@ -44,12 +44,12 @@ final class NodeStates {
 
     static void read(Cluster cluster) {
         var states = new NodeStates(cluster);
-        cluster.nodes().forEach(states::assumeTheWorst);
+        cluster.nodes().forEach(states::initializeAsUnseen);
         cluster.cib().nodeStates().forEach(states::read);
     }
 
     /** Sets the initial state. A node counts as unseen until its status has been read. */
-    private void assumeTheWorst(Node node) {
+    private void initializeAsUnseen(Node node) {
         node.attributes().put("#is_dc", Boolean.toString(isDc(node)));
         if (isDc(node)) {
             node.set(Flag.DC);

@@ -55,7 +55,7 @@ final class OperationHistory {
         if (Result.isMasked(entry) && !isBundled(findings.resource())) {
             mask(findings, entry);
         } else {
-            take(findings, entry, result);
+            applyResult(findings, entry, result);
         }
         return entry;
     }
@@ -75,16 +75,16 @@ final class OperationHistory {
         Weights.ban(shared(findings.resource()), findings.node(), failed(findings, entry));
     }
 
-    private void take(Findings findings, HistoryEntry entry, Result result) {
+    private void applyResult(Findings findings, HistoryEntry entry, Result result) {
         switch (result.status()) {
-            case ExecutionStatus.PENDING -> takePending(findings, entry);
+            case ExecutionStatus.PENDING -> applyPending(findings, entry);
             case ExecutionStatus.DONE -> update(findings, entry, result.exit());
-            case ExecutionStatus.NOT_INSTALLED -> takeNotInstalled(findings, entry, result);
+            case ExecutionStatus.NOT_INSTALLED -> applyNotInstalled(findings, entry, result);
             case ExecutionStatus.NOT_CONNECTED -> {
                 distrustConnection(findings.node());
-                takeFailure(findings, entry, result);
+                applyFailure(findings, entry, result);
             }
-            default -> takeFailure(findings, entry, result);
+            default -> applyFailure(findings, entry, result);
         }
     }
 
@@ -95,7 +95,7 @@ final class OperationHistory {
         });
     }
 
-    private void takePending(Findings findings, HistoryEntry entry) {
+    private void applyPending(Findings findings, HistoryEntry entry) {
         if (hasFailedSince(findings, entry)) {
             return;
         }
@@ -133,7 +133,7 @@ final class OperationHistory {
                 .isPresent();
     }
 
-    private void takeNotInstalled(Findings findings, HistoryEntry entry, Result result) {
+    private void applyNotInstalled(Findings findings, HistoryEntry entry, Result result) {
         var failure = failure(findings, entry);
         if (failure.onFail == OnFail.IGNORE) {
             findings.onFail(OnFail.BAN);
@@ -142,7 +142,7 @@ final class OperationHistory {
         fail(findings, entry, result, failure);
     }
 
-    private void takeFailure(Findings findings, HistoryEntry entry, Result result) {
+    private void applyFailure(Findings findings, HistoryEntry entry, Result result) {
         var failure = failure(findings, entry);
         var isContainerStop = failure.onFail == OnFail.RESTART_CONTAINER && entry.task().equals(Task.STOP);
         if (failure.onFail == OnFail.IGNORE || isContainerStop) {

@@ -34,7 +34,7 @@ final class ResourceHistory {
         var roleBefore = resource.status().role();
         var findings = new Findings(resource, recorded.node());
         var seen = read(findings, recorded);
-        if (isOfUse(resource, seen)) {
+        if (isNeededLater(resource, seen)) {
             resource.history().add(seen);
         }
         consequences.apply(findings);
@@ -59,7 +59,7 @@ final class ResourceHistory {
     }
 
     /** Most histories hold only a probe that found nothing. No later phase needs those. */
-    private static boolean isOfUse(Primitive resource, Recorded recorded) {
+    private static boolean isNeededLater(Primitive resource, Recorded recorded) {
         if (resource.is(Flag.REMOVED) || resource.is(Flag.SURPLUS)
                 || !recorded.agent().isSame(resource.agent())) {
             return !recorded.entries().isEmpty();
