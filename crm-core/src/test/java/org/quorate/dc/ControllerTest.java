@@ -9,83 +9,17 @@ import static org.quorate.state.Story.n;
 import static org.quorate.state.Story.start;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.quorate.dc.DcEvent.Answer;
-import org.quorate.membership.Leadership;
 import org.quorate.decision.Scheduler;
+import org.quorate.membership.Leadership;
 import org.quorate.state.Command;
-import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
 
-/** What the DC proposes, and when. */
-class ControllerTest {
-
-    private Story story = Story.ofMembers(3);
-    private final List<DcEffect> effects = new ArrayList<>();
-    private DcState dc = DcState.initial(n("n1"));
-    private Instant now = NOON;
-
-    private void tell(DcEvent event) {
-        effects.clear();
-        var step = Controller.step(dc, event, now);
-        dc = step.state();
-        effects.addAll(step.effects());
-    }
-
-    private void lead() {
-        tell(new DcEvent.LeadershipChanged(new Leadership.Leads(1)));
-    }
-
-    private void applied() {
-        tell(new DcEvent.Applied(story.state()));
-    }
-
-    private void ended(DcEffect.Propose propose, Answer answer) {
-        tell(new DcEvent.ProposalEnded(propose.proposal(), answer));
-    }
-
-    private List<DcEffect.Propose> proposals() {
-        return effects.stream().filter(DcEffect.Propose.class::isInstance).map(DcEffect.Propose.class::cast)
-                .toList();
-    }
-
-    private DcEffect.Propose proposal() {
-        assertThat(proposals()).hasSize(1);
-        return proposals().getFirst();
-    }
-
-    private List<Instant> wakes() {
-        return effects.stream().filter(DcEffect.WakeAt.class::isInstance).map(DcEffect.WakeAt.class::cast)
-                .map(DcEffect.WakeAt::when).toList();
-    }
-
-    private List<DcEffect> transfers() {
-        return effects.stream().filter(DcEffect.TransferLeadership.class::isInstance).toList();
-    }
-
-    /**
-     * Adopts and runs transitions until the DC proposes no more. Probes find nothing, and other actions
-     * succeed.
-     */
-    private void settle() {
-        for (var round = 0; round < 10 && !proposals().isEmpty(); round++) {
-            var open = proposal();
-            story.apply(open.command());
-            applied();
-            ended(open, Answer.TOOK_EFFECT);
-            for (var action : story.state().progress().transition().actions()) {
-                var isProbe = action.work() instanceof org.quorate.state.Work.Run run && run.isProbe();
-                story.apply(Story.result(action, isProbe ? 7 : 0));
-            }
-            applied();
-        }
-        assertThat(proposals()).isEmpty();
-    }
+/** Tests which commands the DC proposes, and when. */
+class ControllerTest extends ControllerFixture {
 
     @Test
     void proposesNothingUnlessItIsDc() {
@@ -273,62 +207,6 @@ class ControllerTest {
         now = NOON.plus(Command.NodeRestarting.WINDOW);
         tell(new DcEvent.NodeSilent(n("n2"), i(1), "silent"));
         assertThat(proposals()).anyMatch(proposal -> proposal.command() instanceof Command.NodeLost);
-    }
-
-    @Test
-    void leavesABusyNodeOnceTheClusterIsIdle() {
-        moveAwayFromTheServices();
-    }
-
-    private void moveAwayFromTheServices() {
-        story.started("n1", 1, "db");
-        applied();
-        lead();
-        settle();
-        assertThat(transfers()).isEmpty();
-
-        now = NOON.plus(Controller.QUIET);
-        tell(new DcEvent.Woken());
-
-        assertThat(transfers()).hasSize(1);
-    }
-
-    @Test
-    void doesNotMoveAgainBeforeThePauseIsOver() {
-        moveAwayFromTheServices();
-
-        now = now.plus(Controller.TRANSFER_PAUSE).minusMillis(1);
-        tell(new DcEvent.Woken());
-        assertThat(transfers()).isEmpty();
-
-        now = now.plusMillis(1);
-        tell(new DcEvent.Woken());
-        assertThat(transfers()).hasSize(1);
-    }
-
-    @Test
-    void staysWhileAnActionIsInFlight() {
-        story.adopt(fresh(start("n1", 1, "db")));
-        applied();
-        lead();
-
-        now = NOON.plus(Duration.ofMinutes(1));
-        tell(new DcEvent.Woken());
-
-        assertThat(transfers()).isEmpty();
-    }
-
-    @Test
-    void prefersADataNodeToTheArbiter() {
-        story.apply(new Command.NodeJoined(n("a1"), i(1), "life",
-                new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE, 1), NOON));
-        story.started("n1", 1, "db");
-
-        assertThat(DcPlacement.better(story.state(), n("n1"))).contains(n("n2"));
-        story.apply(new Command.NodeLeaving(n("n2"), i(1), NOON));
-        story.apply(Story.lost("n3", 1));
-        assertThat(DcPlacement.better(story.state(), n("n1"))).contains(n("a1"));
-        assertThat(DcPlacement.better(story.state(), n("a1"))).isEmpty();
     }
 
     @Test

@@ -1,28 +1,29 @@
 package org.quorate.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.policy.TwoNodeCibs.DUMMY;
+import static org.quorate.policy.TwoNodeCibs.NOW;
+import static org.quorate.policy.TwoNodeCibs.NO_PARAMETERS;
+import static org.quorate.policy.TwoNodeCibs.cib;
+import static org.quorate.policy.TwoNodeCibs.device;
+import static org.quorate.policy.TwoNodeCibs.dummy;
+import static org.quorate.policy.TwoNodeCibs.meta;
+import static org.quorate.policy.TwoNodeCibs.property;
+import static org.quorate.policy.TwoNodeCibs.record;
+import static org.quorate.policy.TwoNodeCibs.steps;
+import static org.quorate.policy.TwoNodeCibs.xml;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.cib.Cib;
 import org.quorate.codec.CibXml;
 import org.quorate.policy.cluster.Recorded;
 import org.quorate.policy.play.Player;
 
-/** Rules of the decision that a case would show only in part; two nodes, n1 and n2, nothing probed. */
+/** Tests individual policy rules that the recorded cases cover only in part. */
 class PlanRulesTest {
-
-    private static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");
-
-    /** The digest of an operation without parameters. */
-    private static final String NO_PARAMETERS = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
-
-    private static final String DUMMY = "class='ocf' provider='test' type='Dummy'";
 
     @ParameterizedTest
     @CsvSource({"start, 0, false", "start, 190, true", "monitor, 190, false"})
@@ -31,27 +32,6 @@ class PlanRulesTest {
 
         assertThat(plan.changes().stream().map(Plan.Change::verb).toList())
                 .isEqualTo(isFailure ? List.of("Recover") : List.of());
-    }
-
-    @Test
-    void oneResourceThatRequiresUnfencingMakesItTheDefault() {
-        var fenced = property("stonith-enabled", "true");
-
-        assertThat(steps(fenced, device() + dummy("web", "") + dummy("db", meta("requires", "unfencing")), "",
-                "")).contains("fence  n1 on", "fence  n2 on");
-        assertThat(steps(fenced, device() + dummy("web", "") + dummy("db", ""), "", ""))
-                .noneMatch(step -> step.startsWith("fence"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"poweroff, off", "off, off", "reboot, reboot"})
-    void poweroffIsAnOldWordForOff(String word, String kind) {
-        var xml = xml(property("stonith-enabled", "true") + property("stonith-action", word), device(), "",
-                "")
-                .replace("uname='n2' in_ccm='true' crmd='online'",
-                        "uname='n2' in_ccm='false' crmd='offline'");
-
-        assertThat(steps(CibXml.read(xml.getBytes(StandardCharsets.UTF_8)))).contains("fence  n2 " + kind);
     }
 
     @Test
@@ -162,19 +142,6 @@ class PlanRulesTest {
     }
 
     @Test
-    void newestStopWaitsForTheFencingOfAnotherNode() {
-        var running = record("web", "start", 0, "0", "");
-        var xml = xml(property("stonith-enabled", "true"), device() + dummy("web", ""), "", running)
-                .replace("uname='n1' in_ccm='true' crmd='online'", "uname='n1' in_ccm='false' crmd='offline'")
-                .replace("<lrm id='n2'><lrm_resources/>",
-                        "<lrm id='n2'><lrm_resources>" + running + "</lrm_resources>");
-        var plan = Policy.decide(CibXml.read(xml.getBytes(StandardCharsets.UTF_8)), NOW);
-
-        var fence = step(plan, "fence", "n1");
-        assertThat(step(plan, "stop", "n2").after()).contains(fence.id());
-    }
-
-    @Test
     void frozenResourceStopsButDoesNotStartWithNewParameters() {
         var changed = record("web", "start", 0, "0", "op-digest='0'");
         var xml = xml(property("no-quorum-policy", "freeze"), dummy("web", ""), "", changed);
@@ -204,41 +171,6 @@ class PlanRulesTest {
     }
 
     @Test
-    void fencingOfAGuestFollowsTheNewestStop() {
-        var xml = xml(property("stonith-enabled", "true"), device()
-                + dummy("box", meta("remote-node", "guest")), "", record("box", "monitor", 0, "1", ""))
-                .replace("<lrm id='n2'><lrm_resources/>", "<lrm id='n2'><lrm_resources>"
-                        + record("box", "start", 0, "0", "") + "</lrm_resources>");
-        var plan = Policy.decide(CibXml.read(xml.getBytes(StandardCharsets.UTF_8)), NOW);
-
-        assertThat(step(plan, "fence", "guest").after()).contains(step(plan, "stop", "n2").id())
-                .doesNotContain(step(plan, "stop", "n1").id());
-    }
-
-    @Test
-    void fencedNodeIsNotNotifiedOfImpliedActions() {
-        var clone = "<clone id='dbs'>" + meta("promotable", "true") + meta("notify", "true") + dummy("db", "")
-                + "</clone>";
-        var xml = xml(property("stonith-enabled", "true"),
-                device() + clone + dummy("box", meta("remote-node", "guest")), "",
-                record("box", "monitor", 0, "1", "") + record("db", "start", 0, "0", ""))
-                .replace("</status>", "<node_state id='guest' uname='guest' remote_node='true' in_ccm='true'>"
-                        + "<lrm id='guest'><lrm_resources>" + record("db", "promote", 0, "0", "")
-                        + "</lrm_resources></lrm></node_state></status>");
-        var steps = steps(CibXml.read(xml.getBytes(StandardCharsets.UTF_8)));
-
-        assertThat(steps).contains("notify db n1 pre_demote", "notify db n1 post_demoted")
-                .doesNotContain("notify db guest pre_demote", "notify db guest post_demoted");
-    }
-
-    private static Plan.Step step(Plan plan, String task, String node) {
-        return plan.steps().stream()
-                .filter(step -> step.what().task().equals(task) && step.what().node().equals(node))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    @Test
     void simulatedCancellationIsRecorded() {
         var before = cib("", dummy("web", ""), "", record("web", "monitor", 10_000, "0", ""));
         var working = Policy.read(before, NOW);
@@ -260,17 +192,6 @@ class PlanRulesTest {
         assertThat(Policy.read(after, NOW).primitives().getFirst().active()).isEmpty();
     }
 
-    private static List<String> steps(String options, String resources, String constraints, String history) {
-        return steps(cib(options, resources, constraints, history));
-    }
-
-    private static List<String> steps(String options, String resources, String constraints, String history,
-            String ofNode) {
-        var xml = xml(options, resources, constraints, history).replace("<node id='n2' uname='n2'/>",
-                "<node id='n2' uname='n2'>" + ofNode + "</node>");
-        return steps(CibXml.read(xml.getBytes(StandardCharsets.UTF_8)));
-    }
-
     /** The order of the histories on the failing node counts, not the order on another node. */
     @ParameterizedTest
     @CsvSource({"db, web, FENCING", "web, db, FAILED"})
@@ -286,63 +207,5 @@ class PlanRulesTest {
 
         assertThat(plan.changes()).filteredOn(change -> change.resource().equals("web"))
                 .extracting(change -> change.reason().orElseThrow().kind().name()).containsExactly(why);
-    }
-
-    private static List<String> steps(Cib cib) {
-        return steps(Policy.decide(cib, NOW));
-    }
-
-    private static List<String> steps(Plan plan) {
-        return plan.steps().stream().map(Plan.Step::what).filter(what -> !what.isPseudo())
-                .map(what -> Stream.of(what.task(), what.resource(), what.node(), what.detail())
-                        .reduce((one, other) -> one + " " + other).orElseThrow().stripTrailing())
-                .toList();
-    }
-
-    private static String dummy(String name, String inside) {
-        return "<primitive id='" + name + "' " + DUMMY + ">" + inside + "</primitive>";
-    }
-
-    private static String device() {
-        return "<primitive id='fence' class='stonith' type='fence_test'/>";
-    }
-
-    private static String meta(String name, String value) {
-        return "<meta_attributes id='m-%1$s-%2$s'><nvpair id='n-%1$s-%2$s' name='%1$s' value='%2$s'/>"
-                .formatted(name, value) + "</meta_attributes>";
-    }
-
-    private static String property(String name, String value) {
-        return "<nvpair id='o-" + name + "' name='" + name + "' value='" + value + "'/>";
-    }
-
-    private static String record(String name, String task, int interval, String exit,
-            String digests) {
-        return """
-                <lrm_resource id='%1$s' %2$s><lrm_rsc_op id='%1$s_%3$s_%4$d' operation='%3$s' call-id='5'
-                 operation_key='%1$s_%3$s_%4$d' rc-code='%5$s' interval='%4$d'
-                 transition-key='1:1:0:u' %6$s/></lrm_resource>"""
-                .formatted(name, DUMMY, task, interval,
-                        exit.contains("op-status") ? exit : exit + "' op-status='0",
-                        digests.isEmpty() ? "op-digest='" + NO_PARAMETERS + "'" : digests);
-    }
-
-    private static Cib cib(String options, String resources, String constraints, String history) {
-        return CibXml.read(xml(options, resources, constraints, history).getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String xml(String options, String resources, String constraints, String history) {
-        var fencing = options.contains("stonith-enabled") ? "" : property("stonith-enabled", "false");
-        return """
-                <cib validate-with='pacemaker-3.9' have-quorum='1'><configuration><crm_config>
-                <cluster_property_set id='c'>%s%s%s</cluster_property_set></crm_config><nodes>
-                <node id='n1' uname='n1'/><node id='n2' uname='n2'/></nodes><resources>%s</resources>
-                <constraints>%s</constraints></configuration><status>
-                <node_state id='n1' uname='n1' in_ccm='true' crmd='online' join='member' expected='member'>
-                <lrm id='n1'><lrm_resources>%s</lrm_resources></lrm></node_state>
-                <node_state id='n2' uname='n2' in_ccm='true' crmd='online' join='member' expected='member'>
-                <lrm id='n2'><lrm_resources/></lrm></node_state></status></cib>"""
-                .formatted(fencing, property("enable-startup-probes", "false"), options, resources,
-                        constraints, history);
     }
 }

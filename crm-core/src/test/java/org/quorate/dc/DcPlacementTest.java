@@ -1,0 +1,74 @@
+package org.quorate.dc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.state.Story.NOON;
+import static org.quorate.state.Story.fresh;
+import static org.quorate.state.Story.i;
+import static org.quorate.state.Story.n;
+import static org.quorate.state.Story.start;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.quorate.state.Command;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Story;
+
+/** Tests when the DC hands leadership to a node without resources. */
+class DcPlacementTest extends ControllerFixture {
+
+    @Test
+    void leavesABusyNodeOnceTheClusterIsIdle() {
+        moveAwayFromTheServices();
+    }
+
+    private void moveAwayFromTheServices() {
+        story.started("n1", 1, "db");
+        applied();
+        lead();
+        settle();
+        assertThat(transfers()).isEmpty();
+
+        now = NOON.plus(Controller.QUIET);
+        tell(new DcEvent.Woken());
+
+        assertThat(transfers()).hasSize(1);
+    }
+
+    @Test
+    void doesNotMoveAgainBeforeThePauseIsOver() {
+        moveAwayFromTheServices();
+
+        now = now.plus(Controller.TRANSFER_PAUSE).minusMillis(1);
+        tell(new DcEvent.Woken());
+        assertThat(transfers()).isEmpty();
+
+        now = now.plusMillis(1);
+        tell(new DcEvent.Woken());
+        assertThat(transfers()).hasSize(1);
+    }
+
+    @Test
+    void staysWhileAnActionIsInFlight() {
+        story.adopt(fresh(start("n1", 1, "db")));
+        applied();
+        lead();
+
+        now = NOON.plus(Duration.ofMinutes(1));
+        tell(new DcEvent.Woken());
+
+        assertThat(transfers()).isEmpty();
+    }
+
+    @Test
+    void prefersADataNodeToTheArbiter() {
+        story.apply(new Command.NodeJoined(n("a1"), i(1), "life",
+                new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE, 1), NOON));
+        story.started("n1", 1, "db");
+
+        assertThat(DcPlacement.better(story.state(), n("n1"))).contains(n("n2"));
+        story.apply(new Command.NodeLeaving(n("n2"), i(1), NOON));
+        story.apply(Story.lost("n3", 1));
+        assertThat(DcPlacement.better(story.state(), n("n1"))).contains(n("a1"));
+        assertThat(DcPlacement.better(story.state(), n("a1"))).isEmpty();
+    }
+}
