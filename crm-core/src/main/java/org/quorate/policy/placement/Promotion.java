@@ -144,11 +144,7 @@ final class Promotion {
 
     private void addPrimary(Clone clone, Colocation colocation) {
         if (colocation.dependentRole() == Role.PROMOTED && colocation.score().isInfinite()) {
-            var options = EnumSet.noneOf(Option.class);
-            if (!colocation.score().isInfinite()) {
-                options.add(Option.KEEP_ACTIVE);
-            }
-            add(clone, colocation.primary(), colocation, options);
+            add(clone, colocation.primary(), colocation, EnumSet.noneOf(Option.class));
         }
     }
 
