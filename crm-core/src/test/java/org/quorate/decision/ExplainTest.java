@@ -145,6 +145,25 @@ class ExplainTest {
         assertThat(Explain.why(state, CaseReader.NOON, A)).isEmpty();
     }
 
+    @Test
+    void listsStickinessOnceDuringARestart() {
+        var state = CaseReader.read("""
+                node n1
+                node n2
+                primitive a ocf:heartbeat:Dummy
+                runs a n2 start=3.1
+                restart a 4
+                action 5.1 stop a n2
+                action 5.2 start a n2 after 5.1
+                """).state();
+
+        var placement = Scheduler.schedule(state, CaseReader.NOON).placement(A).orElseThrow();
+
+        var stickiness = Reason.of(Reason.Kind.STICKINESS, "node", "n2", "score", "1");
+        assertThat(placement.choice().reasons()).containsExactly(stickiness);
+        assertThat(placement.candidates().getFirst().reasons()).containsExactly(stickiness);
+    }
+
     private static List<String> why(String text) {
         return Explain.why(CaseReader.read(text).state(), CaseReader.NOON, A).orElseThrow().lines();
     }

@@ -37,8 +37,10 @@ public record Candidate(NodeName node, Score score, List<Reason> reasons, List<R
         return bans.stream().findFirst();
     }
 
+    /** Adds a part of the score. Stickiness is listed once, although a start in flight adds to it. */
     public Candidate plus(Score more, Reason reason) {
-        return new Candidate(node, score.plus(more), with(reasons, reason),
+        var isListed = reason.kind() == Reason.Kind.STICKINESS && reasons.contains(reason);
+        return new Candidate(node, score.plus(more), isListed ? reasons : with(reasons, reason),
                 more.isMinusInfinite() ? with(bans, reason) : bans, influences);
     }
 
