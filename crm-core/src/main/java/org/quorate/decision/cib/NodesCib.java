@@ -11,7 +11,8 @@ import org.quorate.decision.situation.Situation;
 final class NodesCib {
 
     /** These attributes are not copied. The node's availability decides them. */
-    private static final List<String> AVAILABILITY_ATTRIBUTES = List.of("standby", "maintenance", "shutdown", "terminate");
+    private static final List<String> AVAILABILITY_ATTRIBUTES = List.of("standby", "maintenance", "shutdown",
+            "terminate");
 
     private NodesCib() {}
 

@@ -38,13 +38,15 @@ final class WholeConfiguration {
      * Options that are fixed for {@code policy}. The scheduler plans fencing, and writes shutdown locks as
      * locations.
      */
-    private static final Map<String, String> FIXED_OPTIONS = Map.of("fencing-enabled", "false", "shutdown-lock",
+    private static final Map<String, String> FIXED_OPTIONS = Map.of("fencing-enabled", "false",
+            "shutdown-lock",
             "false", "have-watchdog", "false", "enable-startup-probes", "true");
     /** Other names of the options in {@link #FIXED_OPTIONS}. */
     private static final List<String> ALIASES = List.of("stonith-enabled");
     private static final String MIGRATE = "allow-migrate";
     /** Meta-attributes that are handled outside {@code policy}, or that not every version supports. */
-    private static final Set<String> HIDDEN_FROM_POLICY = Set.of("remote-node", MIGRATE, "requires", "provides",
+    private static final Set<String> HIDDEN_FROM_POLICY = Set.of("remote-node", MIGRATE, "requires",
+            "provides",
             "isolation", "exclusivity");
 
     private final Situation situation;

@@ -119,7 +119,8 @@ public final class Planner {
         var freshest = new Freshest(this::look, restraints);
         for (int round = 1; round < ROUNDS; round++) {
             var look = freshest.look();
-            if (!countMoreAsDone(look) && !restrain(look, denied) && !awaitStops(look, denied) && !freezeDependencies(look)
+            if (!countMoreAsDone(look) && !restrain(look, denied) && !awaitStops(look, denied)
+                    && !freezeDependencies(look)
                     && !cancelUnstableMoves(look)) {
                 return planned(freshest, denied, List.of());
             }

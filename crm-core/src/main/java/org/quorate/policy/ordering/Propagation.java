@@ -191,7 +191,8 @@ final class Propagation {
         return false;
     }
 
-    private Changed applyOrdering(GraphAction first, GraphAction then, GraphAction.Link link, ActionState firstState,
+    private Changed applyOrdering(GraphAction first, GraphAction then, GraphAction.Link link,
+            ActionState firstState,
             ActionState thenState) {
         if (link.isMereOrderBehindPrimitive()) {
             return Changed.NOTHING;
@@ -237,7 +238,8 @@ final class Propagation {
         }
         if (link.has(Relation.THEN_IMPLIES_FIRST)) {
             if (first.resource().isPresent()) {
-                changed = changed.and(RelationEffects.applyOrdering(first, then, state, Relation.THEN_IMPLIES_FIRST));
+                changed = changed
+                        .and(RelationEffects.applyOrdering(first, then, state, Relation.THEN_IMPLIES_FIRST));
             } else if (!state.isOptional() && first.is(Flag.RUNNABLE)) {
                 first.clear(Flag.RUNNABLE);
                 changed = changed.and(Changed.FIRST);
@@ -251,7 +253,8 @@ final class Propagation {
     }
 
     /** Applies the relations that make actions unrunnable or unable to migrate. */
-    private Changed propagateUnrunnable(GraphAction first, GraphAction then, GraphAction.Link link, ActionState state) {
+    private Changed propagateUnrunnable(GraphAction first, GraphAction then, GraphAction.Link link,
+            ActionState state) {
         var changed = Changed.NOTHING;
         var before = new ContainerConsequences.Before(first, state, then.node().orElse(null));
         if (link.has(Relation.NESTED_REMOTE_PROBE) && then.resource().isPresent()) {
@@ -264,7 +267,8 @@ final class Propagation {
         }
         if (link.has(Relation.UNRUNNABLE_FIRST_BLOCKS)) {
             if (then.resource().isPresent()) {
-                changed = changed.and(consequences.applyOrdering(before, then, Relation.UNRUNNABLE_FIRST_BLOCKS));
+                changed = changed
+                        .and(consequences.applyOrdering(before, then, Relation.UNRUNNABLE_FIRST_BLOCKS));
             } else if (!state.isRunnable() && then.is(Flag.RUNNABLE)) {
                 then.clear(Flag.RUNNABLE);
                 changed = changed.and(Changed.THEN);

@@ -286,7 +286,8 @@ final class PrimaryInfluence {
     }
 
     /** Bans all nodes that match none of the given nodes, and adds the given scores to the rest. */
-    private static void restrictTo(ScheduledResource dependent, ScheduledResource primary, Colocation colocation,
+    private static void restrictTo(ScheduledResource dependent, ScheduledResource primary,
+            Colocation colocation,
             Map<Node, Score> nodes) {
         var reason = reason(colocation, primary);
         for (var weight : dependent.allowed().values()) {

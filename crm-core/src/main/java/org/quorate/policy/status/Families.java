@@ -118,7 +118,8 @@ final class Families {
         var agent = about instanceof Primitive primitive ? primitive.agent() : Agent.of(entry);
         var family = families.computeIfAbsent(about == null ? REMOVED : about.top().id(),
                 _ -> new Family(nodes));
-        return new ResolvedName(resolvedNames.size(), name, about, agents.computeIfAbsent(agent, same -> same),
+        return new ResolvedName(resolvedNames.size(), name, about,
+                agents.computeIfAbsent(agent, same -> same),
                 family,
                 isAlone(about));
     }
