@@ -17,7 +17,7 @@ public interface AgreedLog extends AutoCloseable {
      */
     CompletionStage<Submission> submit(byte[] command, Duration limit);
 
-    /** Who leads, as far as this node knows. */
+    /** The current leader, as far as this node knows. */
     Leadership leadership();
 
     /** The index of the newest entry this node has applied, of any kind; -1 when there is none. */
@@ -38,7 +38,7 @@ public interface AgreedLog extends AutoCloseable {
 
         record Changed() implements PeerChange {}
 
-        /** This node saw no change. It may still have happened: check {@link #peers}. */
+        /** This node saw no change. The change may still have happened: check {@link #peers}. */
         record NotChanged(String why) implements PeerChange {}
     }
 

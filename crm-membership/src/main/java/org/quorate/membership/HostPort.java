@@ -1,6 +1,6 @@
 package org.quorate.membership;
 
-/** Where a peer can be reached: a host name or address (IPv6 without brackets) and a port in [0, 65535]. */
+/** A peer's address: a host name or IP address (IPv6 without brackets) and a port in [0, 65535]. */
 public record HostPort(String host, int port) {
 
     public HostPort {

@@ -5,7 +5,7 @@ package org.quorate.membership;
  */
 public sealed interface Leadership {
 
-    /** This node leads, since {@code term}, and has applied everything of earlier terms. */
+    /** This node leads in {@code term}, and has applied all entries of earlier terms. */
     record Leads(long term) implements Leadership {}
 
     /** Another node leads. */

@@ -6,7 +6,10 @@ public interface Lease {
     /** No lease is held. */
     long NONE = Long.MIN_VALUE;
 
-    /** Until when this node may keep its resources, in {@link BootClock} nanoseconds, or {@link #NONE}. */
+    /**
+     * The end of the lease in {@link BootClock} nanoseconds, or {@link #NONE}. This node may keep its
+     * resources until then.
+     */
     long untilBoottimeNanos();
 
     default boolean isHeld(long nowBoottimeNanos) {

@@ -1,6 +1,8 @@
 package org.quorate.membership;
 
-/** The log could not start: what is wrong, with which file or address, and what to do about it. */
+/**
+ * The log could not start. Carries the problem, the file or address concerned, and advice for the operator.
+ */
 public final class LogStartFailed extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -29,21 +29,22 @@ public interface Membership extends AutoCloseable {
     /**
      * The newest voter list version that this node knows to be settled, or -1. A version is settled when
      * majorities of it and of the previous list have applied it and the settle wait has passed. No node can
-     * then hold anything under a list older than the previous one.
+     * then hold a lease or a resource under a list older than the previous one.
      */
     long votersSettled();
 
     /** The voters, including this node, that have answered a request sent within the last D. */
     SortedSet<NodeName> votersAnswering();
 
-    /** Whether another node has said that it has applied the log up to this entry. */
+    /** Whether another node has reported that it has applied the log up to this index. */
     boolean hasApplied(NodeName node, long index);
 
     /** Sets the members that this node watches while it leads. They come from the replicated state. */
     void watch(Collection<Owner> members);
 
     /**
-     * Asks the voters until the answer is yes or the question is withdrawn. At most 1024 are open at once.
+     * Asks the voters repeatedly, until they clear the takeover or the question is withdrawn. At most 1024
+     * questions may be open at once.
      */
     void ask(TakeoverQuestion question);
 
@@ -65,7 +66,9 @@ public interface Membership extends AutoCloseable {
     /** The clock of leases and deadlines. */
     BootClock clock();
 
-    /** Hands leadership over if this node leads, then closes the log and the links; bounded, about 2 s. */
+    /**
+     * Transfers leadership if this node leads, then closes the log and the links. Takes about 2 s at most.
+     */
     @Override
     void close();
 }

@@ -39,7 +39,7 @@ public sealed interface MembershipEvent {
     record NodeStalled(NodeName node, Incarnation incarnation, long appliedIndex,
             Duration stoodStillFor) implements MembershipEvent {}
 
-    /** Only on the leader: too few voters have answered for L; it submits nothing and resigns. */
+    /** Leader only: no majority of voters has answered for L. The leader stops submitting and resigns. */
     record ContactLost(Duration since) implements MembershipEvent {}
 
     /** A majority of voters has confirmed that none of the question's possible owners can still be active. */
@@ -48,6 +48,8 @@ public sealed interface MembershipEvent {
     /** A rate-limited message for the operator, such as a wrong key, clock skew or a duplicate node name. */
     record Notice(String text) implements MembershipEvent {}
 
-    /** The log of this node cannot be written or has closed itself: give up the resources and exit. */
+    /**
+     * This node's log cannot be written or has closed itself. The daemon must give up its resources and exit.
+     */
     record LogFailed(String why) implements MembershipEvent {}
 }

@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Who hears whom, for display only.
+ * The connectivity between the nodes, for display only.
  *
  * @param heard how long ago this node last heard each other node; omits nodes that it never heard
  * @param hears the nodes that each voter hears, according to its latest answer

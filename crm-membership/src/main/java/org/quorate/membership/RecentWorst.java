@@ -34,7 +34,7 @@ public final class RecentWorst {
         worst = new Worst(values, bucket);
     }
 
-    /** Zero when nothing was added. */
+    /** Returns the maximum, or zero if no value was added. */
     public long of(long now) {
         long bucket = now / BUCKET_NANOS;
         var known = worst;

@@ -1,11 +1,11 @@
 package org.quorate.membership;
 
-/** What a voter says of one incarnation of a node. */
+/** The membership status of one incarnation of a node, as a voter reports it. */
 public enum Standing {
-    /** The log lists it as a member. */
+    /** The log lists the incarnation as a member. */
     MEMBER,
-    /** The log has declared it lost, or has seen a later incarnation of that node. It never returns. */
+    /** The log has declared the incarnation lost, or has a later one of that node. This is final. */
     LOST,
-    /** The voter's log does not know it, or the voter does not count yet. */
+    /** The voter's log does not know the incarnation, or the voter does not count yet. */
     UNKNOWN
 }

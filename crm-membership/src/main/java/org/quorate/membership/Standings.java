@@ -35,7 +35,7 @@ public record Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nod
         return list.names();
     }
 
-    /** What this state says of one incarnation of a node. */
+    /** The standing of one incarnation of a node. */
     public Standing of(Owner owner) {
         var known = nodes.get(owner.node());
         if (known == null || owner.incarnation().compareTo(known.incarnation()) > 0) {
@@ -44,7 +44,7 @@ public record Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nod
         return owner.incarnation().equals(known.incarnation()) ? known.standing() : Standing.LOST;
     }
 
-    /** How many voters are a majority. */
+    /** The number of voters that form a majority. */
     public int majority() {
         return list.majority();
     }

@@ -41,13 +41,13 @@ public record VoterList(long version, NavigableMap<NodeName, Long> since, Sorted
         return since.navigableKeySet();
     }
 
-    /** How many voters are a majority. */
+    /** The number of voters that form a majority. */
     public int majority() {
         return since.size() / 2 + 1;
     }
 
     /**
-     * Whether an answer counts that a voter gave under list version {@code itsVersion}. It does not count if
+     * Whether a voter's answer, given under list version {@code itsVersion}, counts. It does not count if
      * that version is newer than this list, or older than the version that added the voter.
      */
     public boolean counts(NodeName voter, long itsVersion) {

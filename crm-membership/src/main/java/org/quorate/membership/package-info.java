@@ -1,5 +1,5 @@
 /**
- * The ports and values of membership, and its rules of lease, loss and takeover.
+ * The interfaces and value types of membership, and its rules for leases, node loss and takeover.
  *
  * <p>Kind: pure.
  */

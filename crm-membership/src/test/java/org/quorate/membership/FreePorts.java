@@ -7,8 +7,8 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Loopback ports that stay free while a test's node is down. They lie below those that the kernel gives
- * out, and each of Maven's test processes has its own range.
+ * Loopback ports that stay free while a test's node is down. They lie below the kernel's ephemeral range, and
+ * each of Maven's test processes has its own range.
  */
 public final class FreePorts {
 
@@ -18,7 +18,7 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /** Free for both TCP and UDP. */
+    /** Returns a port that is free for both TCP and UDP. */
     public static HostPort next() {
         for (int tries = 0; tries < RANGE; tries++) {
             int port = FIRST + NEXT.getAndIncrement() % RANGE;
@@ -26,7 +26,7 @@ public final class FreePorts {
                     var _ = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
                 return new HostPort("127.0.0.1", port);
             } catch (IOException e) {
-                // Another program has it.
+                // Another program uses this port.
             }
         }
         throw new IllegalStateException("none of the " + RANGE + " ports from " + FIRST + " is free");

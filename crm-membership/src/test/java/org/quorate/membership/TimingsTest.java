@@ -28,7 +28,7 @@ class TimingsTest {
         assertThat(times.raftFirstElection()).hasMillis(250);
     }
 
-    /** Each rule is one that keeps two nodes from owning one resource, or a node from losing its lease. */
+    /** Each rule prevents either two owners of one resource or the needless loss of a lease. */
     @ParameterizedTest
     @ValueSource(longs = {200, 201, 250, 299, 300, 500, 777, 1000, 2000, 15_000, 59_999, 60_000})
     void everyAllowedFailureDetectionKeepsTheRules(long millis) {

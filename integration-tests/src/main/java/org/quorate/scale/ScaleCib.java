@@ -9,7 +9,7 @@ import org.quorate.policy.play.WhatIf;
 /** The CIB of a generated cluster. The same seed, size and variant give the same CIB. */
 public final class ScaleCib {
 
-    /** When its decisions are made. */
+    /** The time at which all decisions are made. */
     public static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");
 
     /** After a cold start, the second transition promotes and the third is empty. */
@@ -26,7 +26,7 @@ public final class ScaleCib {
         };
     }
 
-    /** The same a moment after a node was lost. */
+    /** The settled CIB just after the loss of a node. */
     public static Cib lost(Cib settled, String node) {
         return WhatIf.apply(settled, List.of(new WhatIf.NodeLost(node)), NOW);
     }

@@ -28,7 +28,7 @@ final class ScaleConfiguration {
         this.size = size;
     }
 
-    /** With a status in which all nodes are members and nothing is known of resources. */
+    /** Builds the CIB. In its status all nodes are members and no resource has been probed. */
     Cib cib() {
         for (var i = 0; i < size.resources() / BLOCK; i++) {
             addBlock(i);
@@ -50,7 +50,7 @@ final class ScaleConfiguration {
                 "stonith-enabled", "true", "symmetric-cluster", "true", "no-quorum-policy", "stop"));
     }
 
-    /** A set of names and values: name, value, name, value, ... */
+    /** Builds an attribute set from alternating names and values. */
     private static Element nameValues(String kind, String id, String... namesAndValues) {
         var pairs = new ArrayList<Element>();
         for (var i = 0; i < namesAndValues.length; i += 2) {

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How big a generated cluster is.
+ * The size of a generated cluster.
  *
  * @param nodes at least 1
  * @param resources primitives in its configuration, at least 10 and a multiple of 10
  */
 public record Size(int nodes, int resources) {
 
-    /** Those that are measured, smallest first. */
+    /** The sizes that are benchmarked, smallest first. */
     public static final List<Size> ALL = List.of(new Size(3, 10), new Size(5, 100), new Size(16, 500),
             new Size(32, 1000), new Size(32, 2000));
 
@@ -22,7 +22,7 @@ public record Size(int nodes, int resources) {
         }
     }
 
-    /** As in {@code 16x500}; empty for anything else. */
+    /** Parses a size such as {@code 16x500}. Returns empty if the text is invalid. */
     public static Optional<Size> parse(String text) {
         if (!text.matches("[1-9]\\d{0,3}x[1-9]\\d{0,4}0")) {
             return Optional.empty();

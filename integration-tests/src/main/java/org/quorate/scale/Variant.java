@@ -1,10 +1,10 @@
 package org.quorate.scale;
 
-/** In which state a generated cluster is. */
+/** The state of a generated cluster. */
 public enum Variant {
     /** All nodes are members, and nothing has been probed yet. */
     COLD_START,
-    /** Everything runs where it is to run. */
+    /** Every resource runs on its assigned node. */
     SETTLED,
     /** A settled cluster that has just lost one node. */
     NODE_LOST

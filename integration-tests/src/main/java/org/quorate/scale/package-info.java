@@ -1,5 +1,5 @@
 /**
- * Makes clusters of any size, to see how the time of a decision grows with them.
+ * Generates clusters of any size, to measure how decision time scales.
  *
  * <p>Kind: pure.
  */

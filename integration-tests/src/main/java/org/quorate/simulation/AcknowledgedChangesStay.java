@@ -2,7 +2,7 @@ package org.quorate.simulation;
 
 import org.quorate.state.ClusterState;
 
-/** A change of the configuration that was acknowledged is in every later state. */
+/** Every acknowledged configuration change is present in all later states. */
 final class AcknowledgedChangesStay implements Invariant {
 
     @Override

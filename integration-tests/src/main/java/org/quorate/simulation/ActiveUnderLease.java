@@ -31,7 +31,7 @@ final class ActiveUnderLease implements Invariant {
         }
     }
 
-    /** The budget, and the 3 % of L + B by which a takeover waits longer. */
+    /** The isolation budget plus the takeover's drift margin, which is 3 % of L + B. */
     private static Duration grace(World world) {
         var timings = world.longestTimings();
         return timings.takeoverWait().minus(timings.lease());

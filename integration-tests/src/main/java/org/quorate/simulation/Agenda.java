@@ -20,7 +20,7 @@ final class Agenda {
         return now;
     }
 
-    /** How many events there were. */
+    /** The number of events run so far. */
     long steps() {
         return steps;
     }

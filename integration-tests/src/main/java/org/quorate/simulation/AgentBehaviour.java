@@ -5,10 +5,10 @@ import java.util.Map;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
 
-/** How the agents of a machine behave at present. */
+/** The current behaviour of a machine's agents. */
 final class AgentBehaviour {
 
-    /** What is wrong with an agent. */
+    /** A way in which an agent misbehaves. */
     enum Defect {
         SLOW, HANGS, FAILS,
         /** Reports a start or promotion that did not happen. */
@@ -19,10 +19,10 @@ final class AgentBehaviour {
         RANDOM_CODE
     }
 
-    /** What a run of an agent will do. */
+    /** The planned duration, effect and exit code of one agent run. */
     record Conduct(long duration, long effectAfter, Effect effect, ExitCode code) {
 
-        /** The same run without a false report. A reported failure stays one. */
+        /** The same run without a false report. A run that reports an error is unchanged. */
         Conduct honest(AgentAction action) {
             return code == ExitCode.ERROR
                     ? this
@@ -30,12 +30,12 @@ final class AgentBehaviour {
         }
     }
 
-    /** What a run does to its service. */
+    /** The effect of an agent run on its service. */
     enum Effect {
 
         ACTIVATE, PROMOTE, DEMOTE, DEACTIVATE, HAND_OVER, TAKE, LOOK, NOTHING;
 
-        /** What an honest agent does. */
+        /** The effect of the action if the agent works correctly. */
         static Effect of(AgentAction action) {
             return switch (action) {
                 case START -> ACTIVATE;

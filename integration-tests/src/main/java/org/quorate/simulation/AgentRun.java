@@ -11,7 +11,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.simulation.AgentBehaviour.Conduct;
 import org.quorate.state.Boot;
 
-/** One run of an agent: a process of its machine, which may outlive the daemon that began it. */
+/** One run of an agent. Its process may outlive the daemon that started it. */
 final class AgentRun {
 
     private final Machine machine;
@@ -24,11 +24,11 @@ final class AgentRun {
     private boolean over;
     private boolean effected;
 
-    /** On whose behalf it runs. */
+    /** The reason for an agent run. */
     enum Purpose {
-        /** The cluster has agreed to it. */
+        /** The cluster has ordered the action. */
         ORDERED,
-        /** Its node is isolating itself. */
+        /** The node is isolating itself. */
         LETTING_GO
     }
 
@@ -189,7 +189,7 @@ final class AgentRun {
         }
     }
 
-    /** Cancelled by its daemon, which hears of it. */
+    /** Cancels the run at the daemon's request. The daemon receives the outcome. */
     void cancel() {
         if (!over) {
             end();
@@ -197,7 +197,7 @@ final class AgentRun {
         }
     }
 
-    /** Killed by somebody else: its daemon, if it still lives, sees it end by a signal. */
+    /** Kills the agent from outside. If its daemon is still alive, it sees the agent end with a signal. */
     void kill() {
         if (!over) {
             end();

@@ -7,9 +7,9 @@ sealed interface Answer {
 
     record Agreed(Outcome outcome) implements Answer {}
 
-    /** It is not in the log and never will be. */
+    /** The entry is not in the log and never will be. */
     record NotTaken(String why) implements Answer {}
 
-    /** It may be in the log. */
+    /** The entry may be in the log. */
     record Unknown(String why) implements Answer {}
 }

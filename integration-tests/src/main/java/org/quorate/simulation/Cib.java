@@ -26,14 +26,14 @@ enum Cib {
     ONE, ORDERED, GROUP, WITH_SHARED_ADDRESS,
     /** {@code db} runs everywhere, and is promoted on one machine. */
     PROMOTABLE,
-    /** The same, and a group that runs where it is promoted. */
+    /** Like {@link #PROMOTABLE}, plus a group that is colocated with the promoted instance. */
     WITH_PROMOTED,
     /** {@code db} migrates live, and {@code web} is colocated with it. */
     MIGRATING,
     /** {@code db} is a globally unique clone with two instances, of which one is promoted. */
     INSTANCES;
 
-    /** Those without a promotable clone. */
+    /** The basic configurations, which have no promotable clone. */
     static final List<Cib> PLAIN = List.of(values()).subList(0, 4);
     static final List<Cib> PROMOTABLES = List.of(PROMOTABLE, WITH_PROMOTED);
 
@@ -102,7 +102,7 @@ enum Cib {
                         Constraint.Symmetry.SYMMETRICAL)));
     }
 
-    /** What makes a machine the owner of a resource. */
+    /** The action that makes a machine the resource's owner. */
     Claim claim(ResourceId resource) {
         if (resource.value().startsWith("ip") || resource.value().startsWith("fence")) {
             return Claim.NOTHING;
@@ -110,12 +110,12 @@ enum Cib {
         return PROMOTABLES.contains(this) && resource.equals(DB) ? Claim.PROMOTE : Claim.START;
     }
 
-    /** Whether it may be promoted. */
+    /** Whether the resource is promotable. */
     boolean hasRoles(ResourceId resource) {
         return resource.resource().equals(DB) && (PROMOTABLES.contains(this) || this == INSTANCES);
     }
 
-    /** Each monitor of a role has an interval of its own. */
+    /** Creates the promotable clone. The monitor of each role has a different interval. */
     private static List<ConfigurationEdit> promotable(Map<String, String> meta) {
         var operations = new ArrayList<>(operations());
         operations.removeLast();

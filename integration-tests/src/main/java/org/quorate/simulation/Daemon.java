@@ -25,7 +25,7 @@ import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
 
-/** One life of quorated: the pure parts of the product, wired as its daemon wires them. */
+/** One life of a simulated daemon. It wires the product's pure code together as quorated does. */
 final class Daemon implements LogPeer.Surroundings, Site {
 
     private static final long TOKEN_LIMIT = 60_000_000_000L;
@@ -312,7 +312,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
         }
     }
 
-    /** The log cannot be written: what runs here is given up, then the daemon ends. */
+    /** Simulates a failure to write the log. The daemon gives up its resources and then exits. */
     void logFailed() {
         loops.offer(new NodeEvent.LeaveAsked());
         loops.offer(new NodeEvent.LeaseEnded(loops.local().mine(), "the log cannot be written"));

@@ -2,7 +2,7 @@ package org.quorate.simulation;
 
 import org.quorate.state.Command;
 
-/** No transition takes effect that was computed before something relevant was agreed. */
+/** A transition never takes effect if a relevant entry was committed after the state it was computed from. */
 final class DecidedOnNewestState implements Invariant {
 
     @Override

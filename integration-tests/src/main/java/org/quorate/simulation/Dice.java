@@ -21,12 +21,12 @@ final class Dice {
         return new Dice(random.split());
     }
 
-    /** In [0, bound). */
+    /** Draws a number in [0, bound). */
     int below(int bound) {
         return random.nextInt(bound);
     }
 
-    /** In [least, most]. */
+    /** Draws a number in [least, most]. */
     long between(long least, long most) {
         return least >= most ? least : random.nextLong(least, most + 1);
     }
@@ -35,7 +35,7 @@ final class Dice {
         return Duration.ofNanos(between(least.toNanos(), most.toNanos()));
     }
 
-    /** Milliseconds in [least, most], as nanoseconds to the microsecond. */
+    /** Draws a duration of [least, most] milliseconds. Returns nanoseconds, with microsecond resolution. */
     long millis(long least, long most) {
         return between(least * 1000, most * 1000) * 1000;
     }

@@ -22,7 +22,7 @@ final class Disk {
         STALE
     }
 
-    /** The state after an entry, in place of all entries up to it. */
+    /** The state at an index. It replaces all entries up to that index. */
     record Snapshot(long index, long term, ClusterState state, SortedMap<NodeName, Integer> peers) {}
 
     /** The replica number. It is incremented each time the machine returns as a new voter. */
@@ -39,7 +39,7 @@ final class Disk {
     /** A lower bound of the commit index. A restarted daemon replays this far before it hears any peer. */
     long replayTo;
     Health health = Health.WELL;
-    /** The longest that a write takes, in nanoseconds. */
+    /** The maximum duration of a write, in nanoseconds. */
     long slowestWrite;
 
     Disk(SortedMap<NodeName, Integer> peers) {
@@ -129,7 +129,7 @@ final class Disk {
         replayTo = Math.max(replayTo, index);
     }
 
-    /** Takes over another replica's snapshot, and forgets all else. */
+    /** Replaces the whole log with another replica's snapshot. */
     void install(Snapshot other) {
         entries.clear();
         configurations.clear();

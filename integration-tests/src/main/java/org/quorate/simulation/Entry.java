@@ -7,7 +7,7 @@ import org.quorate.state.Command;
 /** An entry of the simulated log. */
 record Entry(long term, Content content) {
 
-    /** What an entry holds. */
+    /** The payload of an entry. */
     sealed interface Content {}
 
     /** The first entry of a leader's term. */

@@ -165,7 +165,10 @@ final class Executor {
         }
     }
 
-    /** Demotes and stops one after the other, and kills what has not stopped by the deadline. */
+    /**
+     * Runs the chain's demotions and stops in sequence. Kills the resources that have not stopped by the
+     * deadline.
+     */
     void isolate(List<AgentCall> chain, long deadlineBoot, Consumer<ResourceId> told) {
         if (chain.isEmpty()) {
             return;

@@ -7,7 +7,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
 
-/** The failcount counts no failure twice: it is never above what really failed. */
+/** No failure is counted twice: a failcount never exceeds the number of real failures. */
 final class FailuresCountOnce implements Invariant {
 
     private final Map<String, Integer> happened = new HashMap<>();

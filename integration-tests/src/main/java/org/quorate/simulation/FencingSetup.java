@@ -25,7 +25,7 @@ import org.quorate.model.ResourceId;
 record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguarded,
         SortedSet<ResourceId> unkillable) {
 
-    /** Everything can be killed, every node has a guardian, and there is no switch. */
+    /** No fencing: every resource can be killed, every node has a guardian, and there is no power switch. */
     static final FencingSetup NONE = new FencingSetup(List.of(), Collections.emptySortedSet(),
             Collections.emptySortedSet());
 

@@ -10,9 +10,9 @@ final class Guardian {
 
     /** Marks a deadline inherited from an earlier life. The current daemon is not killed for it. */
     static final int NOBODY = 0;
-    /** How late it may wake up after the deadline, because of its clock's resolution. */
+    /** How late the guardian may wake up after the deadline, because of its clock's resolution. */
     private static final long LATE = 3_000_000L;
-    /** Its polling interval: the longest time until it notices a new or earlier deadline. */
+    /** The polling interval: the longest time until the guardian notices a new or earlier deadline. */
     private static final long WAIT = 50_000_000L;
     private static final long KILLING = 5_000_000L;
     private static final long NEVER = Long.MAX_VALUE;
@@ -29,7 +29,7 @@ final class Guardian {
         this.machine = machine;
     }
 
-    /** In boottime of its machine, or {@link GuardUntil#NOTHING}. */
+    /** The deadline in the machine's boottime, or {@link GuardUntil#NOTHING}. */
     long deadline() {
         return deadline;
     }

@@ -13,7 +13,7 @@ interface Invariant {
     /** Called after every event, if {@link #looksAfterStep}. */
     default void afterStep(World world) {}
 
-    /** Whether it overrides {@link #afterStep}. The others are skipped to save time. */
+    /** Whether this invariant overrides {@link #afterStep}. If not, the call is skipped to save time. */
     default boolean looksAfterStep() {
         try {
             return !getClass().getDeclaredMethod("afterStep", World.class).isDefault();
@@ -22,25 +22,25 @@ interface Invariant {
         }
     }
 
-    /** An entry was applied for the first time by anybody. */
+    /** Called when the first machine applies an entry. */
     default void agreed(World world, Agreed entry) {}
 
-    /** An entry was applied by one more machine. */
+    /** Called when a further machine applies an entry. */
     default void applied(Machine machine, Agreed first, ClusterState after) {}
 
-    /** A daemon is about to run an agent that may change something, or probes. */
+    /** Called before a daemon runs a probe or an action that may change a resource. */
     default void begins(Machine machine, ActionId action, AgentCall call) {}
 
-    /** The daemon has received an agent's result. */
+    /** Called when a daemon receives an agent's result. */
     default void ended(Machine machine, String operation, String resource, AgentOutcome outcome) {}
 
-    /** A machine has lost its power. */
+    /** Called when a machine loses power. */
     default void off(Machine machine) {}
 
-    /** The faults are over and the cluster has had time to recover. */
+    /** Called after the faults have ended and the cluster has had time to recover. */
     default void atRest(World world) {}
 
-    /** An entry and what it did. */
+    /** A committed entry, with the states before and after it. */
     record Agreed(long index, Entry.Ordered entry, ClusterState before, ClusterState after) {
 
         Command command() {

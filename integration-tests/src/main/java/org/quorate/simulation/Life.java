@@ -20,7 +20,7 @@ final class Life {
         this.number = number;
     }
 
-    /** Grows with each life of a machine's daemon. */
+    /** The number of this life. It is incremented at each daemon start on the machine. */
     int number() {
         return number;
     }

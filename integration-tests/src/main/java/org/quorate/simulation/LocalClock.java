@@ -2,7 +2,7 @@ package org.quorate.simulation;
 
 import java.time.Instant;
 
-/** The clocks of one machine: they run a little fast or slow, and its wall clock can be set. */
+/** The clocks of one machine. They drift, and the wall clock can be set. */
 final class LocalClock {
 
     private static final Instant BEGINNING = Instant.parse("2026-01-01T12:00:00Z");
@@ -13,14 +13,14 @@ final class LocalClock {
     private final long bootOffset;
     private long wallOffset;
 
-    /** @param ppm how many microseconds a second it runs fast; at most 100,000, negative for slow */
+    /** @param ppm the drift in microseconds per second; at most 100,000, and negative for a slow clock */
     LocalClock(Agenda agenda, long ppm, long bootOffset) {
         this.agenda = agenda;
         this.ppm = ppm;
         this.bootOffset = bootOffset;
     }
 
-    /** Its CLOCK_BOOTTIME. */
+    /** The machine's CLOCK_BOOTTIME. */
     long boot() {
         return bootOf(agenda.now());
     }

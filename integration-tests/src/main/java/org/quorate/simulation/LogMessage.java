@@ -5,7 +5,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.simulation.Entry.Call;
 import org.quorate.simulation.Entry.Content;
 
-/** What the peers of the simulated log say to each other (Ongaro and Ousterhout, "Raft", figure 2). */
+/** The messages between replicas of the simulated log (Ongaro and Ousterhout, "Raft", figure 2). */
 sealed interface LogMessage {
 
     record Append(long term, long previous, long previousTerm, List<Entry> entries,
@@ -21,7 +21,7 @@ sealed interface LogMessage {
     /** Sends a snapshot instead of entries that the leader has purged. */
     record Install(long term, Disk.Snapshot snapshot) implements LogMessage {}
 
-    /** Stand for election now: the leader hands over. */
+    /** Tells a follower to start an election now, because the leader is transferring leadership. */
     record HandOver(long term) implements LogMessage {}
 
     record Offer(Call call, Content content) implements LogMessage {}

@@ -29,7 +29,7 @@ final class LogPeer {
 
         Outcome apply(long index, Entry.Ordered ordered);
 
-        /** An entry of any kind was applied. */
+        /** Called after an entry of any kind was applied. */
         void applied(long index, Content content);
 
         void leadershipMoved();
@@ -234,8 +234,8 @@ final class LogPeer {
     }
 
     /**
-     * An unknown candidate has either been removed, and is ignored, or was added by entries that this replica
-     * lacks.
+     * Handles a vote request. An unknown candidate has either been removed, and is ignored, or was added by
+     * entries that this replica lacks.
      */
     private void vote(NodeName from, LogMessage.VoteAsked asked) {
         boolean upToDate = new LogEnd(asked.lastTerm(), asked.lastIndex()).compareTo(end()) >= 0;

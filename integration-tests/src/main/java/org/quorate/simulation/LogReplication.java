@@ -175,7 +175,9 @@ final class LogReplication {
         }
     }
 
-    /** Entries of earlier terms are agreed only together with one of this term. */
+    /**
+     * Advances the commit index. Entries of earlier terms are committed only together with one of this term.
+     */
     private void commit() {
         long committed = replica.committed();
         for (long index = disk.lastIndex(); index > committed && disk.termAt(index) == disk.term; index--) {

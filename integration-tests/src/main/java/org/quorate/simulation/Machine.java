@@ -13,7 +13,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.Boot;
 import org.quorate.state.NodeStatus.Kind;
 
-/** One machine: its clock, disk, guardian, what is active on it, and the daemon that lives there now. */
+/** One simulated machine, with its clock, disk, guardian, services and current daemon. */
 final class Machine {
 
     private static final long SUPERVISOR = 100_000_000L;
@@ -162,7 +162,7 @@ final class Machine {
         }
     }
 
-    /** The daemon ends by itself, and is started again, as at the next boot. */
+    /** Simulates the daemon's own exit. The supervisor restarts it, unless {@link #staysDown} was called. */
     void exit(String why) {
         world.trace().add(this, () -> "daemon ends: " + why);
         if (daemon != null) {
@@ -175,7 +175,7 @@ final class Machine {
         staysDown = false;
     }
 
-    /** Its supervisor is told not to start the daemon again when it ends by itself. */
+    /** Tells the supervisor not to restart the daemon after its next exit. */
     void staysDown() {
         staysDown = true;
     }

@@ -26,7 +26,7 @@ final class Network {
         }
     }
 
-    /** What a network carries. */
+    /** The kind of network traffic. */
     enum Kind {
         DATAGRAM, STREAM
     }
@@ -107,7 +107,7 @@ final class Network {
         }
     }
 
-    /** A healthy network rarely reorders. */
+    /** Schedules a datagram's arrival. A healthy network rarely reorders datagrams. */
     private void arriveByDatagram(Way way, Runnable arrival) {
         long at = agenda.now() + delay();
         if (weather.equals(Weather.FAIR) && !dice.chance(2)) {
@@ -153,7 +153,7 @@ final class Network {
         });
     }
 
-    /** Mostly quick; a few take long, so that later ones overtake them. */
+    /** Draws a delay. Most are short; a few are long enough for later datagrams to overtake. */
     private long delay() {
         return dice.chance(20) ? dice.between(QUICKEST, weather.slowest()) : dice.between(QUICKEST, 500_000);
     }

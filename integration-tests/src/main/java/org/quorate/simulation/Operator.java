@@ -20,12 +20,12 @@ import org.quorate.state.Outcome;
 /** The simulated administrator. Records which writes were acknowledged. */
 final class Operator {
 
-    /** What an operator can do. */
+    /** The operator's commands. */
     enum Act {
         WRITE, MOVE, RESTART, CLEANUP, REFRESH, STANDBY, ONLINE, STOP, START, SLOWER, FASTER
     }
 
-    /** Each write sets an attribute of its own on the first node. */
+    /** The attribute name prefix. Each write sets a separate attribute on the first node. */
     private static final String WRITTEN = "written-";
     private static final NodeName FIRST = new NodeName("n1");
     private static final Origin ORIGIN = new Origin("root", "n1", "simulation");

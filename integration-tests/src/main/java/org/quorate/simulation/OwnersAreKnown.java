@@ -5,7 +5,10 @@ import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 import org.quorate.state.Owner;
 
-/** Where an at-most-one resource is active, or promoted, the agreed state has a possible owner. */
+/**
+ * A machine on which an at-most-one resource is active or promoted is a possible owner in the committed
+ * state.
+ */
 final class OwnersAreKnown implements Invariant {
 
     private long changes = -1;

@@ -27,7 +27,7 @@ final class Plots {
         LOST_AND_CUT, LOST_AND_RESTARTED, //
         LEFT_BEHIND_BY_TWO_LISTS, CUT_OFF_WITH_THE_OLD_LIST, TIMES_SHORTENED, FENCED_LATE;
 
-        /** The fencing set-up that it needs. */
+        /** The fencing set-up that the story needs. */
         FencingSetup power() {
             return this == FENCED_LATE
                     ? new FencingSetup(List.of(FencingDraw.FIRST_DEVICE), new TreeSet<>(),

@@ -15,17 +15,17 @@ import org.quorate.model.ResourceId;
  */
 final class PowerSwitch {
 
-    /** What is wrong with a device. */
+    /** A way in which a fence device misbehaves. */
     enum Fault {
-        /** It reports a failure. */
+        /** The device reports a failure. */
         FAILS,
-        /** The request never gets there. */
+        /** The request never reaches the device. */
         REQUEST_LOST,
-        /** It switches, and its answer never comes. */
+        /** The device cuts the power, but its answer is lost. */
         ANSWER_LOST,
-        /** It switches at once and says so much later. */
+        /** The device cuts the power promptly, but answers much later. */
         ANSWERS_LATE,
-        /** It is slow, and may act after the timeout. */
+        /** The device is slow, and may act after the timeout. */
         SLOW
     }
 

@@ -34,7 +34,7 @@ final class Recovery {
         this.calm = Simulation.calmFrom(scenario);
     }
 
-    /** Whether it has been watched for long enough. */
+    /** Whether the cluster has been observed for long enough. */
     boolean mayBeOver(long now) {
         return now >= watchedUntil;
     }

@@ -49,7 +49,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
         return scenario.with(troubles);
     }
 
-    /** As {@link #draw}, but the DC never needs long to decide. */
+    /** Like {@link #draw}, but without slow decisions of the DC. */
     private static Scenario withQuickDecisions(long seed, Shape shape, long drift) {
         var scenario = withoutMigration(seed, shape, drift);
         var dice = Dice.of(~seed * 43 + shape.machines().size());
@@ -61,7 +61,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
                 : scenario;
     }
 
-    /** As {@link #draw}, but without live migration. */
+    /** Like {@link #draw}, but without live migration. */
     static Scenario withoutMigration(long seed, Shape shape, long drift) {
         var scenario = withoutFencing(seed, shape, drift);
         var dice = Dice.of(~seed * 41 + shape.machines().size());
@@ -71,7 +71,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
         return new FencingDraw(Dice.of(~seed * 37 + shape.machines().size()), promoting).draw();
     }
 
-    /** As {@link #draw}, but nothing needs fencing, and nothing is promoted. */
+    /** Like {@link #draw}, but nothing needs fencing, and nothing is promoted. */
     static Scenario withoutFencing(long seed, Shape shape, long drift) {
         var scenario = withTheVotersOfTheSetUp(seed, shape, drift);
         var later = new TroubleDraw(Dice.of(~seed * 31 + shape.machines().size()), shape,
@@ -79,7 +79,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
         return scenario.with(later.drawVoters(scenario.troubles()));
     }
 
-    /** As {@link #draw}, but without voter changes and snapshots. */
+    /** Like {@link #draw}, but without voter changes and snapshots. */
     static Scenario withTheVotersOfTheSetUp(long seed, Shape shape, long drift) {
         var dice = Dice.of(seed * 31 + shape.word().length() * 7L + shape.machines().size());
         var ppm = new TreeMap<NodeName, Long>();
@@ -93,7 +93,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
                 FencingSetup.NONE);
     }
 
-    /** Machines that are not there from the start: those that a trouble adds. */
+    /** The machines that join later, when a trouble adds them as voters. */
     List<NodeName> spares() {
         return troubles.stream().filter(Trouble.VoterComes.class::isInstance)
                 .map(trouble -> ((Trouble.VoterComes) trouble).node())
@@ -122,7 +122,7 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
         return new Scenario(seed, shape, cib, ppm, chaos, rest, troubles, other);
     }
 
-    /** What the operator configures. */
+    /** The edits with which the operator configures the cluster. */
     List<ConfigurationEdit> edits() {
         var edits = new ArrayList<>(cib.edits());
         edits.addAll(power.edits(new TreeSet<>(shape.machines().keySet())));

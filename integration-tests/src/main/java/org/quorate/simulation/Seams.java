@@ -56,7 +56,7 @@ public class Seams {
         return event;
     }
 
-    /** The newest version of the list of voters that has settled. */
+    /** The newest settled version of the voter list. */
     public long votersSettled(Site by, HeartbeatState state) {
         return state.votersSettled(by.boot());
     }
@@ -85,7 +85,7 @@ public class Seams {
         return false;
     }
 
-    /** Whether the agents that a daemon left running go on when it is started again. */
+    /** Whether a restarted daemon lets the previous daemon's agents keep running. */
     public boolean newLifeSparesAgents() {
         return false;
     }

@@ -14,12 +14,12 @@ import org.quorate.model.ResourceId;
 /** The true state of a machine's services and running agents, whatever the cluster believes. */
 final class Services {
 
-    /** Whether the cluster can know of it. */
+    /** Whether the cluster can know that a service is active. */
     enum Truth {
         HONEST,
-        /** It has migrated here, and no local agent has seen it yet. */
+        /** The service has migrated here, and no local agent has seen it yet. */
         ARRIVED,
-        /** An agent has falsely reported it stopped or demoted. No rule can protect against that. */
+        /** An agent has falsely reported the service stopped or demoted. No rule can protect against that. */
         DENIED
     }
 
@@ -31,12 +31,12 @@ final class Services {
     private final SortedMap<ResourceId, Long> died = new TreeMap<>();
     private long changes;
 
-    /** @param claims what makes a machine the owner of a resource */
+    /** @param claims gives the action that makes a machine a resource's owner */
     Services(Function<ResourceId, Claim> claims) {
         this.claims = claims;
     }
 
-    /** Grows with each change. */
+    /** A counter that is incremented on each change. */
     long changes() {
         return changes;
     }
@@ -79,7 +79,7 @@ final class Services {
         changed();
     }
 
-    /** An agent here has found it: from now on this machine's daemon knows of it. */
+    /** Records that a local agent has seen the service, so that the daemon knows of it. */
     void see(ResourceId resource) {
         if (active.get(resource) == Truth.ARRIVED) {
             activate(resource);
@@ -157,7 +157,7 @@ final class Services {
         return List.copyOf(runs);
     }
 
-    /** The power is gone. */
+    /** Ends all services and agents on a power loss. */
     void clear() {
         runs().forEach(AgentRun::kill);
         List.copyOf(active.keySet()).forEach(this::die);

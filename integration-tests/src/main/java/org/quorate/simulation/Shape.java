@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.state.NodeStatus.Kind;
 
-/** How many machines there are, and of what kind. */
+/** The number of data nodes and arbiters in a cluster. */
 enum Shape {
 
     THREE("3", 3, 0), FIVE("5", 5, 0), SEVEN("7", 7, 0), TWO_AND_ARBITER("2+1", 2, 1);
@@ -26,7 +26,7 @@ enum Shape {
         return Arrays.stream(values()).filter(shape -> shape.word.equals(word)).findFirst();
     }
 
-    /** As it is written on the command line. */
+    /** The shape's name on the command line. */
     String word() {
         return word;
     }

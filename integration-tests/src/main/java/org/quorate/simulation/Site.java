@@ -16,18 +16,18 @@ public interface Site {
 
     NodeName name();
 
-    /** Grows with each life of this node. */
+    /** The number of this life. It is incremented at each daemon start on the node. */
     int lifeNumber();
 
-    /** Its CLOCK_BOOTTIME in nanoseconds. */
+    /** The node's CLOCK_BOOTTIME in nanoseconds. */
     long boot();
 
     Instant wall();
 
-    /** What this node has applied. */
+    /** The state that this node has applied. */
     ClusterState state();
 
-    /** The membership part of that state. */
+    /** The membership part of the applied state. */
     Standings standings();
 
     Leadership leadership();
@@ -36,7 +36,7 @@ public interface Site {
 
     void offer(NodeEvent event);
 
-    /** Offers a command to the log, a little later, once. */
+    /** Submits a command to the log once, after a short delay. */
     void propose(Command command);
 
     void send(NodeName to, Message message);
@@ -46,6 +46,6 @@ public interface Site {
 
     void guardUntil(long bootNanos);
 
-    /** Runs an agent at once, whatever has been agreed. */
+    /** Runs an agent at once, even if no transition orders it. */
     void run(AgentCall call);
 }

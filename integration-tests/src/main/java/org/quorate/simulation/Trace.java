@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** The trace of a run, one line per event. Lines are formatted only if the trace has a reader. */
 final class Trace {
 
-    /** Who reads it. */
+    /** Whether the trace will be read. */
     enum Reader {
         NOBODY, SOMEBODY
     }

@@ -11,14 +11,14 @@ import org.quorate.simulation.Network.Weather;
 /** A fault or an operator's action, drawn before the run starts. Times are in nanoseconds. */
 sealed interface Trouble {
 
-    /** When it begins. */
+    /** The start time. */
     long at();
 
     record PowerLoss(long at, long length, NodeName node) implements Trouble {}
 
     record DaemonKilled(long at, long length, NodeName node) implements Trouble {}
 
-    /** SIGSTOP, and SIGCONT afterwards. */
+    /** The daemon is paused with SIGSTOP and resumed with SIGCONT. */
     record DaemonStopped(long at, long length, NodeName node) implements Trouble {}
 
     /** A pause between the next decision to start a resource and the start itself. */
@@ -38,7 +38,7 @@ sealed interface Trouble {
 
     record FullDisk(long at, long length, NodeName node) implements Trouble {}
 
-    /** The machine loses its log for good; its marker keeps it from voting again under its old name. */
+    /** The machine loses its log permanently. Its marker stops it from voting again under its old number. */
     record WipedDisk(long at, NodeName node) implements Trouble {}
 
     /** The machine returns with a disk copy that lacks entries which it had acknowledged. */
@@ -73,10 +73,10 @@ sealed interface Trouble {
 
     record WallClockSet(long at, NodeName node, long by) implements Trouble {}
 
-    /** An administrator stops the daemon in good order; its supervisor starts it again later. */
+    /** An administrator stops the daemon cleanly; its supervisor starts it again later. */
     record Leave(long at, NodeName node) implements Trouble {}
 
-    /** Something is wrong with a fence device. */
+    /** A fence device misbehaves. */
     record BadSwitch(long at, long length, ResourceId device, PowerSwitch.Fault fault) implements Trouble {}
 
     /**
@@ -96,11 +96,11 @@ sealed interface Trouble {
 
     /** The role of the machine to hit. */
     enum Target {
-        /** Where the first resource is active. */
+        /** The machine on which the first resource is active. */
         ACTIVE, LEADER,
-        /** A machine on which nothing is active. */
+        /** A machine on which no resource is active. */
         IDLE,
-        /** The voter of the set-up that is cut off together with the active one. */
+        /** The founding voter that is cut off together with the active machine. */
         PARTNER
     }
 
@@ -114,17 +114,17 @@ sealed interface Trouble {
         STOP_ADOPTED,
         /** This machine was declared lost. */
         DECLARED_LOST,
-        /** This machine is about to start something. */
+        /** This machine is about to start a resource. */
         STARTS,
         /** This machine has joined. */
         JOINED,
-        /** Something has become active on this machine. */
+        /** A resource has become active on this machine. */
         ACTIVE,
-        /** The list of voters has changed; the machine is one on which something is active. */
+        /** The voter list has changed. The machine concerned is one with an active resource. */
         VOTERS_CHANGED
     }
 
-    /** What is done to the machine then. */
+    /** The fault that is injected into the chosen machine. */
     enum Reaction {
         RESTART_DAEMON, POWER_LOSS, CUT, CUT_LOG, CUT_FROM_ONE, STOP_DAEMON, LAG, HANGING_AGENTS, //
         /** The machine and one other voter of the set-up are cut off from all others. */

@@ -129,7 +129,7 @@ final class TroubleMaker {
         later(bad.length(), () -> world.powerSwitch().mend(bad.device(), bad.fault()));
     }
 
-    /** A story may name a machine that this cluster does not have. */
+    /** Runs an operator's command. A story may name a machine that this cluster does not have. */
     private void operate(Operator.Act act, NodeName node) {
         if (world.machines().stream().anyMatch(machine -> machine.name().equals(node))) {
             world.operator().act(act, node);
@@ -155,7 +155,7 @@ final class TroubleMaker {
         }
     }
 
-    /** The same for the machine on which something is active. */
+    /** Like {@link #moment}, for the machine that has an active resource. */
     void momentOfTheActive(Moment moment) {
         target(Trouble.Target.ACTIVE).ifPresent(machine -> moment(moment, machine));
     }

@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-/** An invariant does not hold: its name, and what was seen. */
+/** Reports a violated invariant, with its name and the evidence. */
 final class Violation extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -28,9 +28,12 @@ final class VoterAdministrator {
     private static final long LIMIT = 3_000_000_000L;
     /** After this long without a commit, nothing counts as in progress. */
     private static final long SETTLED = 1_000_000_000L;
-    /** The attempts before it confirms a machine without a disk as dead. */
+    /** The number of attempts before the administrator confirms a machine without a disk as dead. */
     private static final int CONFIRMS = 12;
-    /** The attempts before it removes an awaited voter, whose join the missing voter may be blocking. */
+    /**
+     * The number of attempts before the administrator removes an awaited voter, whose join the missing voter
+     * may be blocking.
+     */
     private static final int GIVES_UP = 4;
     private static final Origin ORIGIN = new Origin("root", "n1", "simulation");
 
@@ -176,7 +179,10 @@ final class VoterAdministrator {
         }
     }
 
-    /** A quiet log is not enough: without a majority, adopted actions may still be pending. */
+    /**
+     * Whether no action is pending. A quiet log is not enough: without a majority, adopted actions may still
+     * be waiting.
+     */
     private static boolean nothingIsToCome(ClusterState state) {
         return state.progress().transition().actions().stream().allMatch(state.progress()::hasEnded);
     }

@@ -23,7 +23,7 @@ final class VoterKeeper {
         this.daemon = daemon;
     }
 
-    /** Starts working if a change needs it. */
+    /** Starts working if a voter change is incomplete. */
     void look() {
         if (!working && isNeeded()) {
             working = true;

@@ -213,7 +213,7 @@ final class World {
         return machine;
     }
 
-    /** The state after the newest entry that anybody has applied. */
+    /** The state after the newest entry that any machine has applied. */
     ClusterState newest() {
         return newest;
     }
@@ -227,17 +227,17 @@ final class World {
         return quietSince;
     }
 
-    /** The longest times that ever were in force. */
+    /** The longest timings that have been in force during the run. */
     Timings longestTimings() {
         return longestTimings;
     }
 
-    /** What makes a machine the owner of a resource. */
+    /** The action that makes a machine the resource's owner. */
     Claim claim(ResourceId resource) {
         return cib.claim(resource);
     }
 
-    /** Whether it may be promoted. */
+    /** Whether the resource is promotable. */
     boolean hasRoles(ResourceId resource) {
         return cib.hasRoles(resource);
     }
@@ -251,7 +251,7 @@ final class World {
         };
     }
 
-    /** Grows whenever something begins or ceases to be active anywhere. */
+    /** A counter that grows whenever a service changes state on any machine. */
     long changes() {
         long sum = 0;
         for (var machine : machineList) {

@@ -67,7 +67,10 @@ class DebianAgentsIT {
         return Tried.of(node.exec(words, LIMIT).text());
     }
 
-    /** Fails unless the cluster starts it, promotes it if it can be, recovers it and stops it. */
+    /**
+     * Fails unless the cluster starts the resource, promotes it if it is promotable, recovers it and stops
+     * it.
+     */
     private void runAsClone(Trying trying) throws IOException {
         var words = String.join(" ", trying.parameters()).split("meta ", 2);
         boolean isPromotable = words[1].contains("promotable=true");

@@ -14,7 +14,7 @@ import java.util.List;
  */
 record Trying(String agent, List<String> parameters, List<String> wrong, String program, String pidFile) {
 
-    /** A line of agents.txt. */
+    /** Parses a line of agents.txt. */
     static Trying of(String line) {
         var fields = Arrays.stream(line.split("\\|", -1)).map(String::strip).toList();
         return new Trying(fields.getFirst(), words(fields.get(1)), words(fields.get(2)), fields.get(3),

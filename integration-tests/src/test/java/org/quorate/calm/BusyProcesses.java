@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Processes that take all the processor time they are given. */
+/** CPU-bound processes that keep the machine busy. */
 final class BusyProcesses implements AutoCloseable {
 
-    /** Looks about once a second whether this JVM is still there. */
+    /** A busy loop. It checks about once a second that this JVM is still alive. */
     private static final String LOOP = """
             while kill -0 "$1" 2>/dev/null; do
                 i=0

@@ -126,7 +126,7 @@ final class Calm implements AutoCloseable {
         return new Outcome(List.copyOf(breaches), List.copyOf(report));
     }
 
-    /** The shortest stall that can cost the lease: what is left of it when it is extended. */
+    /** The shortest stall that can end a lease. It equals the time left on the lease at a renewal. */
     private Duration worthALease() {
         return failureDetection.multipliedBy(2).dividedBy(5);
     }
@@ -164,7 +164,7 @@ final class Calm implements AutoCloseable {
 
     private List<String> take(String node, Sample sample, boolean isWarm) {
         var before = last.put(node, sample);
-        // Until it is warm, the metrics show the start-up. A short run has only those.
+        // During warm-up the metrics still cover the daemon's start. A short run has no other samples.
         worst.merge(node, sample, (known, next) -> isWarm ? known.worst(next) : next);
         return before == null
                 ? List.of()

@@ -45,7 +45,7 @@ class CalmIT {
         }
     }
 
-    /** The web server is a child of the agent that started it. */
+    /** Checks that agents inherit no priority. It inspects the web server, which is an agent's child. */
     private static void agentsAreOrdinary(ClusterUnderTest test) throws IOException {
         var node = test.active("web");
         var priority = test.cluster().get(node, "/v1/metrics").orElseThrow().text("heartbeatPriority");

@@ -19,7 +19,9 @@ import java.util.stream.IntStream;
  */
 final class StallWatch implements AutoCloseable {
 
-    /** The priority of the heartbeats. A watcher with less would excuse too much. */
+    /**
+     * The heartbeats' priority. A watcher with a lower one would report stalls that the heartbeats never had.
+     */
     enum Priority {
         REAL_TIME, ORDINARY
     }
@@ -48,7 +50,7 @@ final class StallWatch implements AutoCloseable {
             }
             """;
 
-    /** @param endMillis of CLOCK_MONOTONIC, which is what {@link System#nanoTime} reads */
+    /** @param endMillis the end of the stall in CLOCK_MONOTONIC, the clock of {@link System#nanoTime} */
     record Stall(long endMillis, long lateMillis) {}
 
     private static final String ANYWHERE = "-1";
@@ -120,7 +122,7 @@ final class StallWatch implements AutoCloseable {
         return stalls.stream().mapToLong(Stall::lateMillis).max().orElse(0);
     }
 
-    /** Whether the machine stood still for at least {@code length} at some time since then. */
+    /** Whether the machine has stalled for at least {@code length} since the time {@code nanos}. */
     synchronized boolean sawSince(long nanos, Duration length) {
         return stalls.stream().anyMatch(
                 stall -> stall.endMillis() >= nanos / 1_000_000 && stall.lateMillis() >= length.toMillis());

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.lab.LabNode;
 
-/** Agents call the daemon of their node back, by the commands that they know from Pacemaker. */
+/** Tests the Pacemaker commands with which agents call their node's daemon. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AgentCommandsIT {
 

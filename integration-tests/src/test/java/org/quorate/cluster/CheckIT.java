@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.lab.LabNode;
 
-/** The examples whose addresses go where a check passes, each on three nodes. */
+/** Runs the examples in which a check decides where an address runs, each on three nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CheckIT {
 
@@ -32,7 +32,7 @@ class CheckIT {
         test.close();
     }
 
-    /** Also after a test that failed. */
+    /** Resumes paused web servers and restores the cluster, even after a failed test. */
     @BeforeEach
     void mend() throws IOException {
         for (var node : test.lab().nodes()) {

@@ -25,7 +25,7 @@ import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.Output;
 import org.quorate.crmsh.lab.Poller;
 
-/** A cluster of the distribution's daemons in namespaces, with what tests do to it and ask of it. */
+/** A cluster of the distribution's daemons in namespaces, with methods to control and query it. */
 public final class ClusterUnderTest implements AutoCloseable {
 
     public static final Path HOME = Path.of(System.getProperty("quorate.home", "../target/quorate"))
@@ -40,7 +40,7 @@ public final class ClusterUnderTest implements AutoCloseable {
      */
     public static final Duration DETECTION = Duration.ofSeconds(2);
 
-    /** What is done on a node before a daemon is started there. */
+    /** Prepares a node before its daemon starts. */
     @FunctionalInterface
     public interface Preparation {
 
@@ -64,7 +64,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         return setUp(new LabPlan(all, List.of(), null), arbiters);
     }
 
-    /** The same for the nodes of a plan, which may include virtual machines. */
+    /** Sets up the nodes of a plan without starting them. The plan may include virtual machines. */
     public static ClusterUnderTest setUp(LabPlan plan, List<String> arbiters) throws IOException {
         return setUp(HOME, plan, arbiters);
     }
@@ -81,15 +81,15 @@ public final class ClusterUnderTest implements AutoCloseable {
         }
     }
 
-    /** Started, with all nodes members and nothing left to do. */
+    /** Starts a cluster, and waits until all nodes are members and it has settled. */
     public static ClusterUnderTest start(List<String> nodes, List<String> arbiters) throws IOException {
         return start(nodes, arbiters, _ -> {});
     }
 
     /**
-     * The same, on nodes that need something first.
+     * Like {@link #start(List, List)}, for nodes that need preparation.
      *
-     * @param preparation of a node, each time before its daemon is started
+     * @param preparation runs on a node before each start of its daemon
      */
     public static ClusterUnderTest start(List<String> nodes, List<String> arbiters, Preparation preparation)
             throws IOException {
@@ -109,7 +109,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         }
     }
 
-    /** What is done on a node, each time before its daemon is started. */
+    /** Sets the preparation that runs on a node before each start of its daemon. */
     public void prepareWith(Preparation what) {
         preparation = what;
     }
@@ -127,7 +127,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         return lab().nodes().stream().anyMatch(MachineNode.class::isInstance);
     }
 
-    /** Starts the daemon of a node; it is not waited for. */
+    /** Starts a node's daemon without waiting for it. */
     public LabProcess startDaemon(LabNode node) throws IOException {
         preparation.prepare(node);
         return cluster.startDaemon(node);
@@ -194,7 +194,8 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /**
-     * A restarted daemon's old incarnation may still be a member. Virtual machines cannot be asked from here.
+     * Whether every daemon answers. Membership does not prove that, because a restarted daemon's old
+     * incarnation may still be a member. Virtual machines cannot be queried from here and are skipped.
      */
     private boolean doAllAnswer() {
         return lab().nodes().stream()
@@ -208,7 +209,7 @@ public final class ClusterUnderTest implements AutoCloseable {
                 node.revive();
             }
             if (!cluster.isUp(node)) {
-                // Its old incarnation stays a member until the loss is detected.
+                // The node's old incarnation stays a member until the loss is detected.
                 down.put(node.name(), incarnation(node.name()));
                 startDaemon(node);
             }

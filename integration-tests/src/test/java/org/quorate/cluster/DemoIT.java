@@ -80,7 +80,7 @@ class DemoIT {
         assertNothingIsLeft();
     }
 
-    /** Ctrl-C as the terminal sends it: to all processes in the foreground of a pty made by script(1). */
+    /** Sends Ctrl-C as a terminal does: to all foreground processes of a pty, which script(1) creates. */
     @Test
     void leavesNothingAfterCtrlC() throws IOException, InterruptedException {
         var demo = start(
@@ -190,7 +190,7 @@ class DemoIT {
         return folder.resolve("temporary");
     }
 
-    /** Every process of this machine that this test's demo has started, however indirectly. */
+    /** Lists all processes that this test's demo has started, directly or indirectly. */
     private List<String> ours() throws IOException {
         var found = new ArrayList<String>();
         try (var processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
@@ -202,7 +202,7 @@ class DemoIT {
                                 + Files.readString(process.resolve("cmdline")).replace('\0', ' '));
                     }
                 } catch (IOException _) {
-                    // Ended meanwhile, or another user's.
+                    // The process has ended meanwhile, or belongs to another user.
                 }
             }
         }

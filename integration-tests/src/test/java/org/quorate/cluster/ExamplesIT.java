@@ -79,7 +79,7 @@ class ExamplesIT {
         test.awaitSettled();
     }
 
-    /** The fake of a cloud's command, as the node calls it. */
+    /** The path under which a node calls the fake cloud command. */
     private String fake(String program) throws IOException {
         var file = cloud.resolve(program);
         Files.writeString(file, "#!/bin/sh\nFAKE_CLOUD=" + cloud + " FAKE_HERE=i-$(uname -n) exec "
@@ -145,7 +145,7 @@ class ExamplesIT {
         test.crm(before, "node", "online", before.name());
     }
 
-    /** The nodes whose interfaces the rule leads to, as Azure has it. */
+    /** The nodes whose interfaces the rule points to, according to the fake Azure command. */
     private List<String> owner() throws IOException {
         return Files.readAllLines(cloud.resolve("has/rule-mysql")).stream()
                 .map(id -> id.replaceFirst(".*/networkInterfaces/(n\\d)-nic/.*", "$1")).toList();
@@ -164,7 +164,7 @@ class ExamplesIT {
                 () -> answering().equals(List.of(test.active("writer").name())));
     }
 
-    /** The nodes whose port 59999 takes connections, as a balancer beside them sees it. */
+    /** The nodes that accept connections on port 59999, as a load balancer on their network would see it. */
     private List<String> answering() {
         return test.lab().nodes().stream().filter(node -> {
             try {

@@ -17,7 +17,7 @@ import org.quorate.crmsh.demo.WebVip;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
-/** Three nodes, the example web-vip, a client that asks every 10 ms. */
+/** Tests failover of the example web-vip on three nodes, with a client that sends a request every 10 ms. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("alone")
 class FailoverIT {
@@ -144,7 +144,7 @@ class FailoverIT {
         }
         assertThat(test.active("web")).isEqualTo(server);
         assertThat(test.webServerPid(server)).isEqualTo(pid);
-        // The cut itself, made on the server's node too, may swallow a request or two.
+        // The cut is also applied on the server's node, which may drop a request or two.
         assertThat(ClusterUnderTest.silence(poller, begun)).isLessThan(Duration.ofMillis(500));
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.quorate.crmsh.lab.LabNode;
 
-/** Fence devices on a running cluster, and a power switch that the test holds. */
+/** Tests fence devices on a running cluster, with a power switch that the test controls. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FencingIT {
@@ -57,7 +57,7 @@ class FencingIT {
         test.crm(test.another(), all.toArray(String[]::new));
     }
 
-    /** Turns the node off that has the data, and waits until it runs elsewhere. */
+    /** Powers off the node that runs the data resource, and waits until the resource runs elsewhere. */
     private LabNode lose() throws IOException {
         var lost = test.active("data");
         lost.kill9();

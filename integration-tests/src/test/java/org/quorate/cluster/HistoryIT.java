@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** The past of a real cluster, as an operator sees it from a node other than the one that failed. */
+/** Tests the history commands on a real cluster, from a node other than the one that failed. */
 class HistoryIT {
 
     @Test

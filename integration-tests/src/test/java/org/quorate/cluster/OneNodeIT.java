@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.quorate.crmsh.lab.LabNode;
 
-/** A cluster of one node: nobody else can help it, so nothing may be interrupted without need. */
+/** Tests a single-node cluster. No other node can take over, so no resource may be interrupted needlessly. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OneNodeIT {

@@ -20,7 +20,7 @@ final class PowerSwitch implements AutoCloseable {
     private static final Path BOX = Path.of("/run/disk/power");
     private static final long LOOK_MS = 20;
 
-    /** The agent, put among the node's own programs without touching those of this machine. */
+    /** Installs the fence agent on the node, without changing the programs of the build machine. */
     private static final String INSTALL = """
             set -e
             [ ! -e /run/sbin ] || exit 0
@@ -75,7 +75,7 @@ final class PowerSwitch implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("power-switch").start(this::serve);
     }
 
-    /** Before a daemon starts there. */
+    /** Installs the fence agent. Call this before the node's daemon starts. */
     static void install(LabNode node) throws IOException {
         var output = node.exec("sh", "-c", INSTALL);
         if (output.exit() != 0) {
@@ -83,7 +83,7 @@ final class PowerSwitch implements AutoCloseable {
         }
     }
 
-    /** What was done, in order, as {@code reboot n1 left}: action, node and plug. */
+    /** The handled requests in order. Each has action, node and plug, such as {@code reboot n1 left}. */
     List<String> asked() {
         return List.copyOf(asked);
     }

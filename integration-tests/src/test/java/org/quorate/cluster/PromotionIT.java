@@ -141,7 +141,7 @@ class PromotionIT {
         }
     }
 
-    /** Each runs on one node; the promotion goes from one to the other. */
+    /** Each instance runs on one node. The promoted role moves from one instance to the other. */
     @Test
     @Order(6)
     void ofInstancesThatAreToldApartOneIsPromoted() throws IOException {

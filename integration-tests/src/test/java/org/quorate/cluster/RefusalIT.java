@@ -16,7 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 
-/** What daemons and the shell refuse, and whether they say so in a line that helps. */
+/** Tests that daemons and the shell refuse bad set-ups and input with a helpful message. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RefusalIT {
 
@@ -48,7 +48,7 @@ class RefusalIT {
         assertThat(test.cluster().daemon(node).waitFor(ClusterUnderTest.RECOVERY)).hasValue(128 + 9);
     }
 
-    /** Starts a daemon that must refuse; returns what it said. */
+    /** Starts a daemon that must refuse to run, and returns its output. */
     private String refusal(LabNode node) throws IOException {
         var before = test.log(node).length();
         var daemon = test.cluster().startDaemon(node);
@@ -165,7 +165,7 @@ class RefusalIT {
         var kept = folder(node).resolveSibling("kept");
         Files.move(folder(node), kept);
         try {
-            // n2's folder on n3's machine, with n3's address in it: a clone that was only half adapted.
+            // Copy n2's folder to n3's machine and change only the address, as after careless cloning.
             copy(folder(test.node("n2")), folder(node));
             var settings = folder(node).resolve("quorated.conf");
             Files.writeString(settings, Files.readString(settings).replace("10.77.0.2:", "10.77.0.3:")

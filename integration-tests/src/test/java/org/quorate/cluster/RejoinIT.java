@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A node whose data was wiped returns by the commands that its refusal, the manual and the shell name. */
+/** A wiped node rejoins with the commands that its error message, the manual and the shell give. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RejoinIT {

@@ -18,13 +18,13 @@ import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
-/** Daemons that end and come back: one alone, and all of them. */
+/** Tests restarts of one daemon and of the whole cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("alone")
 class RestartIT {
 
-    /** Longer than the client waits for an answer. */
+    /** Longer than the client's request timeout. */
     private static final Duration CALM = Duration.ofSeconds(2);
 
     private ClusterUnderTest test;
@@ -95,7 +95,7 @@ class RestartIT {
         });
     }
 
-    /** A planned restart is announced: no need to be quicker than the failure detection. */
+    /** A planned restart is announced in the log, so it may take longer than failure detection. */
     @Test
     @Order(4)
     void aPlannedRestartOfTheDaemonLeavesItsServiceRunning() throws IOException {
@@ -111,7 +111,7 @@ class RestartIT {
                 .isEqualTo("6000ms");
     }
 
-    /** Lowering it in one step would end the leases. See docs/timing.md. */
+    /** Lowers failure detection in steps, because one large step would end the leases. See docs/timing.md. */
     private void lowerByHalves(String... detections) throws IOException {
         for (var detection : detections) {
             test.crm(test.active("web"), "configure", "property", "failure-detection=" + detection);
@@ -130,7 +130,7 @@ class RestartIT {
         void of(LabNode server) throws IOException;
     }
 
-    /** The daemon of the node that serves is restarted; the service is the same process all the time. */
+    /** Restarts the active node's daemon, and checks that the service keeps its process. */
     private void runsOnThrough(String detection, Restart restart) throws IOException {
         var server = test.active("web");
         test.crm(server, "configure", "property", detection);

@@ -61,7 +61,7 @@ class StubbornStopIT {
 
         test.await("it runs elsewhere", ClusterUnderTest.RECOVERY, () -> !elsewhere(isolated).isEmpty());
         assertThat(ran(isolated)).isNotEmpty().last(LONG).isLessThan(elsewhere(isolated).getFirst());
-        // The agent that still waits for the service may be among them.
+        // The agent that still waits for the service may be among the killed processes.
         assertThat(test.crm(isolated, "resource", "why", "stubborn").text()).contains("has no quorum",
                 "killed, as its stop had not succeeded after").containsPattern(": [1-9] processes ended");
         test.awaitLog(isolated, "WARN .*without quorum stubborn was killed, as its stop");

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A program on a real terminal of 30 rows, which a tmux server of its own provides. */
+/** Runs a program in a real terminal of 30 rows, provided by a private tmux server. */
 final class Terminal implements AutoCloseable {
 
     private final Path socket;
@@ -36,7 +36,7 @@ final class Terminal implements AutoCloseable {
         awaitText(expected);
     }
 
-    /** The same, and waits for the next prompt. */
+    /** Like {@link #enter}, but also waits for the next prompt. */
     void run(String line, String... expected) throws IOException {
         enter(line, expected);
         awaitPrompt();
@@ -58,7 +58,7 @@ final class Terminal implements AutoCloseable {
         tmux("send-keys", "-l", "--", text);
     }
 
-    /** A key by its name in tmux, such as {@code C-c}. */
+    /** Presses a key, given by its tmux name such as {@code C-c}. */
     void press(String key) throws IOException {
         tmux("send-keys", key);
     }

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People at real terminals of a real cluster: their mistakes, their colleagues, and failing nodes. */
+/**
+ * Tests the interactive shell in real terminals on a real cluster: typing errors, concurrent edits and node
+ * failures.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TerminalIT {
 

@@ -79,7 +79,7 @@ class UpgradeTrial {
                 .mapToLong(each -> each.whole("incarnation", 0)).findFirst().orElse(0);
     }
 
-    /** Where the web server runs; empty where it does not. */
+    /** The node that runs the web server; empty if it does not run. */
     private static String place(ClusterUnderTest test) {
         return LabCluster.placeOf(status(test), "web").orElse("");
     }

@@ -60,7 +60,7 @@ class WatchdogIT {
         return Files.getLastModifiedTime(node.seenFromHere(device(node))).toMillis();
     }
 
-    /** Here nothing is reset; the times show that a machine would have been. */
+    /** The fake watchdog resets nothing. The timestamps show that a real one would have reset the machine. */
     @Test
     void whatANodeHadThatHangsIsTakenOverAfterItsReset() throws IOException {
         var hangs = test.active("link");

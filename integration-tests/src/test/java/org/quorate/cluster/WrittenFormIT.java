@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The order of values and comments pass through a real daemon. */
+/** Checks that a real daemon preserves comments and the order of values. */
 class WrittenFormIT {
 
     private static final String TEXT = """

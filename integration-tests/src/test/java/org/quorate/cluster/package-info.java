@@ -1,7 +1,6 @@
 /**
- * Tests of real clusters: daemons in network namespaces, real agents, faults, and a client outside. Each
- * file has a cluster of its own that its tests share; every test begins by mending what the one before it
- * broke.
+ * Tests of real clusters: daemons in network namespaces, real agents, faults, and a client outside. The tests
+ * of a class share one cluster. Each test first repairs the damage that the previous one left.
  */
 @NullMarked
 package org.quorate.cluster;

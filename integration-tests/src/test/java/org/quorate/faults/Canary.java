@@ -39,7 +39,7 @@ final class Canary {
         }
     }
 
-    /** The {@code crm} arguments that define it. */
+    /** The {@code crm} arguments that define the canary. */
     static String[] definition(LabNode anyNode) {
         var disk = anyNode.disk();
         return new String[]{"configure", "primitive", NAME, "ocf:quorate:anything", "params",
@@ -52,7 +52,7 @@ final class Canary {
         return node.seenFromHere(node.disk().resolve(TRACE));
     }
 
-    /** When it ran on a node, process by process. */
+    /** The periods in which the canary ran on a node, one per process. */
     static List<Running> runs(LabNode node) throws IOException {
         if (!Files.exists(trace(node))) {
             return List.of();

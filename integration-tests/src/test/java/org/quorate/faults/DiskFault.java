@@ -72,7 +72,7 @@ sealed interface DiskFault extends Fault {
         }
     }
 
-    /** Nothing is left in its data folder. */
+    /** The data folder is emptied. */
     record Wiped() implements DiskFault {
 
         @Override

@@ -10,7 +10,7 @@ sealed interface Fault permits NetworkFault, ProcessFault, DiskFault, ClockJump 
 
     void strike(ClusterUnderTest test, LabNode victim) throws IOException;
 
-    /** Afterwards the node can be a member again, once its daemon runs. */
+    /** Removes the fault. The node can then become a member again, once its daemon runs. */
     void heal(ClusterUnderTest test, LabNode victim) throws IOException;
 
     static List<LabNode> others(ClusterUnderTest test, LabNode victim) {

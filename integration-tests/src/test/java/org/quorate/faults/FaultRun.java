@@ -132,7 +132,7 @@ final class FaultRun implements AutoCloseable {
         test.awaitView("the canary runs again", ClusterUnderTest.RECOVERY, FaultRun::isWell);
     }
 
-    /** Uses the node's own state, which may lag behind other nodes. */
+    /** Whether the node sees all members. Uses the node's own state, which may lag behind other nodes. */
     private boolean seesAll(LabNode node) {
         return test.cluster().status(node).map(View::of)
                 .filter(view -> view.isQuorate() && view.isSettled()

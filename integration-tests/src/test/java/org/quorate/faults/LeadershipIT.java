@@ -22,7 +22,7 @@ import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
-/** Leadership changes again and again, and the service and its clients notice nothing. */
+/** Changes the leader repeatedly, and checks that the service and its clients are not affected. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("alone")
 class LeadershipIT {
@@ -31,7 +31,7 @@ class LeadershipIT {
     private static final Path FILE = Path.of("..", "target", "leadership.md");
     private static final String BURDEN = "burden";
 
-    /** How the lead is taken from a node. */
+    /** A way to force a change of leader. */
     private enum Way {
         DAEMON_KILLED, TRANSFERRED, NODE_CUT_OFF, NODE_KILLED
     }

@@ -7,7 +7,7 @@ import org.quorate.crmsh.lab.LabNode;
 /** A fault of a node's network link. */
 sealed interface NetworkFault extends Fault {
 
-    /** Its cable is out. */
+    /** The node is disconnected in both directions. */
     record Isolated() implements NetworkFault {
 
         @Override
@@ -21,7 +21,7 @@ sealed interface NetworkFault extends Fault {
         }
     }
 
-    /** It hears nobody, and everybody hears it. */
+    /** The node can send packets but receives none. */
     record Deaf() implements NetworkFault {
 
         @Override
@@ -39,7 +39,7 @@ sealed interface NetworkFault extends Fault {
         }
     }
 
-    /** It hears everybody, and nobody hears it. */
+    /** The node receives packets but cannot send any. */
     record Mute() implements NetworkFault {
 
         @Override
@@ -57,7 +57,7 @@ sealed interface NetworkFault extends Fault {
         }
     }
 
-    /** It and one other node have lost each other; both still reach the third. */
+    /** The link between the node and one other node is cut. Both still reach the third. */
     record OneLinkCut() implements NetworkFault {
 
         @Override

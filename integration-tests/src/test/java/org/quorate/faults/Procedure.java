@@ -5,12 +5,12 @@ import java.util.List;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
-/** What the cluster is in the middle of when the fault strikes. */
+/** The operation that is in progress when the fault is injected. */
 enum Procedure {
 
     IDLE, START, MOVE, FAILOVER, JOIN, LEAVE, COMMIT;
 
-    /** Brings the cluster to where the procedure begins; called while all is settled. */
+    /** Puts the cluster into the procedure's initial state. Called while the cluster is settled. */
     void prepare(ClusterUnderTest test, LabNode victim) throws IOException {
         switch (this) {
             case START -> {

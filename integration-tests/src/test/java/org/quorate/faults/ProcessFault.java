@@ -18,13 +18,13 @@ sealed interface ProcessFault extends Fault {
 
         @Override
         public void heal(ClusterUnderTest test, LabNode victim) throws IOException {
-            if (test.cluster().isUp(victim)) { // else its guardian has killed it
+            if (test.cluster().isUp(victim)) { // The guardian may have killed the daemon meanwhile.
                 test.cluster().daemon(victim).signal("CONT");
             }
         }
     }
 
-    /** Its daemon is killed again and again, as soon as it is back. */
+    /** The daemon is killed repeatedly, each time as soon as it has restarted. */
     record DaemonKilled(int times) implements ProcessFault {
 
         private static final Duration GONE = Duration.ofSeconds(5);
@@ -48,7 +48,7 @@ sealed interface ProcessFault extends Fault {
         }
     }
 
-    /** Its power is off. */
+    /** The node loses power. */
     record PowerLost() implements ProcessFault {
 
         @Override
@@ -64,7 +64,7 @@ sealed interface ProcessFault extends Fault {
         }
     }
 
-    /** The power is off everywhere at once. */
+    /** All nodes lose power at the same time. */
     record PowerLostEverywhere() implements ProcessFault {
 
         @Override

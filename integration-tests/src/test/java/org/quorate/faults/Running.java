@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * A process of the canary and when it was seen running.
  *
- * @param from microseconds of CLOCK_MONOTONIC, which is one clock for all nodes of a laboratory
+ * @param from microseconds of CLOCK_MONOTONIC, which all nodes of a lab share
  */
 record Running(String node, long pid, long from, long until) {
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the overlap check detects what it should. */
+/** Tests the detection of overlaps and gaps between canary processes. */
 class RunningTest {
 
     @Test

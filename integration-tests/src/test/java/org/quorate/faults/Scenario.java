@@ -19,7 +19,7 @@ record Scenario(Procedure procedure, Duration delay, Fault fault, Victim victim,
         ACTIVE,
         /** Leads the log. */
         LEADER,
-        /** Neither, where there is such a node. */
+        /** A node that is neither active nor the leader, if there is one. */
         OTHER, ARBITER,
         /** The active node and another at once. The other is the leader, unless the active node leads. */
         ACTIVE_AND_LEADER, ACTIVE_AND_ARBITER, EVERY
@@ -141,7 +141,10 @@ record Scenario(Procedure procedure, Duration delay, Fault fault, Victim victim,
         return new Scenario(Procedure.IDLE, Duration.ZERO, fault, victim, hold);
     }
 
-    /** What system property {@code faults} asks for: {@code few}, {@code all}, or a part of a name. */
+    /**
+     * The scenarios that the system property {@code faults} selects: {@code few}, {@code all}, or part of a
+     * name.
+     */
     static List<Scenario> chosen(List<Victim> victims) {
         var wish = System.getProperty("faults", "few");
         return switch (wish) {

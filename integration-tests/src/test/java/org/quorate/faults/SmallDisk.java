@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
-/** A file system of its own under a node's data folder, so that it can be full or read-only. */
+/** A separate file system for a node's data folder, which a test can fill or make read-only. */
 final class SmallDisk {
 
     private final ClusterUnderTest test;
@@ -27,7 +27,7 @@ final class SmallDisk {
     }
 
     void fill() throws IOException {
-        // dd ends with an error when there is no more room: that is the point.
+        // dd is expected to fail once the disk is full.
         Fault.sh(node,
                 "dd if=/dev/zero of=" + data + "/filler bs=4k 2>/dev/null; test -s " + data + "/filler");
     }

@@ -13,10 +13,10 @@ import org.quorate.crmsh.client.Reply;
 import org.quorate.crmsh.demo.LabCluster;
 import org.quorate.crmsh.lab.LabNode;
 
-/** A client that changes the configuration all the time and remembers what was acknowledged. */
+/** A client that keeps changing the configuration and records which changes were acknowledged. */
 final class Writer implements AutoCloseable {
 
-    /** A key is used once in the life of a cluster. */
+    /** Numbers the keys, so that no key is used twice in a cluster. */
     private static final AtomicLong NUMBERS = new AtomicLong();
     private static final Set<String> TRIED = ConcurrentHashMap.newKeySet();
     private static final Duration PAUSE = Duration.ofMillis(50);

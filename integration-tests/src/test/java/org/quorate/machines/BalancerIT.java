@@ -26,8 +26,8 @@ import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * The example {@code lvs-pair}: two directors with kernels of their own, which have IPVS, and two web servers
- * on nodes that only vote.
+ * Runs the example {@code lvs-pair}. The two directors are virtual machines, whose kernels have IPVS. The two
+ * web servers are on nodes that only vote.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -36,7 +36,7 @@ class BalancerIT {
 
     private static final String ADDRESS = "10.77.0.100";
     private static final Duration BEARABLE = Duration.ofSeconds(30);
-    /** Machines of a lab are slow. */
+    /** A long failure detection, because the lab's virtual machines are slow. */
     private static final Duration DETECTION = Duration.ofSeconds(5);
 
     private final Map<String, LabProcess> servers = new HashMap<>();

@@ -32,7 +32,7 @@ class DatabaseIT {
     /** The number of rows written before and after each fault. */
     private static final int SOME = 20;
 
-    /** Written to the kernel's log when a split brain that a test has made is mended. */
+    /** Written to the kernel log after a test has repaired its deliberate split brain. */
     private static final String MENDED = "the split brain of a test is mended";
     private static final Pattern STEPS = Pattern
             .compile("type on (?<loses>\\S+): '(?<first>[^']+)' \\(.*?\\), '(?<second>[^']+)';"
@@ -119,7 +119,7 @@ class DatabaseIT {
         assertThat(test.cluster().up()).as("nothing was reset").hasSize(3);
     }
 
-    /** Its disk accepts no writes once the peer is unreachable. Then its watchdog resets it. */
+    /** The machine's disk accepts no writes once the peer is unreachable. Then its watchdog resets it. */
     @Test
     void aMachineThatIsCutOffIsResetBeforeTheOtherOneServes() throws IOException {
         var cut = test.active("database");
@@ -147,7 +147,7 @@ class DatabaseIT {
         assertThat(test.active("database")).isEqualTo(serves);
     }
 
-    /** Every process stands still; the kernel goes on and keeps the disk promoted. */
+    /** All processes hang, but the kernel keeps running and the disk stays promoted. */
     @Test
     void aMachineThatHangsIsResetBeforeTheOtherOneServes() throws IOException {
         var hangs = test.active("database");
@@ -167,7 +167,7 @@ class DatabaseIT {
     void whatIsWrongWithADiskIsToldWithTheCommandsThatMendIt() throws IOException {
         var serves = test.active("database");
         var idle = test.node(serves.name().equals("n1") ? "n2" : "n1");
-        // On a machine each command of the shell takes seconds.
+        // Use the arbiter, because each crm command takes seconds on a virtual machine.
         var arbiter = test.node("arb");
         test.crm(arbiter, "node", "standby", idle.name());
         test.awaitSettled();

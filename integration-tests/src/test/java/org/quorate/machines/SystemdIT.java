@@ -21,8 +21,8 @@ import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.MachineNode;
 
 /**
- * A unit as a resource on two machines that run the real systemd, with an arbiter. Their daemons are started
- * by the unit of the distribution.
+ * Runs a systemd unit as a resource on two virtual machines with real systemd, plus an arbiter. The
+ * distribution's own unit starts the daemons.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -133,7 +133,7 @@ class SystemdIT {
         assertThat(story(serves).subList(before, story(serves).size())).startsWith("stopped in order");
     }
 
-    /** Its unit is stopped by the cluster, once, while D-Bus and the network are there, and moves once. */
+    /** The cluster stops the unit once, while D-Bus and the network are still up. The unit moves once. */
     @Test
     void aMachineThatShutsDownHandsItsUnitOver() throws IOException {
         var serves = test.active("web");

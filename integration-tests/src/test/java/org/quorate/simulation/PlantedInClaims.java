@@ -63,7 +63,7 @@ final class PlantedInClaims {
         return owner -> owner.node().equals(node);
     }
 
-    /** Only a promotion that has succeeded makes an owner. */
+    /** A node becomes a possible owner only after its promotion has succeeded. */
     static final class AdoptedPromotionOwnsNothing extends Forgetful {
 
         @Override
@@ -170,7 +170,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** A node that is lost owns nothing. */
+    /** A lost node is no longer a possible owner. */
     static final class LossEndsClaims extends Forgetful {
 
         @Override
@@ -199,7 +199,7 @@ final class PlantedInClaims {
         }
     }
 
-    /** A promotion does not wait until lost owners cannot be promoted any more. */
+    /** A promotion does not wait until lost owners are certain to have left the promoted role. */
     static final class PromotionAsksNobody extends Seams {
 
         @Override

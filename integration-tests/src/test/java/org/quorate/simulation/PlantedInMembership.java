@@ -33,7 +33,7 @@ final class PlantedInMembership {
 
     private PlantedInMembership() {}
 
-    /** The same question with another wait. */
+    /** Copies the question with a different wait. */
     private static TakeoverQuestion waiting(TakeoverQuestion question, Duration leastAge) {
         return new TakeoverQuestion(question.id(), question.requiredIndex(), question.owners(), leastAge);
     }

@@ -25,7 +25,7 @@ final class PlantedInState {
 
     private PlantedInState() {}
 
-    /** Only a start that has succeeded makes an owner. */
+    /** A node becomes a possible owner only after its start has succeeded. */
     static final class AdoptedStartOwnsNothing extends Seams {
 
         @Override

@@ -76,7 +76,7 @@ class SeedsSimulationTest {
         assertThat(Simulation.run(scenario, Trace.Reader.NOBODY).broken()).as("seed %d", seed).isEmpty();
     }
 
-    /** The same, for seeds of scenarios in which voters come and go and snapshots are taken. */
+    /** Seeds that found a bug, in scenarios with voter changes and snapshots. */
     @Listed("fixed seed")
     @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({
@@ -96,7 +96,7 @@ class SeedsSimulationTest {
         assertThat(result.broken()).as("seed %d", seed).isEmpty();
     }
 
-    /** The same, for seeds in which something may have to be fenced. */
+    /** Seeds that found a bug, in scenarios with fencing. */
     @Listed("fixed seed")
     @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({
@@ -123,11 +123,11 @@ class SeedsSimulationTest {
             "58521789, 2+1",
             // A late probe result erased a failure that a monitor had reported.
             "51024252, 3",
-            // Simulator bug: nobody confirmed a voter dead that had left without its lease.
+            // Simulator bug: a voter had left without its lease, and the operator never confirmed it dead.
             "982, 3",
             // A life's token arrived inside a snapshot, so that voter never counted again.
             "920018699, 2+1",
-            // The start of a clone instance was mistaken for a probe of what an earlier life had promoted.
+            // The start of a clone instance was mistaken for a probe of a promoted leftover.
             "101053, 2+1",
             // A resource was demoted although its dependent could not be stopped.
             "1780, 3",
@@ -144,7 +144,7 @@ class SeedsSimulationTest {
         assertThat(result.broken()).as("seed %d", seed).isEmpty();
     }
 
-    /** The same, for seeds with live migration and slow decisions. */
+    /** Seeds that found a bug, in scenarios with live migration and slow decisions. */
     @Listed("fixed seed")
     @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({

@@ -48,7 +48,10 @@ final class Bridge implements LogListener, LogControl {
         startedHeartbeats.wakeUp();
     }
 
-    /** Call this before the log starts: the log needs the heartbeats' knowledge to answer vote requests. */
+    /**
+     * Connects the heartbeats. Call this before the log starts: the log needs the replicas' reported progress
+     * to answer vote requests.
+     */
     void remembersBy(Heartbeats startedHeartbeats) {
         memory = startedHeartbeats;
     }

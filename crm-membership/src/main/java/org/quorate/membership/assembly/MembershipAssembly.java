@@ -39,7 +39,7 @@ import org.quorate.membership.setup.Advice;
 import org.quorate.membership.setup.ClusterKey;
 import org.quorate.membership.setup.VoterMarker;
 
-/** The real membership: the log on Ratis, heartbeats on sockets, and the rules between them. */
+/** The production membership: connects the Ratis log with the heartbeats on sockets. */
 public final class MembershipAssembly implements Membership {
 
     /** The longest wait at start-up for other voters to confirm this node's log. */
@@ -98,7 +98,10 @@ public final class MembershipAssembly implements Membership {
         }
     }
 
-    /** Waits for other voters to report what they remember of this node's log. Usually they already have. */
+    /**
+     * Waits for other voters to report the applied index that they remember for this node. Usually they
+     * already have.
+     */
     private static void awaitConfirmation(Heartbeats heartbeats, ReplicaProgress progress, long until) {
         while (!heartbeats.isLogConfirmed() && progress.staleReason().isEmpty()
                 && heartbeats.rejection().isEmpty() && System.nanoTime() - until < 0) {

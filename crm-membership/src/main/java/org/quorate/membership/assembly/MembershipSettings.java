@@ -9,7 +9,7 @@ import org.quorate.membership.Timings;
 import org.quorate.membership.setup.Security;
 
 /**
- * The settings that a node needs to take part. The cluster id and the node's voter identity are in
+ * The membership settings of one node. The cluster id and the node's voter identity are in
  * {@code dataFolder/voter.json}, which is written at set-up.
  *
  * @param peers every voter at set-up, including this node

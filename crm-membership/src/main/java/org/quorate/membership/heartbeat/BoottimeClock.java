@@ -8,15 +8,15 @@ import java.lang.invoke.MethodHandle;
 import org.quorate.membership.BootClock;
 
 /**
- * CLOCK_BOOTTIME of Linux: unlike {@link System#nanoTime} it counts the time a machine is suspended. About
- * 0.1 us a call, from any thread.
+ * Reads Linux's CLOCK_BOOTTIME. Unlike {@link System#nanoTime}, it includes the time that the machine was
+ * suspended. A call takes about 0.1 us. Thread-safe.
  */
 public final class BoottimeClock implements BootClock {
 
     private static final int CLOCK_BOOTTIME = 7;
     private static final long NANOS = 1_000_000_000L;
 
-    /** A constant, so that the compiler calls it directly. */
+    /** The handle is a constant, so that the JIT compiler can call it directly. */
     private static final MethodHandle CLOCK_GETTIME = clockGettime();
 
     @SuppressWarnings("restricted") // native access is enabled on the command line

@@ -56,8 +56,9 @@ final class DuplicateNames {
     }
 
     /**
-     * Why the cluster rejects this node, if it does. That takes three things: no node has ever accepted it,
-     * the first objection is older than {@code patience}, and it forms a majority with the objectors.
+     * Why the cluster rejects this node, if it does. Three conditions must hold: no node has ever accepted
+     * this one, the first objection is older than {@code patience}, and this node forms a majority with the
+     * objectors.
      */
     Optional<String> rejection(Predicate<Set<NodeName>> isMajority, Duration patience, long now) {
         return !isAccepted && !objectors.isEmpty() && now - firstObjectionAt > patience.toNanos()

@@ -114,29 +114,29 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    /** Queues an event for the listener; from any thread. */
+    /** Queues an event for the listener. Thread-safe. */
     public void tellLater(MembershipEvent event) {
         toTell.add(event);
         links.wakeUp();
     }
 
-    /** Makes the thread look at the log now; from any thread. */
+    /** Makes the heartbeat thread poll the log now. Thread-safe. */
     public void wakeUp() {
         logMoved = true;
         links.wakeUp();
     }
 
-    /** The state after the newest step; from any thread. */
+    /** The state after the latest step. Thread-safe. */
     public HeartbeatState state() {
         return state;
     }
 
-    /** The timing statistics of this thread; from any thread. */
+    /** The timing statistics of the heartbeat thread. Thread-safe. */
     public Vitals vitals() {
         return recorder.vitals(timings().lease(), clock.nanos());
     }
 
-    /** Reports a failure of this thread, because the node has no lease without it. */
+    /** Runs the heartbeat loop. A failure is reported, because the node has no lease without this thread. */
     private void run() {
         var given = RealTime.askForThisThread(RealTime.Level.HEARTBEATS);
         recorder.runsWith(given);
@@ -171,7 +171,7 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    /** The times in force. */
+    /** The current timings. */
     private Timings timings() {
         return state.timings(settings.timings());
     }
@@ -220,17 +220,20 @@ public final class Heartbeats implements AutoCloseable {
                 });
     }
 
-    /** Why the other nodes reject this one permanently, if they do; from any thread. */
+    /** Why the other nodes reject this one permanently, if they do. Thread-safe. */
     public Optional<String> rejection() {
         return Optional.of(rejection).filter(why -> !why.isEmpty());
     }
 
-    /** Whether a second process currently uses that node's name; from any thread. */
+    /** Whether a second process currently uses that node's name. Thread-safe. */
     public boolean isClaimedTwice(NodeName node) {
         return transport.duplicateNames().isClaimedTwice(node, timings().failureDetection(), clock.nanos());
     }
 
-    /** Polls the log. Runs when the log signals a change, and once per period because it misses some. */
+    /**
+     * Polls the log. Runs when the log signals a change, and once per period because some changes are not
+     * signalled.
+     */
     private void lookAtLog() {
         var end = log.logEnd();
         if (!end.equals(state.logEnd())) {
@@ -268,12 +271,12 @@ public final class Heartbeats implements AutoCloseable {
         return state.isMajority(settings.self(), progress.confirmedBy());
     }
 
-    /** The highest applied index that a node's replica has reported, or -1; from any thread. */
+    /** The highest applied index that a node's replica has reported, or -1. Thread-safe. */
     public long remembered(NodeName node, int number) {
         return progress.of(node, number);
     }
 
-    /** Whether a node has said that it has applied the log up to this entry. From any thread. */
+    /** Whether a node has reported that it has applied the log up to this index. Thread-safe. */
     public boolean hasApplied(NodeName node, long index) {
         return progress.hasApplied(node, index);
     }

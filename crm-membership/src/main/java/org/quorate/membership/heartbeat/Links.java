@@ -122,7 +122,7 @@ final class Links implements AutoCloseable {
         }
     }
 
-    /** A datagram that cannot be sent is a lost datagram. */
+    /** Sends a datagram. A failure to send is treated as packet loss. */
     void send(int link, SocketAddress to, ByteBuffer datagram) {
         try {
             channels.get(link).send(datagram, to);

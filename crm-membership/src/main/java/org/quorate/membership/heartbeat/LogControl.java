@@ -16,12 +16,12 @@ public interface LogControl {
     /** Gives leadership up, if this node leads. */
     void resign(String why);
 
-    /** Lets another voter lead, if this node leads. */
+    /** Transfers leadership to another voter, if this node leads. */
     void handOver(NodeName to);
 
-    /** Who leads, as the log knows at this moment; must not block. */
+    /** The current leader, as far as the log knows. Must not block. */
     Leadership leadership();
 
-    /** Where this voter's log ends; must not block. */
+    /** The end of this voter's log. Must not block. */
     LogEnd logEnd();
 }

@@ -23,10 +23,11 @@ public final class RealTime {
     /** The priority of each kind of thread. The higher one runs first. */
     public enum Level {
 
-        /** Decides what this node does and extends the guardian's deadline. */
+        /** The thread that runs this node's step and extends the guardian's deadline. */
         DECISIONS(1),
         /**
-         * Renews the lease and answers other nodes. The VM thread has it too, as all threads wait for that.
+         * The thread that renews the lease and answers other nodes. The VM thread gets this priority too,
+         * because all threads wait for it.
          */
         HEARTBEATS(2);
 
@@ -48,19 +49,19 @@ public final class RealTime {
     private static final int PRIO_PROCESS = 0;
     private static final int LOWEST_NICENESS = -20;
     private static final Path THREADS = Path.of("/proc/self/task");
-    /** The thread of HotSpot that stops the others, and with the serial collector collects the garbage. */
+    /** The HotSpot thread that runs safepoints and, with the serial collector, garbage collection. */
     private static final String VIRTUAL_MACHINE = "VM Thread";
 
     private RealTime() {}
 
-    /** Requests real-time priority for the calling thread and returns what it got. */
+    /** Requests real-time priority for the calling thread and returns the priority granted. */
     public static Urgency askForThisThread(Level level) {
         return ask(CALLING_THREAD, level);
     }
 
     /**
-     * Requests the lowest niceness for the calling thread and returns what it got. This is for threads that
-     * compute for a long time. Children do not inherit it.
+     * Requests the lowest niceness for the calling thread and returns the priority granted. This is for
+     * threads that compute for a long time. Children do not inherit it.
      */
     public static Urgency favourThisThread() {
         try (var arena = Arena.ofConfined()) {
@@ -70,7 +71,7 @@ public final class RealTime {
         }
     }
 
-    /** Requests real-time priority for HotSpot's VM thread and returns what it got. */
+    /** Requests real-time priority for HotSpot's VM thread and returns the priority granted. */
     static Urgency askForVirtualMachine() {
         try (var threads = Files.newDirectoryStream(THREADS)) {
             for (var thread : threads) {

@@ -55,7 +55,7 @@ public final class ReplicaProgress {
     }
 
     /**
-     * Loads what an earlier daemon saved.
+     * Loads the progress that an earlier daemon saved.
      *
      * @param number the number of this node's replica
      * @param reach the index of the last entry of its log on disk

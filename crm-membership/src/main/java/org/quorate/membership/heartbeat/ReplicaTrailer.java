@@ -3,8 +3,8 @@ package org.quorate.membership.heartbeat;
 import java.nio.ByteBuffer;
 
 /**
- * The trailer of every core message: the sender's replica number, and what it remembers of the receiver's
- * replica. Versions that predate the trailer neither write nor read it.
+ * The trailer of every core message: the sender's replica number, and the last known progress of the
+ * receiver's replica. Versions that predate the trailer neither write nor read it.
  *
  * @param number the number of the sender's replica (see {@code LogPeer}); 0 if absent
  * @param yourNumber the receiver's newest replica that the sender has heard of; 0 for none

@@ -151,7 +151,7 @@ final class SecureTransport {
         return Optional.empty();
     }
 
-    /** Tells every other node what is wrong with this one, for their operators. */
+    /** Sends this node's problem to all other nodes, which report it to their operators. */
     void tellAll(String text) {
         peers.all().forEach(
                 peer -> send(peer, peer.session().life(), new Frame.Objection(text), EVERY_LINK));

@@ -27,21 +27,21 @@ final class Session {
     private long nextChallengeAt = Long.MIN_VALUE;
     private int unanswered;
 
-    /** What is to be done with a datagram. */
+    /** The decision about a received datagram. */
     sealed interface Verdict {}
 
     record Accepted() implements Verdict {}
 
-    /** Drop it silently. This happens in every network. */
+    /** Drop the datagram silently. Such datagrams occur in every network. */
     record Dropped() implements Verdict {}
 
-    /** Drop it and report it. Normal traffic never looks like this. */
+    /** Drop the datagram and report it. Normal traffic never looks like this. */
     record Replayed() implements Verdict {}
 
-    /** Drop it and challenge the life that it claims to come from. */
+    /** Drop the datagram and challenge the life that it claims to come from. */
     record ToChallenge(long strangerLife, long nonce) implements Verdict {}
 
-    /** Drop it. Its sender uses the peer's name but does not answer at the peer's address. */
+    /** Drop the datagram. Its sender uses the peer's name but does not answer at the peer's address. */
     record Stranger(long strangerLife) implements Verdict {}
 
     Session(long ownLife, int links, LongSupplier random) {

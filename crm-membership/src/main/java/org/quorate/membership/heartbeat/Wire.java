@@ -34,10 +34,10 @@ final class Wire {
 
     record Authentic(Frame frame) implements Read {}
 
-    /** It comes from another cluster, program or version, and is ignored. */
+    /** The datagram comes from another cluster, program or version, and is ignored. */
     record Foreign() implements Read {}
 
-    /** It names this cluster, but was not signed with our key. */
+    /** The datagram names this cluster, but was not signed with our key. */
     record WrongKey() implements Read {}
 
     Wire(byte[] clusterKey, UUID cluster) {
@@ -64,7 +64,10 @@ final class Wire {
         to.flip();
     }
 
-    /** Reads what was received; the buffer is backed by an array, from its beginning to its limit. */
+    /**
+     * Decodes a received datagram, from the start of the buffer to its limit. The buffer must be backed by an
+     * array.
+     */
     Read read(ByteBuffer from) {
         int length = from.remaining();
         if (length < PREFIX + MAC_BYTES || from.getShort() != MAGIC || from.get() != VERSION

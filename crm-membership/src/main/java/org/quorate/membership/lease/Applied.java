@@ -35,8 +35,8 @@ record Applied(Standings standings, long commandIndex, long logIndex, long token
     }
 
     /**
-     * The index up to which the standings are valid. They may lag behind the log by some commands. The log's
-     * internal entries count only when they do not lag.
+     * The index up to which the standings are valid. The standings may lag behind the log by some commands.
+     * The log's internal entries count only once the standings have caught up.
      */
     long index() {
         return standings.appliedIndex() >= commandIndex

@@ -13,7 +13,7 @@ import org.quorate.membership.VoterList;
  * How well this node is connected, and what it knows of the voters.
  *
  * @param answeredAsOf for each voter the send time of the newest Renew it answered, whatever the answer
- * @param heardAt when anything of each other node was last received
+ * @param heardAt when the last message from each other node was received
  * @param hears which nodes each voter says it hears
  * @param lists which voter list each voter has applied
  */
@@ -47,9 +47,9 @@ record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long>
     }
 
     /**
-     * When the list is settled: its settle wait after majorities of the former and the current list have
-     * applied it. From then on no node can hold anything under an older list. Returns {@link Majority#NONE}
-     * if they have not applied it yet.
+     * The time at which the list settles. That is one settle wait after majorities of the former and the
+     * current list have applied it. From then on no node can hold anything under an older list. Returns
+     * {@link Majority#NONE} if they have not applied it yet.
      */
     long settledAt(VoterList list) {
         var applied = new TreeMap<NodeName, Long>();

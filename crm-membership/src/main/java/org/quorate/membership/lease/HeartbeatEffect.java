@@ -16,7 +16,7 @@ public sealed interface HeartbeatEffect {
      */
     record StandForElection(NodeName silentLeader, long term) implements HeartbeatEffect {}
 
-    /** This node leads but too few voters answer it: give leadership up. */
+    /** Give up leadership, because too few voters answer this node. */
     record Resign(String why) implements HeartbeatEffect {}
 
     /** Transfer leadership from this node to a better suited voter. */

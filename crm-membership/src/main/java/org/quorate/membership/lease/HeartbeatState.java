@@ -38,7 +38,7 @@ public record HeartbeatState(Holder holder, Applied applied, VoterBook book, Con
     }
 
     /**
-     * Until when this node may submit as leader: L after its last contact with a majority.
+     * The time until which this node may submit as leader: L after its last contact with a majority.
      *
      * @param atSetUp the timings to use until the log provides some
      */

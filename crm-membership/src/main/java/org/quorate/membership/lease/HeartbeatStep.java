@@ -117,7 +117,10 @@ final class HeartbeatStep {
         }
     }
 
-    /** A node that asks about itself is looking for a leader. A voter that hears one reports an empty log. */
+    /**
+     * The log end to report. A node that asks about itself is looking for a leader; a voter that hears a
+     * leader then reports an empty log.
+     */
     private LogEnd logEndFor(NodeName asker, Message.SilenceAsk ask) {
         if (!ask.about().node().equals(asker)) {
             return logEnd;
@@ -142,7 +145,10 @@ final class HeartbeatStep {
         send(node, answered.answer());
     }
 
-    /** Does not answer if this voter does not count yet, or still sees one of the owners as a member. */
+    /**
+     * Answers a takeover question, unless this voter does not count yet or still sees one of the owners as a
+     * member.
+     */
     private void tellAges(NodeName asker, Message.TakeoverAsk ask) {
         boolean allGone = ask.owners().stream().allMatch(owner -> standings().of(owner) != Standing.MEMBER);
         if (!applied.counts() || !allGone) {

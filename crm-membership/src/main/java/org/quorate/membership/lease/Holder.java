@@ -6,7 +6,7 @@ import org.quorate.membership.Standings;
 import org.quorate.membership.VoterList;
 
 /**
- * The lease, and what was last reported about it to the listener.
+ * The lease, and its state as last reported to the listener.
  *
  * @param toldUntil the reported end of the lease, or {@link Lease#NONE}
  * @param toldAsOf the start of that lease, or {@link Lease#NONE}

@@ -6,10 +6,10 @@ import java.util.SortedSet;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 
-/** Times that hold for a majority of the voters. */
+/** Computes from each voter's timestamp the time that holds for a majority. */
 final class Majority {
 
-    /** Fewer than a majority have a time at all. */
+    /** The result if fewer than a majority of voters have a timestamp. */
     static final long NONE = Long.MIN_VALUE;
 
     private Majority() {}
@@ -25,7 +25,7 @@ final class Majority {
         return completeAt(own.voters(), times);
     }
 
-    /** The same for a majority of any list. */
+    /** Like {@link #completeAt(Standings, SortedMap)}, for any set of voters. */
     static long completeAt(SortedSet<NodeName> voters, SortedMap<NodeName, Long> times) {
         long[] sorted = of(voters, times);
         int majority = voters.size() / 2 + 1;

@@ -68,7 +68,7 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
         return rank(self, ownEnd, voter -> saidSilent(voter, failureDetection, now));
     }
 
-    /** The same among the voters that said, when this node asked about itself, that they have no leader. */
+    /** Like {@link #rankOf}, but among the voters that answered that they have no leader. */
     int rankAmongLeaderless(NodeName self, LogEnd ownEnd, Duration failureDetection, long now) {
         return rank(self, ownEnd, voter -> saidLeaderless(voter, failureDetection, now));
     }

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Changed copies of small sorted maps. */
+/** Creates modified copies of small sorted maps. */
 final class Sorted {
 
     private Sorted() {}

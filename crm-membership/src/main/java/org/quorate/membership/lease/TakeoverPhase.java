@@ -11,7 +11,7 @@ import org.quorate.membership.VoterList;
 /** The part of a step that finds out whether a role with other possible owners may be started here. */
 final class TakeoverPhase {
 
-    /** More open questions than any cluster has resources. */
+    /** The limit of open questions. It is meant to exceed the number of resources in a cluster. */
     static final int MOST_OPEN = 1024;
 
     private TakeoverPhase() {}
@@ -60,7 +60,7 @@ final class TakeoverPhase {
         }
     }
 
-    /** Asks the voters that have not confirmed, again and again until a majority has. */
+    /** Asks the voters that have not confirmed. Repeats until a majority has confirmed. */
     private static void ask(HeartbeatStep step, Takeover takeover) {
         if (step.now < takeover.nextAskAt() || takeover.clearedAt(step.standings()) != Majority.NONE) {
             return;

@@ -9,7 +9,7 @@ sealed interface Envelope {
     byte COMMAND = 1;
     byte TOKEN = 2;
 
-    /** A command of the log's user. */
+    /** An application command. */
     @SuppressWarnings("ArrayRecordComponent") // opaque bytes, never compared
     record Command(byte[] bytes) implements Envelope {}
 

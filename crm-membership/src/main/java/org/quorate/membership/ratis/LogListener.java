@@ -6,8 +6,8 @@ import org.quorate.membership.NodeName;
 public interface LogListener {
 
     /**
-     * Everything up to {@code logIndex} is applied, and everything up to {@code commandIndex}, the newest
-     * entry that is a command, was handed to the state.
+     * Reports that all entries up to {@code logIndex} are applied. The newest command among them is at
+     * {@code commandIndex}, and has been passed to the state.
      */
     void applied(long commandIndex, long logIndex);
 

@@ -9,7 +9,7 @@ final class LogRest {
 
     private LogRest() {}
 
-    /** The entry at an index, or null where the log does not hold it (any more). */
+    /** Returns the entry at an index, or null if the log does not have it or has purged it. */
     @FunctionalInterface
     interface Entries {
 

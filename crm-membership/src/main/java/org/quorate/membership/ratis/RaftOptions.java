@@ -71,6 +71,6 @@ final class RaftOptions {
         return properties;
     }
 
-    /** Entries after which a snapshot is taken and older segments are purged. */
+    /** The number of entries after which a snapshot is taken and older segments are purged. */
     static final int SNAPSHOT_EVERY = 1000;
 }

@@ -85,7 +85,7 @@ final class RaftPeers {
         return configuration == null ? List.of() : configuration.getAllPeers();
     }
 
-    /** The peers; none while they change. */
+    /** The current peers; empty during a configuration change. */
     SortedSet<LogPeer> stable() {
         @Nullable
         RaftConfiguration configuration = division.getRaftConf();

@@ -112,7 +112,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         }
     }
 
-    /** A server whose start failed leaves threads behind that keep the process alive, unless it is closed. */
+    /** Starts the server, and closes it if that fails. Otherwise its threads would keep the process alive. */
     private static void startOrClose(RaftServer server, RatisStateMachine machine) throws IOException {
         try {
             server.start();

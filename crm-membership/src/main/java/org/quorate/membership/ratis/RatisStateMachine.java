@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.AgreedState;
 
 /**
- * Hands the entries of the log to the {@link AgreedState}. Ratis calls apply and takeSnapshot from one
- * thread; the rest from others.
+ * Passes log entries to the {@link AgreedState}. Ratis calls apply and takeSnapshot on one thread, and the
+ * other methods on other threads.
  */
 final class RatisStateMachine extends BaseStateMachine {
 
@@ -198,7 +198,7 @@ final class RatisStateMachine extends BaseStateMachine {
         return storage;
     }
 
-    /** Only to warm a connection. */
+    /** Answers the queries whose only purpose is to open a connection in advance. */
     @Override
     public CompletableFuture<Message> queryStale(Message request, long minIndex) {
         return CompletableFuture.completedFuture(Message.EMPTY);

@@ -87,7 +87,7 @@ final class RequestFilter implements GrpcServices.Customizer, ServerInterceptor 
         };
     }
 
-    /** The node that the certificate of a connection names; empty where there are no certificates. */
+    /** The node named in the connection's certificate; empty without TLS. */
     private static Optional<String> sender(ServerCall<?, ?> call) {
         var session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         try {

@@ -47,7 +47,7 @@ final class Snapshots extends SimpleStateMachineStorage {
     private static final int BLOCK = 1 << 16;
 
     private final Object names = new Object();
-    /** Where Ratis puts what a leader sends, until it is complete. */
+    /** The folder in which Ratis collects a snapshot from the leader until it is complete. */
     private Path received = Path.of("");
     private @Nullable FutureTask<Long> writing;
     private long waitUntil;
@@ -112,7 +112,7 @@ final class Snapshots extends SimpleStateMachineStorage {
         clear(received);
     }
 
-    /** The digest comes first: a snapshot without one could not be told from a damaged one. */
+    /** Writes the digest first, because a snapshot without a digest would look like a damaged one. */
     private long write(TermIndex at, Image image) throws IOException {
         var file = getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
         var unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);

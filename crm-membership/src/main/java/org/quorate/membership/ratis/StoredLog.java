@@ -131,7 +131,9 @@ public record StoredLog(VoterMarker marker, long last) {
                         "Make room there, then type 'crm cluster start'; nothing is lost"));
     }
 
-    /** Ratis says that an entry is bad but not where, so every segment is read again. */
+    /**
+     * Finds the damaged file by reading every segment again. Ratis reports a bad entry, but not its location.
+     */
     private static Optional<LogStartFailed> damaged(Path group) {
         try {
             return LogFiles.in(group).damagedSegment()

@@ -224,7 +224,7 @@ final class Submitter implements AutoCloseable {
         remote.handleException(peer, failure, true);
     }
 
-    /** Opens the connection to a new leader before it is needed; what comes back does not matter. */
+    /** Opens the connection to a new leader in advance. The reply is ignored. */
     void warm(RaftPeerId leader) {
         if (leader.equals(server.getId())) {
             return;

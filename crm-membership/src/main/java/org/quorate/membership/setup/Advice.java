@@ -1,6 +1,6 @@
 package org.quorate.membership.setup;
 
-/** What an operator does about a voter that lost its data. */
+/** Advice for the operator about a voter that has lost its data or has a duplicate name. */
 public final class Advice {
 
     /**

@@ -72,7 +72,7 @@ final class CertificateAuthority {
         this.certificate = certificate;
     }
 
-    /** The CA of a cluster that was set up before, from its folder. */
+    /** Loads the CA of an existing cluster from its folder. */
     static CertificateAuthority open(Path folder) throws IOException {
         var file = folder.resolve("ca.pem");
         var key = Files.readString(folder.resolve("ca-key.pem"));

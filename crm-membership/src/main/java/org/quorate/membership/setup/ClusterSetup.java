@@ -18,9 +18,10 @@ import java.util.concurrent.Future;
 import org.quorate.membership.NodeName;
 
 /**
- * Makes what a new cluster needs before its first start. Under the target folder: {@code ca/} (keep it off
- * the nodes) and one folder per node, to be copied to it, with {@code cluster.key}, {@code ca.pem}, {@code
- * node.pem}, {@code node-key.pem} and {@code data/voter.json}. Keys can be read by their owner only.
+ * Creates the files that a new cluster needs before its first start. The target folder gets {@code ca/},
+ * which must stay off the nodes, and one folder to copy to each node. A node's folder has
+ * {@code cluster.key}, {@code ca.pem}, {@code node.pem}, {@code node-key.pem} and {@code data/voter.json}.
+ * Only their owner can read the keys.
  */
 public final class ClusterSetup {
 
@@ -125,7 +126,7 @@ public final class ClusterSetup {
         return aside;
     }
 
-    /** The id of the cluster that a node's folder belongs to, by the certificate of its CA. */
+    /** Reads the cluster id from the CA certificate in a node's folder. */
     public static UUID clusterOf(Path folder) throws IOException {
         return CertificateAuthority.clusterOf(folder.resolve("ca.pem"));
     }

@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** The few values of ASN.1 that a certificate is made of, in DER (ITU-T X.690). */
+/** Encodes the few ASN.1 types that a certificate needs in DER (ITU-T X.690). */
 final class Der {
 
     private static final int INTEGER = 0x02;
@@ -75,7 +75,10 @@ final class Der {
         return value(isLong ? GENERALIZED_TIME : UTC_TIME, text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** {@code 1.2.840.10045.4.3.2}: the first two numbers in one byte, the others seven bits to the byte. */
+    /**
+     * Encodes an object identifier such as {@code 1.2.840.10045.4.3.2}. The first two numbers share one byte;
+     * the others use seven bits per byte.
+     */
     static byte[] identifier(String dotted) {
         var out = new ByteArrayOutputStream();
         var numbers = dotted.split("\\.", -1);

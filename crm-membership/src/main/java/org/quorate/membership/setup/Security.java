@@ -6,7 +6,7 @@ import java.nio.file.Path;
 public sealed interface Security {
 
     /**
-     * Heartbeats carry a code made with the cluster key; the log runs over mutual TLS.
+     * Heartbeats carry an HMAC made with the cluster key. The log uses mutual TLS.
      *
      * @param clusterKey 32 random bytes in hexadecimal, the same on every node
      * @param authority the certificate of the cluster's CA, PEM

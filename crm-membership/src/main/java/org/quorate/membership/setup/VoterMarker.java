@@ -27,7 +27,7 @@ public record VoterMarker(UUID cluster, NodeName node, int number, Log log, Star
 
     private static final long LONGEST = 4096;
 
-    /** Whether the voter's log was ever made. */
+    /** Whether the voter's log was ever created. */
     public enum Log {
         NEVER_STARTED, FORMATTED
     }
@@ -40,7 +40,7 @@ public record VoterMarker(UUID cluster, NodeName node, int number, Log log, Star
         JOINS
     }
 
-    /** A voter of the set-up. */
+    /** Creates the marker of a founding voter. */
     public VoterMarker(UUID cluster, NodeName node, int number, Log log) {
         this(cluster, node, number, log, Start.FOUNDS);
     }

@@ -1,5 +1,5 @@
 /**
- * Makes a cluster's identity: its id, keys, certificates and the voters' data folders.
+ * Creates a cluster's identity: its id, keys, certificates and the voters' data folders.
  *
  * <p>Kind: edge.
  */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Submission;
 
-/** A node that was away while the log was purged gets the whole state, however large that may be. */
+/** A node that was down while the log was purged receives the whole state, whatever its size. */
 class BigStateTest {
 
     private static final int PURGED_AFTER = 1000;

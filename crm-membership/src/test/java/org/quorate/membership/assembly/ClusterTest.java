@@ -27,7 +27,7 @@ import org.quorate.membership.Submission;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.membership.assembly.TestCluster.Node;
 
-/** Three real members on loopback: Ratis, datagrams and rules together. */
+/** Tests Ratis, heartbeats and lease rules together, with three real members on loopback. */
 class ClusterTest {
 
     private static final int MOVES = 5;
@@ -101,7 +101,7 @@ class ClusterTest {
     @Test
     void membersHoldTheirLeasesAndAnIdleClusterWritesNothing() {
         joinAll();
-        // A voter that still has to prove that it caught up writes its token.
+        // A voter that does not count yet may still write its token to the log.
         await().atMost(TestCluster.LIMIT).until(() -> cluster.running.values().stream()
                 .allMatch(node -> node.membership().view().counts()));
         await().atMost(TestCluster.LIMIT).until(() -> cluster.running.values().stream()
@@ -221,7 +221,9 @@ class ClusterTest {
         await().atMost(TestCluster.LIMIT).until(() -> again.membership().view().counts());
     }
 
-    /** Its snapshot then ends with an internal entry: the token of its previous life. */
+    /**
+     * After a clean close the node's snapshot ends with an internal entry: the token of its previous life.
+     */
     @Test
     void aNodeThatWasClosedCleanlyCountsAgainWithoutAnyFurtherCommand() throws LogStartFailed {
         joinAll();

@@ -27,7 +27,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 import org.quorate.membership.setup.Security;
 
-/** A node's folder is copied, the address in its settings changed, and the copy started. */
+/** Starts a copy of a node's folder in which only the address was changed. */
 class CopiedNodeTest {
 
     @TempDir

@@ -24,17 +24,19 @@ import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 
-/** A voter whose log was damaged while it was down does not start; one whose log is whole does. */
+/** A voter refuses to start if its log was damaged while it was down. It starts if the log is intact. */
 class DamagedLogTest {
 
     private static final NodeName N1 = new NodeName("n1");
     private static final int HEADER = 8;
     /** Enough entries for a snapshot and a purge: see RaftOptions. */
     private static final int MANY = 1200;
-    /** More than one segment holds, and too few for a snapshot, whose files come and go during a copy. */
+    /**
+     * Enough entries to fill a segment, but too few for a snapshot, whose files would change during a copy.
+     */
     private static final int FEW = 600;
     private static final int AT_ONCE = 200;
-    /** Long enough that a few hundred fill a segment. */
+    /** The padding of an entry. A few hundred such entries fill a segment. */
     private static final String LONG = "x".repeat(2000);
 
     @TempDir
@@ -325,7 +327,7 @@ class DamagedLogTest {
         refuses("damaged", mark);
     }
 
-    /** What was written and never acknowledged may be lost in a crash, half an entry or all of it. */
+    /** A crash may lose all or part of an entry that was never acknowledged. */
     @Test
     void halfAnEntryAtTheEndIsNoDamage() throws IOException, LogStartFailed {
         failedAfter(5);

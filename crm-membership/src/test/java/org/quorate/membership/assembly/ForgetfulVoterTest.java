@@ -62,7 +62,7 @@ class ForgetfulVoterTest {
     private void everyoneHas(String line) {
         await().atMost(TestCluster.LIMIT).until(() -> cluster.running.values().stream()
                 .allMatch(node -> node.state().lines().contains(line)));
-        // Its applied index arrives with its next heartbeat, and is saved a second later.
+        // The node's applied index arrives with its next heartbeat, and is saved a second later.
         await().atMost(TestCluster.LIMIT).until(() -> cluster.running.values().stream()
                 .filter(node -> !node.name().equals(N3))
                 .allMatch(node -> node.membership().remembers(N3, 1) >= node.state().index()));

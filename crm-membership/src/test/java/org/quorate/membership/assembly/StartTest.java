@@ -43,7 +43,7 @@ class StartTest {
     @AutoClose
     private TestCluster cluster = new TestCluster(Path.of("unset"));
 
-    /** One voter that has a log, and is stopped. */
+    /** Starts a single voter so that it creates its log, then stops it. */
     private Path stoppedWithLog() throws IOException, LogStartFailed {
         cluster = new TestCluster(folder, "n1").insecure();
         var node = cluster.start("n1");
@@ -112,7 +112,7 @@ class StartTest {
                 .hasMessageContaining("marker is missing");
     }
 
-    /** As Ratis leaves it when the disk was full. */
+    /** Ratis leaves the file truncated if the disk is full. */
     @ParameterizedTest
     @ValueSource(strings = {"", "#\n", "#\n#Sat Dec 19 00:00:00 UTC 2026\nterm=", "term=3\n"})
     void aTermFileThatWasCutIsMended(String left) throws IOException, LogStartFailed {

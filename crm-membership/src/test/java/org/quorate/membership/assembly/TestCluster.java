@@ -105,7 +105,7 @@ final class TestCluster implements AutoCloseable {
         return node;
     }
 
-    /** Starts all at once. */
+    /** Starts all nodes concurrently. */
     TestCluster startAll() {
         var starts = peers.keySet().stream().map(name -> CompletableFuture.supplyAsync(() -> {
             try {

@@ -36,7 +36,7 @@ import org.quorate.membership.assembly.TestCluster.Node;
 import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 
-/** Voters that come, go and return, on real logs and real heartbeats over loopback. */
+/** Adds, removes and replaces voters, with real logs and heartbeats on loopback. */
 class VoterChangeTest {
 
     private static final NodeName N3 = new NodeName("n3");
@@ -120,7 +120,7 @@ class VoterChangeTest {
         assertThat(cluster.node("n1").state().lines()).contains("before", "after the restart");
     }
 
-    /** Its own log does not say so: it was away. */
+    /** The removal is not in the voter's own log, because the voter was down. */
     @Test
     void aVoterThatWasRemovedWhileItWasAwayIsToldWhenItReturns() throws LogStartFailed {
         agreed("before");
@@ -259,7 +259,7 @@ class VoterChangeTest {
                 .until(() -> node.membership().lease().isHeld(node.membership().clock().nanos()));
     }
 
-    /** Commits a list and waits until majorities of it and of the one before have applied it long enough. */
+    /** Commits a voter list and waits until it has settled. */
     private void listed(String line, long version) {
         tellPlaces();
         agreed(line);
@@ -275,7 +275,7 @@ class VoterChangeTest {
         changed(peers -> peers.remove(peer));
     }
 
-    /** Tries until the leader, whoever that is by then, has done it. */
+    /** Changes the replicas. Retries on the current leader until the change succeeds. */
     private void changed(Consumer<Set<LogPeer>> how) {
         await().atMost(TestCluster.LIMIT).until(() -> {
             var log = cluster.leader().membership().log();

@@ -42,7 +42,7 @@ import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.lease.Message;
 
-/** A real heartbeat thread, and this test as its peer with a socket and the wire format. */
+/** Runs a real heartbeat thread. The test acts as its peer, through a socket. */
 class HeartbeatsTest {
 
     @TempDir
@@ -64,7 +64,7 @@ class HeartbeatsTest {
     private long theirLife;
     private long sequence;
 
-    /** A log without a leader: nothing is asked of it. */
+    /** A fake log that fails the test on any request to change the leader. */
     private record NoLog(Supplier<Leadership> known) implements LogControl {
 
         @Override

@@ -21,7 +21,9 @@ class RealTimeTest {
         private static final Place ORDINARY = new Place(0, 0, 0);
         private static final int ROUND_ROBIN = 2;
 
-        /** proc(5): the fields 19, 40 and 41 of stat; the name, which may have spaces, is the second. */
+        /**
+         * Parses fields 19, 40 and 41 of stat; see proc(5). Field 2 is the name, which may contain spaces.
+         */
         static Place of(String stat) {
             var fields = stat.substring(stat.lastIndexOf(')') + 2).split("\\s+", -1);
             return new Place(Integer.parseInt(fields[41 - 3]), Integer.parseInt(fields[40 - 3]),

@@ -13,7 +13,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Standing;
 import org.quorate.membership.lease.Message;
 
-/** What nodes remember of each other's logs, and what follows from it. */
+/** Tests how nodes remember each other's applied index, and detect a stale log with it. */
 class ReplicaProgressTest {
 
     private static final NodeName N1 = new NodeName("n1");

@@ -16,7 +16,7 @@ import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standing;
 
-/** Y leads, misses X, and hears Z. */
+/** Y is the leader. It hears Z but not X. */
 class ContactTest {
 
     private static Scene leadingY() {
@@ -30,7 +30,7 @@ class ContactTest {
         return new Message.Answer(ONE, scene.nanos(), Standing.MEMBER, 6, 0, new TreeSet<>(List.of(nodes)));
     }
 
-    /** Z is heard, answers every Renew and says whom it hears itself. */
+    /** Lets Z send heartbeats, answer every Renew, and report the nodes that it hears. */
     private static Scene hearsZ(Scene y, int periods, NodeName... heardByZ) {
         for (int i = 0; i < periods; i++) {
             y.passes(100).hears(Z, y.twoWay(6)).hears(Z, hearing(y, heardByZ));

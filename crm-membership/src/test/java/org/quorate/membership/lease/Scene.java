@@ -64,7 +64,7 @@ final class Scene {
         return standings(index, 0, changes);
     }
 
-    /** All three are members, under these times. */
+    /** Standings with these timings, in which all three nodes are members. */
     static Standings timed(long index, Timings timings) {
         var members = members(index);
         return new Standings(index, members.nodes(), members.list(), timings);
@@ -95,7 +95,7 @@ final class Scene {
         return on(new HeartbeatEvent.Received(from, message));
     }
 
-    /** Time passes; the core is woken whenever it asked to be. */
+    /** Advances the clock, and wakes the core at each time that it requested. */
     Scene passes(long ms) {
         long until = nowMs + ms;
         while (wakeAt <= until * 1_000_000) {

@@ -20,9 +20,9 @@ import org.quorate.membership.Standings;
 import org.quorate.membership.TakeoverQuestion;
 
 /**
- * Whole small clusters of cores with lost, late and doubled datagrams, cuts, restarts behind the log,
- * replicas that lag and clocks that drift by 1 %: nobody may take over before the old owner's lease and
- * budget are over.
+ * Checks that no node takes over before the old owner's lease and isolation budget have ended. Runs small
+ * clusters of heartbeat cores with lost, late and duplicated datagrams, partitions, restarts from an older
+ * state, lagging replicas and 1 % clock drift.
  */
 class TakeoverPropertyTest {
 
@@ -30,7 +30,7 @@ class TakeoverPropertyTest {
     private static final long MS = 1_000_000;
     private static final Owner OLD = new Owner(Scene.X, Scene.ONE);
 
-    /** A datagram on its way. */
+    /** A datagram in transit. */
     private record Flight(long arrivesMs, NodeName from, NodeName to, Message message) {}
 
     /** One entry of the log that all replicas apply in order. */

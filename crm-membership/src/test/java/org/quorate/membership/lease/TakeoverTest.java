@@ -111,7 +111,7 @@ class TakeoverTest {
         assertThat(cleared(y)).isFalse();
     }
 
-    /** After 6, 12, 25, 50 ms, then once a period of 100 ms. */
+    /** Retries come after 6, 12, 25 and 50 ms, then once per period of 100 ms. */
     @Test
     void asksAgainLessAndLessOftenUntilAMajorityHasConfirmed() {
         var y = yAfterLossOf(9, owner(X)).forget();

@@ -85,7 +85,7 @@ class VoterListTest {
         assertThat(x.told(MembershipEvent.LeaseEnded.class)).hasSize(1);
     }
 
-    /** A start adopted after that may be taken over after the shorter wait. */
+    /** A start adopted after the timings were shortened may be taken over after the shorter wait. */
     @Test
     void whatTheListBeforeGaveEndsSoonerToWhenLeasesBecomeShorter() {
         var long10s = Timings.from(Duration.ofSeconds(10));

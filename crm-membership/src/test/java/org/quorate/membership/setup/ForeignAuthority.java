@@ -10,7 +10,7 @@ public final class ForeignAuthority {
 
     private ForeignAuthority() {}
 
-    /** The files of a node with its certificate; the cluster's key is the real one. */
+    /** Creates a node's files with a certificate from the foreign CA and the real cluster key. */
     public static Security.Secured forge(Path folder, Security.Secured ours, NodeName node)
             throws IOException {
         var own = Files.createDirectories(folder.resolve(node.value()));

@@ -16,7 +16,7 @@ import org.quorate.state.Command;
 record Agreed(int number, @Nullable Agreed before, long index, long commandIndex, Content content,
         ClusterState state, Standings standings) {
 
-    /** What an entry holds. */
+    /** The payload of an entry. */
     sealed interface Content {}
 
     record Ordered(Command command) implements Content {}

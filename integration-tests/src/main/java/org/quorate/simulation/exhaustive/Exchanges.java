@@ -29,7 +29,7 @@ final class Exchanges {
         this.hosts = hosts;
     }
 
-    /** The host checks its timers first. The voter answers at once. */
+    /** Lists the exchanges. The host checks its timers first, and the voter answers at once. */
     List<Exchange> of(Host host, Host voter, int time) {
         var meeting = new Meeting(host.number, voter.number, time);
         var exchanges = known.get(meeting);

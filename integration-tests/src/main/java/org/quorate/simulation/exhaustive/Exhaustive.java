@@ -51,7 +51,7 @@ public final class Exhaustive {
         return List.copyOf(tasks);
     }
 
-    /** A primitive must be started on one node at the most. */
+    /** The searches that check that a primitive is started on at most one node. */
     private static List<Task> started(int size) {
         var tasks = new ArrayList<Task>();
         long most = size == LARGEST ? 60_000_000 : 8_000_000;
@@ -77,7 +77,7 @@ public final class Exhaustive {
         return tasks;
     }
 
-    /** A clone must be promoted on one node at the most. */
+    /** The searches that check that a clone is promoted on at most one node. */
     private static List<Task> promoted(int size) {
         var tasks = new ArrayList<Task>();
         long most = size == 1 ? 250_000 : size == LARGEST ? 16_000_000 : 2_000_000;

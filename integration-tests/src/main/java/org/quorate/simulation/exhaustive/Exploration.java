@@ -69,7 +69,7 @@ public final class Exploration {
         }
     }
 
-    /** Whether a search came to its end. */
+    /** Whether a search visited all states within its limits. */
     public enum Completeness {
         ALL, PART
     }

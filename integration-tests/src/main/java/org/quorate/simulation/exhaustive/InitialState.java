@@ -113,7 +113,7 @@ final class InitialState {
         void find(SearchState whole, Host host, List<Moves.Next> found);
     }
 
-    /** The first of those steps that this host can take now. */
+    /** Takes the first of these steps that is possible for the host. */
     private static SearchState next(SearchState whole, NodeName name, Steps steps) {
         var found = new ArrayList<Moves.Next>();
         steps.find(whole, whole.host(name), found);

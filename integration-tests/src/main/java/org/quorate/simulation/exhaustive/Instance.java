@@ -14,26 +14,26 @@ import org.quorate.state.NodeStatus.Kind;
 /**
  * A small cluster to be searched.
  *
- * @param ppm how many microseconds a second each clock runs fast
- * @param opening where the search begins
- * @param quantum by how much true time grows in one step of time
+ * @param ppm the drift of each clock, in microseconds per second
+ * @param opening the initial state
+ * @param quantum the length of one time step, in true time
  */
 public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMap<NodeName, Long> ppm,
         Duration quantum, Owned owned, Opening opening, Limits limits) {
 
-    /** What must have one owner. */
+    /** The role that must have at most one owner. */
     public enum Owned {
         /** A primitive that is started. */
         STARTED,
         /** The promoted role of a clone that runs everywhere. */
         PROMOTED,
-        /** The same; it stays promoted when its processes are killed. */
+        /** Like {@link #PROMOTED}, but the instance stays promoted when its processes are killed. */
         PROMOTED_DEVICE
     }
 
-    /** Where the search begins. */
+    /** The initial state of the search. */
     public enum Opening {
-        /** All are members, hold leases and have applied everything. */
+        /** All nodes are members, hold leases and have applied the whole log. */
         AT_REST,
         /**
          * The first node's daemon was killed while the resource ran. Its incarnation was declared lost, and a
@@ -65,7 +65,7 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
     public record Limits(int times, int losses, int restarts, int late, int moves, int entries,
             int failures, int planned) {
 
-        /** No agent fails, and no restart is planned. */
+        /** Limits without agent failures and planned restarts. */
         public Limits(int times, int losses, int restarts, int late, int moves, int entries) {
             this(times, losses, restarts, late, moves, entries, 0, 0);
         }
@@ -78,7 +78,7 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
     private static final SortedMap<NodeName, Long> DRIFTING = new TreeMap<>(
             Map.of(new NodeName("n1"), -10_000L, new NodeName("n2"), 10_000L, new NodeName("n3"), 10_000L));
     private static final Duration WAIT = Timings.DEFAULT.takeoverWait();
-    /** The takeover's wait is as long as three steps of time, to the nanosecond. */
+    /** Three steps equal the takeover wait, to the nanosecond. */
     private static final Duration THIRD = WAIT.plusNanos(2).dividedBy(3);
     private static final Duration HALF = WAIT.plusNanos(1).dividedBy(2);
     /** Two steps equal the takeover wait for an owner that has announced a restart. */
@@ -100,7 +100,7 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
         return new Instance("3 voters", THREE, STEADY, THIRD, Owned.STARTED, Opening.AT_REST, limits);
     }
 
-    /** Time goes in larger steps, so that more can happen in between. */
+    /** Three voters with larger time steps, so that the search can allow more other events. */
     public static Instance threeVotersCoarsely(Limits limits) {
         return new Instance("3 voters, coarse time", THREE, STEADY, HALF, Owned.STARTED, Opening.AT_REST,
                 limits);
@@ -123,7 +123,7 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
                 Opening.GIVEN_AWAY, limits);
     }
 
-    /** The first node's clock is slow, all others are fast, as far as is allowed. */
+    /** The first node's clock is slow and all others are fast, by the maximum allowed drift. */
     public static Instance drifting(Limits limits) {
         return new Instance("3 voters, clocks drift", THREE, DRIFTING, HALF_WITHOUT_MARGIN, Owned.STARTED,
                 Opening.AT_REST,

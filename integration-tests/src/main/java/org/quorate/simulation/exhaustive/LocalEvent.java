@@ -4,7 +4,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.lease.Message;
 import org.quorate.state.Outcome;
 
-/** What can happen to one host. */
+/** An event on one host. */
 sealed interface LocalEvent {
 
     /** The host checks its timers. */
@@ -18,10 +18,10 @@ sealed interface LocalEvent {
     /** The delayed answer arrives. */
     record ReceiveLate(NodeName voter) implements LocalEvent {}
 
-    /** It applies the log up to here. */
+    /** The host applies the log up to this entry. */
     record CatchUp(Agreed to) implements LocalEvent {}
 
-    /** The log has answered one of its offers. */
+    /** The log has answered one of the host's submissions. */
     record Answered(int offer, Outcome outcome) implements LocalEvent {}
 
     /** The daemon is killed, if it runs, and restarts with an older state. */
@@ -36,7 +36,7 @@ sealed interface LocalEvent {
     /** The outcome of an agent. */
     enum Ending {
         WELL,
-        /** It reports failure. A promotion has happened anyway; a demotion has not. */
+        /** The agent reports failure. A promotion has happened anyway; a demotion has not. */
         BADLY
     }
 

@@ -19,9 +19,9 @@ record MachineState(Service service, List<Agent> agents, long guard, int guarded
     /** The state of the resource. */
     enum Service {
         INACTIVE,
-        /** It runs, and may run elsewhere too. */
+        /** The resource runs in a role that other nodes may have too. */
         SHARED,
-        /** It has the role that must be exclusive: started or promoted. */
+        /** The resource has the role that must be exclusive: started or promoted. */
         OWNED
     }
 
@@ -80,7 +80,7 @@ record MachineState(Service service, List<Agent> agents, long guard, int guarded
         };
     }
 
-    /** What a monitor says. */
+    /** The exit code of a monitor in this state. */
     ExitCode seen(Instance.Owned what) {
         return switch (service) {
             case INACTIVE -> ExitCode.NOT_RUNNING;

@@ -82,7 +82,7 @@ final class Moves {
                         && host.daemon.local().lease().untilBootNanos() <= instance.boot(host.name, time));
     }
 
-    /** Whether it may own the resource, or is ordered to start or promote it. */
+    /** Whether the node may own the resource, or is ordered to start or promote it. */
     private static boolean isConcerned(Agreed applied, NodeName node) {
         var state = applied.state();
         return state.resource(DB).owners().stream().anyMatch(owner -> owner.node().equals(node))
@@ -142,7 +142,10 @@ final class Moves {
                 || !(command instanceof Command.ActionResult || command instanceof Command.ActionResults);
     }
 
-    /** A voter that does not count yet does not ask to join, as in the daemon's {@code JoinGate}. */
+    /**
+     * Adds the steps that submit a host's commands. A voter that does not count yet does not ask to join, as
+     * in the daemon's {@code JoinGate}.
+     */
     void offers(SearchState whole, Host host, List<Next> found) {
         if (isFull(whole)) {
             return;
@@ -243,7 +246,7 @@ final class Moves {
                 new Next(() -> entry + ": " + CommandText.of(command), whole.with(entry).with(spent))));
     }
 
-    /** What a DC that has applied everything proposes. */
+    /** The proposal of a DC that has applied the whole log. */
     Optional<Command> decided(Agreed newest) {
         return decisions.computeIfAbsent(newest, entry -> decide(entry.state()));
     }

@@ -18,7 +18,7 @@ record SearchState(int time, Agreed newest, List<Host> hosts, Spent spent) {
 
         static final Spent NOTHING = new Spent(0, 0, 0, 0, 0, 0);
 
-        /** What is counted. */
+        /** The kinds of limited events. */
         enum Kind {
             LOSS, RESTART, LATE, MOVE, FAILURE, PLANNED
         }

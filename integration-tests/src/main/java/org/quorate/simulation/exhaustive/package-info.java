@@ -3,7 +3,7 @@
  * node controller, scheduler and state. The log is assumed to be correct, and time advances in a few large
  * steps.
  *
- * <p>Kind: pure, but for the command line.
+ * <p>Kind: pure, except for the command line.
  */
 @NullMarked
 package org.quorate.simulation.exhaustive;
