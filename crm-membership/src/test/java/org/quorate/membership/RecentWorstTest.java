@@ -34,7 +34,7 @@ class RecentWorstTest {
     }
 
     @Test
-    void forgetsThoughNothingWasAddedMeanwhile() {
+    void oldValuesExpireWithoutNewWrites() {
         worst.add(9, 101 * SECOND);
 
         assertThat(worst.of(300 * SECOND)).isZero();

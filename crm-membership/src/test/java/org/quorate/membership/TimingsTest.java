@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TimingsTest {
 
     @Test
-    void theDefaultIsTheTableOfTheDocumentation() {
+    void defaultsMatchTheDocumentedTable() {
         var times = Timings.DEFAULT;
 
         assertThat(times.failureDetection()).hasMillis(500);
@@ -50,7 +50,7 @@ class TimingsTest {
     }
 
     @Test
-    void raftsTimesFollowFailureDetection() {
+    void raftTimeoutsFollowFailureDetection() {
         var slow = Timings.from(Duration.ofSeconds(2));
 
         assertThat(slow.raftElection()).hasSeconds(3);
@@ -70,7 +70,7 @@ class TimingsTest {
     }
 
     @Test
-    void refusesWhatLeavesNoTimeForKillingOrIsNoDetectionAtAll() {
+    void refusesAFailureDetectionOutOfRange() {
         assertThatIllegalArgumentException().isThrownBy(() -> Timings.from(Duration.ofMillis(199)))
                 .withMessage("failure detection of 199 ms is not in [200 ms, 60000 ms]");
         assertThatIllegalArgumentException().isThrownBy(() -> Timings.from(Duration.ofSeconds(61)));

@@ -80,7 +80,7 @@ final class ScaleConfiguration {
             addFollower("f" + block + "-" + i, group);
         }
         addPromotable("db" + block);
-        addLonely("p" + block);
+        addStandalone("p" + block);
     }
 
     private void addFollower(String id, String group) {
@@ -98,7 +98,7 @@ final class ScaleConfiguration {
                 primitive(id))));
     }
 
-    private void addLonely(String id) {
+    private void addStandalone(String id) {
         resources.add(primitive(id));
         constraints.add(Element.of("rsc_location", "id", "likes-" + id, "rsc", id, "node", anyNode(), "score",
                 Integer.toString(dice.nextInt(1, 1000))));

@@ -20,13 +20,13 @@ final class AgentBehaviour {
     }
 
     /** The planned duration, effect and exit code of one agent run. */
-    record Conduct(long duration, long effectAfter, Effect effect, ExitCode code) {
+    record AgentRunPlan(long duration, long effectAfter, Effect effect, ExitCode code) {
 
         /** The same run without a false report. A run that reports an error is unchanged. */
-        Conduct honest(AgentAction action) {
+        AgentRunPlan honest(AgentAction action) {
             return code == ExitCode.ERROR
                     ? this
-                    : new Conduct(duration, effectAfter, Effect.of(action), ExitCode.OK);
+                    : new AgentRunPlan(duration, effectAfter, Effect.of(action), ExitCode.OK);
         }
     }
 
@@ -78,42 +78,42 @@ final class AgentBehaviour {
         defects.computeIfPresent(defect, (_, count) -> count > 1 ? count - 1 : null);
     }
 
-    private boolean shows(Defect defect) {
-        boolean shows = defects.containsKey(defect) && dice.chance(70);
-        if (shows) {
+    private boolean triggers(Defect defect) {
+        boolean triggers = defects.containsKey(defect) && dice.chance(70);
+        if (triggers) {
             happenings.note(defect);
         }
-        return shows;
+        return triggers;
     }
 
-    private static boolean isBeginning(AgentAction action) {
+    private static boolean isStartOrPromote(AgentAction action) {
         return action == AgentAction.START || action == AgentAction.PROMOTE;
     }
 
-    private static boolean isEnding(AgentAction action) {
+    private static boolean isStopOrDemote(AgentAction action) {
         return action == AgentAction.STOP || action == AgentAction.DEMOTE;
     }
 
-    Conduct next(AgentAction action) {
+    AgentRunPlan next(AgentAction action) {
         long duration = action == AgentAction.MONITOR ? dice.millis(2, 8) : dice.millis(5, 60);
-        if (shows(Defect.HANGS)) {
+        if (triggers(Defect.HANGS)) {
             duration = FOR_EVER;
-        } else if (shows(Defect.SLOW)) {
+        } else if (triggers(Defect.SLOW)) {
             duration = dice.millis(100, 3000);
         }
         long effectAfter = dice.chance(15) ? 0 : dice.between(0, Math.min(duration, 3_000_000_000L));
         var code = ExitCode.OK;
         var effect = Effect.of(action);
-        if (shows(Defect.FAILS)) {
+        if (triggers(Defect.FAILS)) {
             code = ExitCode.ERROR;
             effect = dice.chance(50) ? effect : Effect.NOTHING;
-        } else if (shows(Defect.RANDOM_CODE)) {
+        } else if (triggers(Defect.RANDOM_CODE)) {
             code = CODES[dice.below(CODES.length)];
             effect = effect == Effect.LOOK ? Effect.NOTHING : dice.chance(50) ? effect : Effect.NOTHING;
-        } else if ((isBeginning(action) && shows(Defect.IDLE_START))
-                || (isEnding(action) && shows(Defect.FALSE_STOP))) {
+        } else if ((isStartOrPromote(action) && triggers(Defect.IDLE_START))
+                || (isStopOrDemote(action) && triggers(Defect.FALSE_STOP))) {
             effect = Effect.NOTHING;
         }
-        return new Conduct(duration, effectAfter, effect, code);
+        return new AgentRunPlan(duration, effectAfter, effect, code);
     }
 }

@@ -8,7 +8,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.simulation.AgentBehaviour.Conduct;
+import org.quorate.simulation.AgentBehaviour.AgentRunPlan;
 import org.quorate.state.Boot;
 
 /** One run of an agent. Its process may outlive the daemon that started it. */
@@ -16,7 +16,7 @@ final class AgentRun {
 
     private final Machine machine;
     private final AgentCall call;
-    private Conduct conduct;
+    private AgentRunPlan plan;
     private final long begun;
     private final Purpose purpose;
     private final Consumer<AgentOutcome> then;
@@ -35,7 +35,7 @@ final class AgentRun {
     private AgentRun(Machine machine, AgentCall call, Purpose purpose, Consumer<AgentOutcome> then) {
         this.machine = machine;
         this.call = call;
-        this.conduct = machine.behaviour().next(call.action());
+        this.plan = machine.behaviour().next(call.action());
         this.begun = machine.world().agenda().now();
         this.purpose = purpose;
         this.then = then;
@@ -48,19 +48,19 @@ final class AgentRun {
         var run = new AgentRun(machine, call, purpose, then);
         machine.services().add(run);
         var agenda = machine.world().agenda();
-        if (run.conduct.effectAfter() == 0) {
+        if (run.plan.effectAfter() == 0) {
             run.takeEffect();
         } else {
-            agenda.in(conductEffect(run), run::takeEffect);
+            agenda.in(plannedEffect(run), run::takeEffect);
         }
         long limit = call.timeout().toNanos();
-        agenda.in(Math.min(run.conduct.duration(), limit),
-                run.conduct.duration() <= limit ? run::exit : run::timeOut);
+        agenda.in(Math.min(run.plan.duration(), limit),
+                run.plan.duration() <= limit ? run::exit : run::timeOut);
         return run;
     }
 
-    private static long conductEffect(AgentRun run) {
-        return Math.min(run.conduct.effectAfter(), run.conduct.duration());
+    private static long plannedEffect(AgentRun run) {
+        return Math.min(run.plan.effectAfter(), run.plan.duration());
     }
 
     ResourceId resource() {
@@ -76,10 +76,10 @@ final class AgentRun {
     }
 
     /** Makes the run report truthfully from now on, because the fault phase is over. */
-    void lieNoMore() {
-        var honest = conduct.honest(call.action());
-        effected &= honest.equals(conduct);
-        conduct = honest;
+    void stopLying() {
+        var honest = plan.honest(call.action());
+        effected &= honest.equals(plan);
+        plan = honest;
     }
 
     private void takeEffect() {
@@ -87,7 +87,7 @@ final class AgentRun {
             return;
         }
         effected = true;
-        switch (conduct.effect()) {
+        switch (plan.effect()) {
             case ACTIVATE -> {
                 machine.services().activate(resource());
                 machine.world().trace().add(machine, () -> "ACTIVE " + resource());
@@ -142,14 +142,14 @@ final class AgentRun {
         }
         takeEffect();
         end();
-        var code = conduct.code() == ExitCode.OK ? honest() : conduct.code();
+        var code = plan.code() == ExitCode.OK ? honest() : plan.code();
         noteLie(code);
         then.accept(new AgentOutcome.Exited(code, "", ""));
     }
 
     private ExitCode honest() {
         boolean isActive = machine.services().isActive(resource());
-        return switch (conduct.effect()) {
+        return switch (plan.effect()) {
             case LOOK -> machine.services().isPromoted(resource())
                     ? ExitCode.PROMOTED
                     : isActive ? ExitCode.OK : ExitCode.NOT_RUNNING;

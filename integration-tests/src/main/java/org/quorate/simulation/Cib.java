@@ -62,12 +62,12 @@ enum Cib {
             }
             case PROMOTABLE -> {
                 edits.addAll(promotable(Map.of("promotable", "true")));
-                edits.add(promotedRatherOnTheFirst());
+                edits.add(preferFirstNodeForPromotion());
             }
             case INSTANCES -> {
                 edits.addAll(promotable(Map.of("promotable", "true", "globally-unique", "true", "clone-max",
                         "2")));
-                edits.add(promotedRatherOnTheFirst());
+                edits.add(preferFirstNodeForPromotion());
             }
             case WITH_PROMOTED -> {
                 edits.addAll(promotable(Map.of("promotable", "true", "notify", "true")));
@@ -86,7 +86,7 @@ enum Cib {
         return edits;
     }
 
-    private static ConfigurationEdit promotedRatherOnTheFirst() {
+    private static ConfigurationEdit preferFirstNodeForPromotion() {
         return new ConfigurationEdit.PutConstraint(new Constraint.Location(id("rather"), CLONE,
                 new Constraint.Preference.OfNode(new NodeName("n1"), new Score(50)),
                 Extras.NONE.with("role", "Promoted")));

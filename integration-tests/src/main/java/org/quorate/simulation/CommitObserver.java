@@ -40,7 +40,7 @@ final class CommitObserver {
                 world.troubleMaker().moment(Moment.JOINED, world.machine(joined.node()));
             case Command.VoterAdmitted _ -> {
                 note(Happening.VOTER_ADMITTED, applied);
-                world.troubleMaker().momentOfTheActive(Moment.VOTERS_CHANGED);
+                world.troubleMaker().momentOnActiveMachine(Moment.VOTERS_CHANGED);
             }
             default -> {
             }

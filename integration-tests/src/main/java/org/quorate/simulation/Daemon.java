@@ -26,7 +26,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
 
 /** One life of a simulated daemon. It wires the product's pure code together as quorated does. */
-final class Daemon implements LogPeer.Surroundings, Site {
+final class Daemon implements LogPeer.ReplicaHost, Site {
 
     private static final long TOKEN_LIMIT = 60_000_000_000L;
 
@@ -52,7 +52,7 @@ final class Daemon implements LogPeer.Surroundings, Site {
         log = new LogPeer(machine, world, life, this);
         submitter = new Submitter(life, world.agenda(), log::leader, this::send);
         heartbeats = new SimulatedHeartbeats(this,
-                new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::told);
+                new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::onMembershipEvent);
         performer = new SimulatedEffects(this);
         var traits = new NodeStatus.Traits(machine.kind(), world.power().isGuarded(machine.name())
                 ? NodeStatus.Isolation.GUARDIAN
@@ -282,10 +282,10 @@ final class Daemon implements LogPeer.Surroundings, Site {
         keeper.look();
     }
 
-    private void told(MembershipEvent event) {
+    private void onMembershipEvent(MembershipEvent event) {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
-                machine.leaseTold(until);
+                machine.recordLeaseEnd(until);
                 loops.offer(new NodeEvent.LeaseHeld(mine, until, lease));
             }
             case MembershipEvent.LeaseEnded(var mine, var why) -> {

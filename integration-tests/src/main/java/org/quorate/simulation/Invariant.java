@@ -10,11 +10,11 @@ import org.quorate.state.Command;
 /** A property that must always hold. Each has its own class and aborts the run with a {@link Violation}. */
 interface Invariant {
 
-    /** Called after every event, if {@link #looksAfterStep}. */
+    /** Called after every event, if {@link #checksAfterStep}. */
     default void afterStep(World world) {}
 
     /** Whether this invariant overrides {@link #afterStep}. If not, the call is skipped to save time. */
-    default boolean looksAfterStep() {
+    default boolean checksAfterStep() {
         try {
             return !getClass().getDeclaredMethod("afterStep", World.class).isDefault();
         } catch (NoSuchMethodException none) {

@@ -63,12 +63,12 @@ final class Life {
     }
 
     /** Resumes the process. Held events run in order, and each takes some time. */
-    void goOn() {
+    void resume() {
         stopped = false;
-        workOff(++stops);
+        drainEvents(++stops);
     }
 
-    private void workOff(int stop) {
+    private void drainEvents(int stop) {
         if (stopped || stop != stops || held.isEmpty()) {
             return;
         }
@@ -76,7 +76,7 @@ final class Life {
         next.run();
         if (alive) {
             held.remove();
-            agenda.in(PACE, () -> workOff(stop));
+            agenda.in(PACE, () -> drainEvents(stop));
         }
     }
 }

@@ -20,7 +20,7 @@ import org.quorate.state.Outcome;
 final class LogPeer {
 
     /** The state machine and the transport of this replica. */
-    interface Surroundings {
+    interface ReplicaHost {
 
         void send(NodeName to, LogMessage message);
 
@@ -48,7 +48,7 @@ final class LogPeer {
     private final Disk disk;
     private final Life life;
     private final Dice dice;
-    private final Surroundings surroundings;
+    private final ReplicaHost host;
     private final Happenings happenings;
     private final LogReplication replication;
     private final Set<NodeName> votes = new HashSet<>();
@@ -62,14 +62,14 @@ final class LogPeer {
     private long elections;
     private long lag;
 
-    LogPeer(Machine machine, World world, Life life, Surroundings surroundings) {
+    LogPeer(Machine machine, World world, Life life, ReplicaHost host) {
         this.self = machine.name();
         this.disk = machine.disk();
         this.life = life;
         this.dice = world.dice();
         this.happenings = world.happenings();
-        this.surroundings = surroundings;
-        this.replication = new LogReplication(this, machine, life, surroundings);
+        this.host = host;
+        this.replication = new LogReplication(this, machine, life, host);
     }
 
     LogReplication replication() {
@@ -94,7 +94,7 @@ final class LogPeer {
         var snapshot = disk.snapshot;
         if (snapshot != null) {
             applied = snapshot.index();
-            surroundings.restore(snapshot.state());
+            host.restore(snapshot.state());
         }
         committed = Math.max(disk.replayTo, applied);
         applyCommitted();
@@ -195,7 +195,7 @@ final class LogPeer {
         votes.add(self);
         awaitLeader(dice.millis(1000, 2000));
         var asked = new LogMessage.VoteAsked(disk.term, disk.termAt(disk.lastIndex()), disk.lastIndex());
-        replication.others(voter -> surroundings.send(voter, asked));
+        replication.others(voter -> host.send(voter, asked));
         leadIfElected();
     }
 
@@ -220,7 +220,7 @@ final class LogPeer {
 
     private void setLeader(@Nullable NodeName whom) {
         leader = whom;
-        surroundings.leadershipMoved();
+        host.leadershipMoved();
     }
 
     boolean isPeer(NodeName name) {
@@ -249,7 +249,7 @@ final class LogPeer {
             disk.votedFor = from;
             awaitLeader(dice.millis(1000, 2000));
         }
-        surroundings.send(from, new LogMessage.Voted(disk.term, granted));
+        host.send(from, new LogMessage.Voted(disk.term, granted));
     }
 
     private void voted(NodeName from, LogMessage.Voted voted) {
@@ -273,14 +273,14 @@ final class LogPeer {
         waiting.clear();
         replication.beginTerm();
         opening = disk.lastIndex();
-        surroundings.leadershipMoved();
+        host.leadershipMoved();
         replication.beat(disk.term);
     }
 
     private void append(NodeName from, LogMessage.Append append) {
         learn(append.term());
         if (append.term() < disk.term) {
-            surroundings.send(from, new LogMessage.Appended(disk.term, false, 0));
+            host.send(from, new LogMessage.Appended(disk.term, false, 0));
             return;
         }
         if (role != Role.FOLLOWER || !from.equals(leader)) {
@@ -290,14 +290,14 @@ final class LogPeer {
         if (append.previous() > disk.lastIndex() || (append.previous() >= disk.purged()
                 && disk.termAt(append.previous()) != append.previousTerm())) {
             long hint = Math.min(append.previous() - 1, disk.lastIndex());
-            surroundings.send(from, new LogMessage.Appended(disk.term, false, Math.max(0, hint)));
+            host.send(from, new LogMessage.Appended(disk.term, false, Math.max(0, hint)));
             return;
         }
         store(append);
         long match = append.previous() + append.entries().size();
         committed = Math.max(committed, Math.min(append.committed(), match));
         life.in(disk.slowestWrite == 0 ? 0 : dice.between(0, disk.slowestWrite),
-                () -> surroundings.send(from, new LogMessage.Appended(append.term(), true, match)));
+                () -> host.send(from, new LogMessage.Appended(append.term(), true, match)));
         applyLater();
     }
 
@@ -320,7 +320,7 @@ final class LogPeer {
     private void install(NodeName from, LogMessage.Install install) {
         learn(install.term());
         if (install.term() < disk.term) {
-            surroundings.send(from, new LogMessage.Appended(disk.term, false, 0));
+            host.send(from, new LogMessage.Appended(disk.term, false, 0));
             return;
         }
         if (role != Role.FOLLOWER || !from.equals(leader)) {
@@ -333,16 +333,16 @@ final class LogPeer {
             disk.install(snapshot);
             committed = snapshot.index();
             applied = snapshot.index();
-            surroundings.restore(snapshot.state());
+            host.restore(snapshot.state());
         }
-        surroundings.send(from, new LogMessage.Appended(install.term(), true, snapshot.index()));
+        host.send(from, new LogMessage.Appended(install.term(), true, snapshot.index()));
     }
 
     /** Takes a snapshot of the applied state and purges the entries up to it. */
     void takeSnapshot() {
         if (applied > disk.purged()) {
             happenings.note(Happening.SNAPSHOT_TAKEN);
-            disk.snapshot(applied, surroundings.state());
+            disk.snapshot(applied, host.state());
         }
     }
 
@@ -360,14 +360,14 @@ final class LogPeer {
             applied++;
             var content = disk.entry(applied).content();
             switch (content) {
-                case Entry.Ordered ordered -> answer(ordered.call(), surroundings.apply(applied, ordered));
+                case Entry.Ordered ordered -> answer(ordered.call(), host.apply(applied, ordered));
                 case Entry.Token(var call) -> answer(call, new Outcome.Accepted(applied));
                 case Entry.Opening _,Entry.Peers _ -> {
                 }
             }
-            surroundings.applied(applied, content);
+            host.applied(applied, content);
             if (role == Role.LEADER && applied == opening) {
-                surroundings.leadershipMoved();
+                host.leadershipMoved();
             }
         }
         disk.replayTo = Math.max(disk.replayTo, applied - dice.below(40));
@@ -377,20 +377,20 @@ final class LogPeer {
         outcomes.put(call, outcome);
         var asker = waiting.remove(call);
         if (asker != null) {
-            surroundings.send(asker, new LogMessage.Offered(call, new Answer.Agreed(outcome)));
+            host.send(asker, new LogMessage.Offered(call, new Answer.Agreed(outcome)));
         }
     }
 
     private void offered(NodeName from, Call call, Content content) {
         var known = outcomes.get(call);
         if (role != Role.LEADER || applied < opening) {
-            surroundings.send(from, new LogMessage.Offered(call, new Answer.NotTaken("is not the leader")));
+            host.send(from, new LogMessage.Offered(call, new Answer.NotTaken("is not the leader")));
         } else if (known != null) {
-            surroundings.send(from, new LogMessage.Offered(call, new Answer.Agreed(known)));
+            host.send(from, new LogMessage.Offered(call, new Answer.Agreed(known)));
         } else if (waiting.containsKey(call)) {
             waiting.put(call, from);
-        } else if (!surroundings.hasContact()) {
-            surroundings.send(from, new LogMessage.Offered(call,
+        } else if (!host.hasContact()) {
+            host.send(from, new LogMessage.Offered(call,
                     new Answer.NotTaken("this leader has no contact to a majority of voters")));
         } else {
             waiting.put(call, from);

@@ -24,19 +24,19 @@ final class LogReplication {
     private final Disk disk;
     private final Life life;
     private final Dice dice;
-    private final LogPeer.Surroundings surroundings;
+    private final LogPeer.ReplicaHost host;
     private final Happenings happenings;
     private final Map<NodeName, Long> matched = new HashMap<>();
     private final Map<NodeName, Long> next = new HashMap<>();
     private @Nullable Newcomer newcomer;
 
-    LogReplication(LogPeer replica, Machine machine, Life life, LogPeer.Surroundings surroundings) {
+    LogReplication(LogPeer replica, Machine machine, Life life, LogPeer.ReplicaHost host) {
         this.replica = replica;
         this.self = machine.name();
         this.disk = machine.disk();
         this.life = life;
         this.dice = machine.world().dice();
-        this.surroundings = surroundings;
+        this.host = host;
         this.happenings = machine.world().happenings();
     }
 
@@ -58,7 +58,7 @@ final class LogReplication {
 
     void transfer(NodeName to) {
         if (replica.leads() && matched.getOrDefault(to, 0L) == disk.lastIndex()) {
-            surroundings.send(to, new LogMessage.HandOver(disk.term));
+            host.send(to, new LogMessage.HandOver(disk.term));
         }
     }
 
@@ -138,12 +138,12 @@ final class LogReplication {
         long until = Math.min(disk.lastIndex(), from + MOST_AT_ONCE - 1);
         var snapshot = disk.snapshot;
         if (snapshot != null && from <= disk.purged()) {
-            surroundings.send(to, new LogMessage.Install(disk.term, snapshot));
+            host.send(to, new LogMessage.Install(disk.term, snapshot));
             next.put(to, snapshot.index() + 1);
             return;
         }
         var entries = disk.between(from - 1, until);
-        surroundings.send(to, new LogMessage.Append(disk.term, from - 1, disk.termAt(from - 1), entries,
+        host.send(to, new LogMessage.Append(disk.term, from - 1, disk.termAt(from - 1), entries,
                 replica.committed()));
         next.put(to, until + 1);
     }
@@ -158,7 +158,7 @@ final class LogReplication {
             return;
         }
         matched.merge(from, appended.match(), Math::max);
-        takeIn(from);
+        addIfCaughtUp(from);
         commit();
         if (next.getOrDefault(from, 1L) <= disk.lastIndex()) {
             replicate(from);
@@ -166,7 +166,7 @@ final class LogReplication {
     }
 
     /** Adds a new replica once it has caught up. */
-    private void takeIn(NodeName from) {
+    private void addIfCaughtUp(NodeName from) {
         var comes = newcomer;
         if (comes != null && comes.name().equals(from)
                 && matched.getOrDefault(from, 0L) >= disk.lastIndex()) {

@@ -16,8 +16,8 @@ import org.quorate.state.NodeStatus.Kind;
 /** One simulated machine, with its clock, disk, guardian, services and current daemon. */
 final class Machine {
 
-    private static final long SUPERVISOR = 100_000_000L;
-    private static final long SUPERVISOR_AFTER_FAILURE = 1_000_000_000L;
+    private static final long RESTART_DELAY = 100_000_000L;
+    private static final long RESTART_DELAY_AFTER_EXIT = 1_000_000_000L;
 
     private final World world;
     private final NodeName name;
@@ -111,7 +111,7 @@ final class Machine {
             return;
         }
         if (disk.health == Disk.Health.FULL) {
-            world.agenda().in(SUPERVISOR_AFTER_FAILURE, this::startDaemon);
+            world.agenda().in(RESTART_DELAY_AFTER_EXIT, this::startDaemon);
             return;
         }
         if (!world.seams().newLifeSparesAgents()) {
@@ -147,7 +147,7 @@ final class Machine {
         var living = daemon;
         if (living != null && living.life().number() == number) {
             killDaemon();
-            world.agenda().in(SUPERVISOR, this::startDaemon);
+            world.agenda().in(RESTART_DELAY, this::startDaemon);
         }
     }
 
@@ -170,7 +170,7 @@ final class Machine {
         }
         killDaemon();
         if (!staysDown) {
-            world.agenda().in(SUPERVISOR_AFTER_FAILURE, this::startDaemon);
+            world.agenda().in(RESTART_DELAY_AFTER_EXIT, this::startDaemon);
         }
         staysDown = false;
     }
@@ -236,20 +236,20 @@ final class Machine {
         stoppedAt = clock.boot();
         stoppedUntil = until;
         living.life().stop();
-        world.agenda().at(until, () -> goOn(living));
+        world.agenda().at(until, () -> resume(living));
     }
 
-    private void goOn(Daemon living) {
+    private void resume(Daemon living) {
         if (!living.life().isAlive()) {
             return;
         }
         if (world.agenda().now() < stoppedUntil) {
-            world.agenda().at(stoppedUntil, () -> goOn(living));
+            world.agenda().at(stoppedUntil, () -> resume(living));
             return;
         }
         world.trace().add(this, () -> "daemon goes on");
         living.heartbeats().afterStop(clock.boot() - stoppedAt);
-        living.life().goOn();
+        living.life().resume();
     }
 
     void receive(SimulatedHeartbeats.Datagram datagram) {
@@ -282,7 +282,7 @@ final class Machine {
     }
 
     /** Records the reported end of the lease in {@link LongestLease}. */
-    void leaseTold(long untilBoot) {
+    void recordLeaseEnd(long untilBoot) {
         longestLease.told(clock.worldAt(untilBoot));
     }
 

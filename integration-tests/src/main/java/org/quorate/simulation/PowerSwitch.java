@@ -38,7 +38,7 @@ final class PowerSwitch {
         this.dice = dice;
     }
 
-    void worsen(ResourceId device, Fault fault) {
+    void addFault(ResourceId device, Fault fault) {
         faults.computeIfAbsent(device, _ -> new EnumMap<>(Fault.class)).merge(fault, 1, Integer::sum);
     }
 

@@ -47,7 +47,7 @@ final class Recovery {
                     machine.services().die(resource);
                 }
             }
-            machine.services().runs().forEach(AgentRun::lieNoMore);
+            machine.services().runs().forEach(AgentRun::stopLying);
             var living = machine.daemon();
             if (living != null) {
                 living.resultsLate(0);
@@ -68,35 +68,37 @@ final class Recovery {
 
     private void look() {
         boolean all = world.machines().stream()
-                .allMatch(m -> !world.newestVoters().contains(m.name()) || isIn(m));
+                .allMatch(m -> !world.newestVoters().contains(m.name()) || isStayingMember(m));
         long now = world.agenda().now();
-        if (someone().isPresent() && (all || now >= calm + PATIENCE)) {
+        if (stayingMember().isPresent() && (all || now >= calm + PATIENCE)) {
             watchedUntil = scenario.seed() % LONGER_ONE_IN == 0 ? calm + WATCHED_LONGER : now + WATCHED;
-            putRight();
+            restoreResources();
         } else if (now < calm + scenario.rest().toNanos()) {
             world.agenda().in(LOOK_EVERY, this::look);
         }
     }
 
     /** Repeats the commands, because the node that takes them may be about to leave or be replaced. */
-    private void putRight() {
+    private void restoreResources() {
         var operator = world.operator();
         operator.configure(scenario.edits());
-        world.agenda().in(100_000_000L, () -> someone().ifPresent(by -> scenario.shape().machines().keySet()
+        world.agenda().in(100_000_000L, () -> stayingMember().ifPresent(by -> scenario.shape().machines()
+                .keySet()
                 .stream().filter(name -> name.value().startsWith("n"))
                 .forEach(name -> operator.online(by, name))));
         for (long after : AGAIN) {
             world.agenda().in(after + 500_000_000L,
-                    () -> someone().ifPresent(by -> operator.act(Operator.Act.START, by)));
+                    () -> stayingMember().ifPresent(by -> operator.act(Operator.Act.START, by)));
             world.agenda().in(after + 1_000_000_000L,
-                    () -> someone().ifPresent(by -> operator.act(Operator.Act.CLEANUP, by)));
+                    () -> stayingMember().ifPresent(by -> operator.act(Operator.Act.CLEANUP, by)));
         }
     }
 
     /** A member that is not about to leave. */
-    private Optional<NodeName> someone() {
+    private Optional<NodeName> stayingMember() {
         return world.machines().stream().filter(Recovery::isNode)
-                .filter(m -> world.newestVoters().contains(m.name())).filter(Recovery::isIn).findFirst()
+                .filter(m -> world.newestVoters().contains(m.name()))
+                .filter(Recovery::isStayingMember).findFirst()
                 .map(Machine::name);
     }
 
@@ -104,7 +106,7 @@ final class Recovery {
         return machine.name().value().startsWith("n");
     }
 
-    private static boolean isIn(Machine machine) {
+    private static boolean isStayingMember(Machine machine) {
         var living = machine.daemon();
         return living != null && living.loops().local().phase() instanceof Phase.In(var _, var intent)
                 && intent == Intent.STAY;

@@ -73,14 +73,14 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
 
     /** Like {@link #draw}, but nothing needs fencing, and nothing is promoted. */
     static Scenario withoutFencing(long seed, Shape shape, long drift) {
-        var scenario = withTheVotersOfTheSetUp(seed, shape, drift);
+        var scenario = withFixedVoters(seed, shape, drift);
         var later = new TroubleDraw(Dice.of(~seed * 31 + shape.machines().size()), shape,
                 Duration.ofSeconds(3), scenario.chaos());
         return scenario.with(later.drawVoters(scenario.troubles()));
     }
 
     /** Like {@link #draw}, but without voter changes and snapshots. */
-    static Scenario withTheVotersOfTheSetUp(long seed, Shape shape, long drift) {
+    static Scenario withFixedVoters(long seed, Shape shape, long drift) {
         var dice = Dice.of(seed * 31 + shape.word().length() * 7L + shape.machines().size());
         var ppm = new TreeMap<NodeName, Long>();
         shape.machines().keySet()

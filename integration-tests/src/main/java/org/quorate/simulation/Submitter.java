@@ -13,7 +13,7 @@ import org.quorate.simulation.LogPeer.Leader;
 /** Submits entries to the leader, and retries until the time limit. */
 final class Submitter {
 
-    private static final long AGAIN = 25_000_000L;
+    private static final long RETRY_INTERVAL = 25_000_000L;
     /** A request is repeated after this time, because a cut may have dropped it or its answer. */
     private static final long REQUEST_TIMEOUT = 1_000_000_000L;
 
@@ -50,10 +50,10 @@ final class Submitter {
 
     void offer(Call call, Content content, long limit, Consumer<Answer> then) {
         open.put(call, new Open(content, agenda.now() + limit, then));
-        pursue(call);
+        sendToLeader(call);
     }
 
-    private void pursue(Call call) {
+    private void sendToLeader(Call call) {
         var offer = open.get(call);
         if (offer == null) {
             return;
@@ -73,7 +73,7 @@ final class Submitter {
                 send.accept(known.name(), new LogMessage.Offer(call, offer.content));
             });
         }
-        life.in(AGAIN, () -> pursue(call));
+        life.in(RETRY_INTERVAL, () -> sendToLeader(call));
     }
 
     void answered(LogMessage.Offered offered) {

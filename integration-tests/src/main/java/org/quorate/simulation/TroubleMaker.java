@@ -60,7 +60,7 @@ final class TroubleMaker {
                 diskLost(world.machine(node), Disk.Health.WIPED);
                 world.voterAdmin().replace(node, within(length));
             }
-            case Trouble.BadAgents bad -> worsen(world.machine(bad.node()).behaviour(), bad);
+            case Trouble.BadAgents bad -> addFault(world.machine(bad.node()).behaviour(), bad);
             case Trouble.ServicesDie(_, var node) -> servicesDie(world.machine(node).services());
             case Trouble.LaggingReplica(_, var length, var node, var lag) ->
                 lag(world.machine(node), lag, length);
@@ -74,7 +74,7 @@ final class TroubleMaker {
             case Trouble.WallClockSet(_, var node, var by) -> setWallClock(world.machine(node), by);
             case Trouble.Leave(_, var node) -> daemon(world.machine(node))
                     .ifPresent(living -> living.loops().offer(new NodeEvent.LeaveAsked()));
-            case Trouble.BadSwitch bad -> worsen(bad);
+            case Trouble.BadSwitch bad -> addFault(bad);
             case Trouble.ConfirmedDead(_, var length, var node) ->
                 confirmedDead(world.machine(node), length);
             case Trouble.Operation(_, var act, var node) -> operate(act, node);
@@ -124,8 +124,8 @@ final class TroubleMaker {
         machine.clock().setWallBy(by);
     }
 
-    private void worsen(Trouble.BadSwitch bad) {
-        world.powerSwitch().worsen(bad.device(), bad.fault());
+    private void addFault(Trouble.BadSwitch bad) {
+        world.powerSwitch().addFault(bad.device(), bad.fault());
         later(bad.length(), () -> world.powerSwitch().mend(bad.device(), bad.fault()));
     }
 
@@ -136,7 +136,7 @@ final class TroubleMaker {
         }
     }
 
-    private void worsen(AgentBehaviour behaviour, Trouble.BadAgents bad) {
+    private void addFault(AgentBehaviour behaviour, Trouble.BadAgents bad) {
         behaviour.add(bad.defect());
         later(bad.length(), () -> behaviour.remove(bad.defect()));
     }
@@ -150,13 +150,13 @@ final class TroubleMaker {
             if (each.ambush.moment() == moment && each.left-- == 0) {
                 waiting.remove(each);
                 world.happened(moment);
-                world.agenda().in(each.ambush.delay(), () -> spring(each.ambush, machine));
+                world.agenda().in(each.ambush.delay(), () -> trigger(each.ambush, machine));
             }
         }
     }
 
     /** Like {@link #moment}, for the machine that has an active resource. */
-    void momentOfTheActive(Moment moment) {
+    void momentOnActiveMachine(Moment moment) {
         target(Trouble.Target.ACTIVE).ifPresent(machine -> moment(moment, machine));
     }
 
@@ -179,7 +179,7 @@ final class TroubleMaker {
         }).findFirst();
     }
 
-    private void spring(Ambush ambush, Machine machine) {
+    private void trigger(Ambush ambush, Machine machine) {
         hit(ambush.reaction(), machine, ambush.length());
     }
 

@@ -29,12 +29,12 @@ final class VoterAdministrator {
     /** After this long without a commit, nothing counts as in progress. */
     private static final long SETTLED = 1_000_000_000L;
     /** The number of attempts before the administrator confirms a machine without a disk as dead. */
-    private static final int CONFIRMS = 12;
+    private static final int ATTEMPTS_BEFORE_CONFIRM = 12;
     /**
      * The number of attempts before the administrator removes an awaited voter, whose join the missing voter
      * may be blocking.
      */
-    private static final int GIVES_UP = 4;
+    private static final int ATTEMPTS_BEFORE_REMOVAL = 4;
     private static final Origin ORIGIN = new Origin("root", "n1", "simulation");
 
     /** The requested change of a voter. */
@@ -134,18 +134,18 @@ final class VoterAdministrator {
                             links(node)));
                 }
             }
-            case GOES -> goes(node, machine, listed);
+            case GOES -> stopAndRemove(node, machine, listed);
         }
     }
 
     /** Confirms the node dead, and removes awaited voters that cannot join while it is missing. */
     private void hurry(NodeName node, Machine machine) {
         patient++;
-        if (patient % CONFIRMS == 0 && !machine.disk().canBegin()) {
+        if (patient % ATTEMPTS_BEFORE_CONFIRM == 0 && !machine.disk().canBegin()) {
             requireThatItMayStillRun(node);
             world.operator().confirmDead(node);
         }
-        if (patient % GIVES_UP == 0) {
+        if (patient % ATTEMPTS_BEFORE_REMOVAL == 0) {
             world.newest().voters().awaited()
                     .forEach(other -> ask(other.name(), new VoterChange.Remove(other.name())));
         }
@@ -171,7 +171,7 @@ final class VoterAdministrator {
                 .anyMatch(there -> !there.getKey().equals(node)
                         && there.getValue().activity() instanceof Activity.Active(var role)
                         && (role == Role.PROMOTED || world.claim(entry.getKey()) != Claim.PROMOTE)))
-                && world.quietSince() < world.agenda().now() - SETTLED && nothingIsToCome(newest);
+                && world.quietSince() < world.agenda().now() - SETTLED && hasNoPendingActions(newest);
         if (!owned.isEmpty() && runsElsewhere) {
             throw new Violation("WhatRunsElsewhereIsFree",
                     node + " cannot be replaced, because it is still a possible owner of "
@@ -183,12 +183,12 @@ final class VoterAdministrator {
      * Whether no action is pending. A quiet log is not enough: without a majority, adopted actions may still
      * be waiting.
      */
-    private static boolean nothingIsToCome(ClusterState state) {
+    private static boolean hasNoPendingActions(ClusterState state) {
         return state.progress().transition().actions().stream().allMatch(state.progress()::hasEnded);
     }
 
     /** Stops the node, removes it, and then wipes its data. */
-    private void goes(NodeName node, Machine machine, boolean listed) {
+    private void stopAndRemove(NodeName node, Machine machine, boolean listed) {
         if (!listed) {
             machine.crash();
             machine.disk().health = Disk.Health.WIPED;
@@ -203,7 +203,7 @@ final class VoterAdministrator {
                 living.loops().offer(new NodeEvent.LeaveAsked());
             }
         } else {
-            if (machine.daemon() == null && ++patient % CONFIRMS == 0) {
+            if (machine.daemon() == null && ++patient % ATTEMPTS_BEFORE_CONFIRM == 0) {
                 machine.unplug();
                 world.operator().confirmDead(node);
             }

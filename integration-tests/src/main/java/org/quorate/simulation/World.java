@@ -32,7 +32,7 @@ import org.quorate.state.MembershipFacts;
 final class World {
 
     /** One entry in this many is applied by every machine. For the others the first result is reused. */
-    private static final long REALLY_APPLIED = 8;
+    private static final long REAPPLY_EVERY = 8;
 
     /** The size of the cache of membership facts; a power of two. */
     private static final int CACHED_STATES = 16;
@@ -40,13 +40,13 @@ final class World {
     private record CachedFacts(ClusterState state, Standings standings, SortedSet<Owner> members) {}
 
     /** The result of an entry's first application. */
-    private record Known(Agreed agreed, Applied applied) {
+    private record FirstApplication(Agreed agreed, Applied applied) {
 
         /** Whether the result can be reused: the entry and the previous state are the same objects. */
         @SuppressWarnings("ReferenceEquality")
-        boolean stillHolds(ClusterState before, Entry.Ordered ordered) {
+        boolean isReusable(ClusterState before, Entry.Ordered ordered) {
             return before == agreed.before() && ordered == agreed.entry()
-                    && agreed.index() % REALLY_APPLIED != 0;
+                    && agreed.index() % REAPPLY_EVERY != 0;
         }
     }
 
@@ -61,8 +61,8 @@ final class World {
     private final CommitObserver observer = new CommitObserver(this);
     private final TroubleMaker troubleMaker;
     private final List<Invariant> invariants;
-    private final List<Invariant> alwaysLooking;
-    private final Map<Long, Known> log = new HashMap<>();
+    private final List<Invariant> stepInvariants;
+    private final Map<Long, FirstApplication> log = new HashMap<>();
     private ClusterState newest = ClusterState.EMPTY;
     private final List<Machine> machineList;
     private final @Nullable CachedFacts[] facts = new CachedFacts[CACHED_STATES];
@@ -81,7 +81,7 @@ final class World {
         cib = scenario.cib();
         power = scenario.power();
         powerSwitch = new PowerSwitch(this, Dice.of(scenario.seed() * 31));
-        alwaysLooking = invariants.stream().filter(Invariant::looksAfterStep).toList();
+        stepInvariants = invariants.stream().filter(Invariant::checksAfterStep).toList();
         trace = new Trace(agenda, reader);
         var all = Dice.of(scenario.seed());
         dice = all.split();
@@ -261,7 +261,7 @@ final class World {
     }
 
     void afterStep() {
-        for (var invariant : alwaysLooking) {
+        for (var invariant : stepInvariants) {
             invariant.afterStep(this);
         }
     }
@@ -284,13 +284,13 @@ final class World {
     Applied apply(Machine machine, long index, ClusterState before, Entry.Ordered ordered) {
         applier = machine;
         var known = log.get(index);
-        if (known != null && known.stillHolds(before, ordered)) {
+        if (known != null && known.isReusable(before, ordered)) {
             return known.applied();
         }
         var applied = seams.apply(before, index, ordered.command());
         if (known == null) {
             var agreed = new Agreed(index, ordered, before, applied.state());
-            log.put(index, new Known(agreed, applied));
+            log.put(index, new FirstApplication(agreed, applied));
             newest = applied.state();
             quietSince = agenda.now();
             if (!newest.configuration().equals(before.configuration())) {

@@ -60,38 +60,38 @@ class DebianAgentsIT {
         assertThat(output.exit()).as("%s%s", output.text(), test.log(node)).isZero();
     }
 
-    private Tried tried(String agent, List<String> parameters) throws IOException {
+    private AgentTestOutput tried(String agent, List<String> parameters) throws IOException {
         var words = new ArrayList<>(List.of(ClusterUnderTest.HOME.resolve("bin/crm").toString(), "--socket",
                 "/run/quorate/quorate.sock", "ra", "test", agent));
         words.addAll(parameters);
-        return Tried.of(node.exec(words, LIMIT).text());
+        return AgentTestOutput.of(node.exec(words, LIMIT).text());
     }
 
     /**
      * Fails unless the cluster starts the resource, promotes it if it is promotable, recovers it and stops
      * it.
      */
-    private void runAsClone(Trying trying) throws IOException {
-        var words = String.join(" ", trying.parameters()).split("meta ", 2);
+    private void runAsClone(AgentTestCase testCase) throws IOException {
+        var words = String.join(" ", testCase.parameters()).split("meta ", 2);
         boolean isPromotable = words[1].contains("promotable=true");
         var file = node.disk().resolve("clone.crm");
         Files.writeString(node.seenFromHere(file), """
                 op_defaults timeout=120s
                 primitive one %s %s op monitor interval=3s %s
                 clone all one meta isolation=kill %s
-                """.formatted(trying.agent(), words[0],
+                """.formatted(testCase.agent(), words[0],
                 isPromotable ? "op monitor role=Promoted interval=2s" : "", words[1]));
         test.crm(node, "configure", "load", "update", file.toString());
         Predicate<View> serves = view -> view.isSettled()
                 && (isPromotable ? view.promoted() : view.places()).containsKey("one");
-        test.awaitView(trying.agent() + " serves", LIMIT, serves);
-        var pid = node.exec("cat", trying.pidFile()).text().strip();
+        test.awaitView(testCase.agent() + " serves", LIMIT, serves);
+        var pid = node.exec("cat", testCase.pidFile()).text().strip();
         run("sh", "-c", "kill -9 $0", pid);
-        test.await(trying.agent() + " serves again", LIMIT, () -> node.exec("sh", "-c",
-                "pid=$(cat $0) && [ $pid != $1 ] && kill -0 $pid", trying.pidFile(), pid).succeeded()
+        test.await(testCase.agent() + " serves again", LIMIT, () -> node.exec("sh", "-c",
+                "pid=$(cat $0) && [ $pid != $1 ] && kill -0 $pid", testCase.pidFile(), pid).succeeded()
                 && serves.test(test.view()));
         test.crm(node, "configure", "delete", "all", "one");
-        test.awaitView(trying.agent() + " has stopped", LIMIT,
+        test.awaitView(testCase.agent() + " has stopped", LIMIT,
                 view -> view.isSettled() && view.places().isEmpty());
     }
 
@@ -101,27 +101,27 @@ class DebianAgentsIT {
 
     @Test
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
-    void agentsRunAsTheyAre() throws IOException {
+    void agentsRunUnmodified() throws IOException {
         var table = Objects.requireNonNullElse(System.getenv("QUORATE_AGENTS"), "");
         var rows = new ArrayList<String>();
         for (var line : text("agents.txt").lines().filter(each -> !each.startsWith("#")).toList()) {
-            var trying = Trying.of(line);
-            if (table.isEmpty() && !FEW.contains(trying.agent())) {
+            var testCase = AgentTestCase.of(line);
+            if (table.isEmpty() && !FEW.contains(testCase.agent())) {
                 continue;
             }
-            if (!isThere(trying.program())) {
-                rows.add(row(trying, "not tried: no " + trying.program(), "", ""));
+            if (!isThere(testCase.program())) {
+                rows.add(row(testCase, "not tried: no " + testCase.program(), "", ""));
                 continue;
             }
-            var notice = trying.wrong().isEmpty()
+            var notice = testCase.wrong().isEmpty()
                     ? ""
-                    : tried(trying.agent(), trying.wrongParameters()).notice();
-            if (trying.pidFile().isEmpty()) {
-                var right = tried(trying.agent(), trying.parameters());
-                rows.add(row(trying, right.life(), right.death(), notice));
+                    : tried(testCase.agent(), testCase.wrongParameters()).notice();
+            if (testCase.pidFile().isEmpty()) {
+                var right = tried(testCase.agent(), testCase.parameters());
+                rows.add(row(testCase, right.life(), right.death(), notice));
             } else {
-                runAsClone(trying);
-                rows.add(row(trying, "right, as a clone", "recovered", notice));
+                runAsClone(testCase);
+                rows.add(row(testCase, "right, as a clone", "recovered", notice));
             }
         }
         if (table.isEmpty()) {
@@ -131,7 +131,7 @@ class DebianAgentsIT {
         }
     }
 
-    private static String row(Trying trying, String... results) {
-        return "| `" + trying.agent() + "` | " + String.join(" | ", results) + " |";
+    private static String row(AgentTestCase testCase, String... results) {
+        return "| `" + testCase.agent() + "` | " + String.join(" | ", results) + " |";
     }
 }

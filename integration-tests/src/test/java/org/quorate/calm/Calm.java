@@ -89,7 +89,7 @@ final class Calm implements AutoCloseable {
         try (var poller = test.lab().poll("10.77.0.100", 80)) {
             test.loadWebVip(poller);
             service = service();
-            try (var stalls = StallWatch.start(worthALease(), priority());
+            try (var stalls = StallWatch.start(leaseEndingStall(), priority());
                     var _ = BusyProcesses.start(BUSY)) {
                 return hold(length, poller, stalls);
             }
@@ -127,7 +127,7 @@ final class Calm implements AutoCloseable {
     }
 
     /** The shortest stall that can end a lease. It equals the time left on the lease at a renewal. */
-    private Duration worthALease() {
+    private Duration leaseEndingStall() {
         return failureDetection.multipliedBy(2).dividedBy(5);
     }
 
@@ -149,7 +149,7 @@ final class Calm implements AutoCloseable {
             found.add("the service was " + service + " and is " + now);
             service = now;
         }
-        (stalls.sawSince(since, worthALease()) ? excused : breaches).addAll(found);
+        (stalls.sawSince(since, leaseEndingStall()) ? excused : breaches).addAll(found);
         loads.add(Files.readString(Path.of("/proc/loadavg")).split(" ", -1)[0]);
     }
 

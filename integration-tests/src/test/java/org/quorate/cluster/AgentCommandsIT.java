@@ -43,7 +43,7 @@ class AgentCommandsIT {
     }
 
     @Test
-    void anAgentSetsItsPromotionScoreWhereItStartsAndTakesItAwayWhereItStops() throws IOException {
+    void anAgentSetsItsPromotionScoreOnStartAndDeletesItOnStop() throws IOException {
         var first = test.lab().nodes().getFirst();
         test.crm(first, "configure", "primitive", "s", "ocf:quorate:Stateful");
         test.awaitView("s runs", ClusterUnderTest.RECOVERY,
@@ -60,7 +60,7 @@ class AgentCommandsIT {
     }
 
     @Test
-    void whatOneNodeSetsTheOthersKnowAndItselfAtOnce() throws IOException {
+    void anAttributeIsVisibleLocallyAtOnceAndReachesOtherNodes() throws IOException {
         for (var node : test.lab().nodes()) {
             assertThat(sh(node, "attrd_updater -n seen -U yes && attrd_updater -n seen -Q"))
                     .isEqualTo("name=\"seen\" host=\"" + node.name() + "\" value=\"yes\"\n");
@@ -73,7 +73,7 @@ class AgentCommandsIT {
 
     /** Starts and kills crm_mon as ocf:heartbeat:ClusterMon does. */
     @Test
-    void aPageOfTheStateIsWrittenAnewUntilItsProcessIsKilled() throws IOException {
+    void crmMonRewritesItsStatusPageUntilItIsKilled() throws IOException {
         var node = test.lab().nodes().getFirst();
         sh(node, "crm_mon -p /run/page.pid -d -i 1 -h /run/page.html");
         for (int i = 0; i < 2; i++) {
@@ -86,7 +86,7 @@ class AgentCommandsIT {
     }
 
     @Test
-    void aConstraintThatIsMadeAsXmlBinds() throws IOException {
+    void aConstraintCreatedAsXmlTakesEffect() throws IOException {
         var first = test.lab().nodes().getFirst();
         test.crm(first, "configure", "primitive", "d", "ocf:quorate:Dummy");
         test.awaitView("d runs", ClusterUnderTest.RECOVERY,

@@ -18,7 +18,7 @@ import org.quorate.crmsh.lab.LabNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CheckIT {
 
-    private static final Duration BEARABLE = Duration.ofSeconds(15);
+    private static final Duration OUTAGE_LIMIT = Duration.ofSeconds(15);
 
     private ClusterUnderTest test;
 
@@ -65,7 +65,7 @@ class CheckIT {
     }
 
     private void awaitAt(String resource, LabNode node) {
-        test.awaitView(resource + " is at " + node.name(), BEARABLE,
+        test.awaitView(resource + " is at " + node.name(), OUTAGE_LIMIT,
                 view -> node.name().equals(view.places().get(resource)));
     }
 
@@ -73,26 +73,26 @@ class CheckIT {
     void theAddressLeavesAServerThatHangs() throws IOException {
         load("checked-web");
         var poller = test.lab().poll("10.77.0.100", 80);
-        test.await("the client is served", BEARABLE,
+        test.await("the client is served", OUTAGE_LIMIT,
                 () -> poller.last().filter(org.quorate.crmsh.lab.Poller.Answer::ok).isPresent());
         var before = test.active("vip");
         var begun = System.nanoTime();
 
         hang(before);
 
-        test.await("another node answers", BEARABLE,
+        test.await("another node answers", OUTAGE_LIMIT,
                 () -> poller.firstFromAnother(before, begun).isPresent());
-        test.awaitView("the address is elsewhere", BEARABLE, view -> view.places().containsKey("vip")
+        test.awaitView("the address is elsewhere", OUTAGE_LIMIT, view -> view.places().containsKey("vip")
                 && !before.name().equals(view.places().get("vip")));
-        test.await("the status says why", BEARABLE,
+        test.await("the status says why", OUTAGE_LIMIT,
                 () -> test.crm(before, "status").text().contains("the check fails: "));
         signal(before, "CONT");
-        test.await("the check passes again", BEARABLE,
+        test.await("the check passes again", OUTAGE_LIMIT,
                 () -> !test.crm(before, "status").text().contains("the check fails"));
     }
 
     @Test
-    void eachAddressGoesHomeWhenItsServerAnswersAgain() throws IOException {
+    void eachAddressFailsBackWhenItsServerAnswersAgain() throws IOException {
         load("crossed-addresses");
         var n1 = test.node("n1");
         var n2 = test.node("n2");
@@ -101,7 +101,7 @@ class CheckIT {
 
         hang(n1);
 
-        test.awaitView("vip1 has left n1", BEARABLE, view -> !"n1".equals(view.places().get("vip1")));
+        test.awaitView("vip1 has left n1", OUTAGE_LIMIT, view -> !"n1".equals(view.places().get("vip1")));
         awaitAt("vip2", n2);
 
         signal(n1, "CONT");
@@ -112,7 +112,7 @@ class CheckIT {
 
     /** Calling the agent by hand gives the same result and sets the same attribute. */
     @Test
-    void theAgentLooksAsAProgramToo() throws IOException {
+    void theCheckAgentAlsoWorksWhenCalledByHand() throws IOException {
         load("checked-web");
         var node = test.node("n1");
         var lib = ClusterUnderTest.HOME + "/lib";
@@ -136,7 +136,7 @@ class CheckIT {
 
     /** Weights move the address, and notify scripts get keepalived's arguments. */
     @Test
-    void aPairOfKeepalivedIsTakenOver() throws IOException {
+    void anImportedKeepalivedPairWorks() throws IOException {
         load("checked-web");
         var files = new ArrayList<String>();
         for (var node : List.of("n1", "n2")) {
@@ -171,7 +171,7 @@ class CheckIT {
         assertThat(test.node("n1").exec("rm", "/run/ill").succeeded()).isTrue();
         awaitAt("ip-10.77.0.103", test.node("n1"));
 
-        test.await("the scripts have heard it", BEARABLE, () -> test.node("n1")
+        test.await("the scripts have heard it", OUTAGE_LIMIT, () -> test.node("n1")
                 .exec("cat", "/run/notified").text().lines().toList()
                 .equals(List.of("INSTANCE VI_1 MASTER 150", "INSTANCE VI_1 BACKUP 150",
                         "INSTANCE VI_1 MASTER 150")));

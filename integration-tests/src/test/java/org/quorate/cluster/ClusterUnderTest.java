@@ -99,8 +99,8 @@ public final class ClusterUnderTest implements AutoCloseable {
     private static ClusterUnderTest start(ClusterUnderTest made, Preparation preparation) throws IOException {
         made.prepareWith(preparation);
         try {
-            made.startWhatIsDown(new TreeMap<>());
-            made.beginPatiently();
+            made.startStoppedDaemons(new TreeMap<>());
+            made.raiseFailureDetection();
             made.mend();
             return made;
         } catch (IOException | AssertionError e) {
@@ -115,9 +115,9 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Raises failure detection, which lets the cluster settle on a busy machine. */
-    private void beginPatiently() {
+    private void raiseFailureDetection() {
         await("the cluster takes a property", START, () -> {
-            startWhatIsDown(new TreeMap<>());
+            startStoppedDaemons(new TreeMap<>());
             return cluster.crm(lab().nodes().getFirst(), "configure", "property",
                     "failure-detection=" + DETECTION.toSeconds() + "s").succeeded();
         });
@@ -178,7 +178,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     public void mend() {
         var down = new TreeMap<String, Long>();
         await("all nodes are members and all is settled", START, () -> {
-            startWhatIsDown(down);
+            startStoppedDaemons(down);
             var view = view();
             return view.isQuorate() && view.isSettled() && view.members() == lab().nodes().size()
                     && doAllAnswer() && down.entrySet().stream()
@@ -203,7 +203,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Acts as a supervisor. Also restarts a daemon that its guardian killed on an overloaded machine. */
-    private void startWhatIsDown(Map<String, Long> down) throws IOException {
+    private void startStoppedDaemons(Map<String, Long> down) throws IOException {
         for (var node : lab().nodes()) {
             if (!node.isAlive()) {
                 node.revive();

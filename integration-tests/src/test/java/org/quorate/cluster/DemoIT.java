@@ -37,7 +37,7 @@ class DemoIT {
 
     @BeforeEach
     void look() throws IOException {
-        before = here();
+        before = machineState();
     }
 
     @Test
@@ -72,7 +72,7 @@ class DemoIT {
     void leavesNothingWhenItIsEndedInTheMiddle(String signal) throws IOException, InterruptedException {
         var demo = start(List.of(CRM, "demo", "--plain"));
         await().atMost(Duration.ofSeconds(50)).until(() -> said().contains("is the DC"));
-        assertThat(ours()).isNotEmpty();
+        assertThat(demoProcesses()).isNotEmpty();
 
         new ProcessBuilder("sh", "-c", "kill -s " + signal + " " + demo.pid()).start().waitFor();
 
@@ -87,7 +87,7 @@ class DemoIT {
                 List.of("script", "-qec", "stty cols 80 rows 24; exec '" + CRM + "' demo", "/dev/null"),
                 ProcessBuilder.Redirect.PIPE);
         await().atMost(Duration.ofSeconds(50)).until(() -> said().contains("is the DC"));
-        assertThat(ours()).isNotEmpty();
+        assertThat(demoProcesses()).isNotEmpty();
 
         try (var keyboard = demo.getOutputStream()) {
             keyboard.write(CTRL_C);
@@ -117,7 +117,7 @@ class DemoIT {
     void leavesNothingOnLoopbackEither(String signal) throws IOException, InterruptedException {
         var demo = start(withoutNamespaces());
         await().atMost(Duration.ofSeconds(50)).until(() -> said().contains("is the DC"));
-        assertThat(here()).isNotEqualTo(before);
+        assertThat(machineState()).isNotEqualTo(before);
 
         new ProcessBuilder("sh", "-c", "kill -s " + signal + " " + demo.pid()).start().waitFor();
 
@@ -134,7 +134,7 @@ class DemoIT {
     }
 
     @Test
-    void anUnknownOptionIsAMatterOfUsage() throws IOException, InterruptedException {
+    void anUnknownOptionIsAUsageError() throws IOException, InterruptedException {
         var demo = start(List.of(CRM, "demo", "--plian"));
 
         assertThat(demo.waitFor(10, TimeUnit.SECONDS)).isTrue();
@@ -169,13 +169,13 @@ class DemoIT {
      */
     private void assertNothingIsLeft() {
         await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
-            assertThat(ours()).isEmpty();
-            assertThat(here()).isEqualTo(before);
+            assertThat(demoProcesses()).isEmpty();
+            assertThat(machineState()).isEqualTo(before);
         });
     }
 
     /** Lists this machine's links, daemon run folders and the demo's temporary files. */
-    private List<String> here() throws IOException {
+    private List<String> machineState() throws IOException {
         var found = new ArrayList<String>();
         for (var place : List.of(Path.of("/sys/class/net"), Path.of("/run"),
                 Files.createDirectories(temporary()))) {
@@ -191,7 +191,7 @@ class DemoIT {
     }
 
     /** Lists all processes that this test's demo has started, directly or indirectly. */
-    private List<String> ours() throws IOException {
+    private List<String> demoProcesses() throws IOException {
         var found = new ArrayList<String>();
         try (var processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             for (var process : processes) {

@@ -76,7 +76,7 @@ class EventsIT {
     }
 
     @Test
-    void anAlertAgentHearsOfAStartThoughAnotherHangs() throws IOException {
+    void anAlertAgentIsNotifiedOfAStartWhileAnotherHangs() throws IOException {
         run("""
                 printf '#!/bin/sh\\nenv >>"$CRM_alert_recipient"\\n' >/run/told
                 printf '#!/bin/sh\\nexec sleep 1000\\n' >/run/hangs
@@ -93,7 +93,7 @@ class EventsIT {
     }
 
     @Test
-    void anAddressComesIsAnnouncedAndGoesWithoutItsAgent() throws IOException {
+    void anAddressIsAddedAnnouncedAndRemovedWithoutItsAgent() throws IOException {
         configure("primitive plain ocf:quorate:IPaddr params ip=10.77.0.101 meta target-role=Stopped");
         var client = test.lab().client();
         assertThat(client.exec("sh", "-c", "ip neigh replace 10.77.0.101 lladdr 02:00:00:00:99:99 nud stale"

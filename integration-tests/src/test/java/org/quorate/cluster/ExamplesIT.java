@@ -26,7 +26,7 @@ import org.quorate.crmsh.lab.Poller;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExamplesIT {
 
-    private static final Duration BEARABLE = Duration.ofSeconds(20);
+    private static final Duration OUTAGE_LIMIT = Duration.ofSeconds(20);
     private static final Path FAKES = Path.of("../resource-agents/src/test/fakes").toAbsolutePath()
             .normalize();
     private static final String SERVER = ClusterUnderTest.HOME + "/config-examples/web-vip/web-server";
@@ -89,17 +89,17 @@ class ExamplesIT {
     }
 
     private void awaitClient(Poller poller, long since) {
-        test.await("the client is served", BEARABLE, () -> poller.firstGoodSince(since).isPresent());
+        test.await("the client is served", OUTAGE_LIMIT, () -> poller.firstGoodSince(since).isPresent());
     }
 
     private void awaitElsewhere(String resource, LabNode before) {
-        test.awaitView(resource + " is on another node than " + before.name(), BEARABLE,
+        test.awaitView(resource + " is on another node than " + before.name(), OUTAGE_LIMIT,
                 view -> view.places().containsKey(resource)
                         && !before.name().equals(view.places().get(resource)));
     }
 
     @Test
-    void theSiteOfHeartbeatMovesAndGoesHome() throws IOException {
+    void anImportedHaresourcesSiteFailsOverAndBack() throws IOException {
         for (var node : test.lab().nodes()) {
             var scripts = node.disk().resolve("init.d");
             var script = node.seenFromHere(scripts.resolve("site"));
@@ -128,11 +128,11 @@ class ExamplesIT {
                 .succeeded()).isTrue();
         test.mend();
 
-        test.awaitView("the site is at home", BEARABLE, view -> "n1".equals(view.places().get("site")));
+        test.awaitView("the site is at home", OUTAGE_LIMIT, view -> "n1".equals(view.places().get("site")));
     }
 
     @Test
-    void theEndpointOfAzureLeadsToTheServerThatAnswers() throws IOException {
+    void theAzureEndpointPointsToTheWorkingServer() throws IOException {
         load("mysql-azure-endpoint", with(FOR_MYSQL, Map.of("/usr/bin/az", fake("az"))));
         var before = test.active("endpoint");
         assertThat(owner()).containsExactly(before.name());
@@ -152,7 +152,7 @@ class ExamplesIT {
     }
 
     @Test
-    void theBalancerOfAzureIsAnsweredByOneNode() throws IOException {
+    void onlyOneNodeAnswersTheAzureLoadBalancer() throws IOException {
         load("mysql-azure-balancer", FOR_MYSQL);
         var before = test.active("writer");
         assertThat(answering()).containsExactly(before.name());
@@ -160,7 +160,7 @@ class ExamplesIT {
         before.kill9();
 
         awaitElsewhere("writer", before);
-        test.await("one other node answers", BEARABLE,
+        test.await("one other node answers", OUTAGE_LIMIT,
                 () -> answering().equals(List.of(test.active("writer").name())));
     }
 
@@ -178,7 +178,7 @@ class ExamplesIT {
     }
 
     @Test
-    void theAddressOfTheVpcMovesWithTheCloudsConsent() throws IOException {
+    void theVpcAddressFailsOverThroughTheCloudCommand() throws IOException {
         Files.writeString(cloud.resolve("ip"), "10.77.0.100\n");
         load("alibaba-vpc", Map.of("/usr/local/bin/aliyun", fake("aliyun"), "172.16.0.222 cidr_netmask=16",
                 "10.77.0.100 cidr_netmask=24", "n1:i-113xhadtu n2:i-11kf0kbv7", "n1:i-n1 n2:i-n2"));
@@ -190,7 +190,7 @@ class ExamplesIT {
         before.kill9();
 
         awaitElsewhere("web", before);
-        test.await("another node answers", BEARABLE,
+        test.await("another node answers", OUTAGE_LIMIT,
                 () -> poller.firstFromAnother(before, begun).isPresent());
         assertThat(Files.readString(cloud.resolve("master")).strip())
                 .isEqualTo("i-" + test.active("web").name());
@@ -223,14 +223,14 @@ class ExamplesIT {
 
         before.cutLink();
         try {
-            test.await("another has the gateway", BEARABLE, () -> test.lab().nodes().stream()
+            test.await("another has the gateway", OUTAGE_LIMIT, () -> test.lab().nodes().stream()
                     .anyMatch(node -> !node.equals(before) && hasGateway(node)));
             assertThat(hasGateway(before)).as("the router that is cut off").isTrue();
         } finally {
             before.healLink();
         }
 
-        test.await("one of them remains", BEARABLE,
+        test.await("one of them remains", OUTAGE_LIMIT,
                 () -> test.lab().nodes().stream().filter(this::hasGateway).count() == 1);
     }
 

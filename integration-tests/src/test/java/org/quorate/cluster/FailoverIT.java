@@ -23,7 +23,7 @@ import org.quorate.crmsh.lab.Poller;
 class FailoverIT {
 
     /** A generous limit: these tests check behaviour, not speed. */
-    private static final Duration BEARABLE = Duration.ofSeconds(15);
+    private static final Duration OUTAGE_LIMIT = Duration.ofSeconds(15);
 
     private ClusterUnderTest test;
     private Poller poller;
@@ -44,12 +44,12 @@ class FailoverIT {
     @BeforeEach
     void mend() {
         test.mend();
-        test.await("the client is served", BEARABLE,
+        test.await("the client is served", OUTAGE_LIMIT,
                 () -> poller.last().filter(Poller.Answer::ok).isPresent());
     }
 
     @Test
-    void anotherNodeServesAfterTheDeathOfOneThatDoesNotLead() throws IOException {
+    void theServiceFailsOverWhenAFollowerDies() throws IOException {
         test.await("the lead has left the node that serves", ClusterUnderTest.RECOVERY,
                 () -> !test.view().dc().isEmpty() && !test.view().dc().equals(test.active("web").name()));
         var victim = test.active("web");
@@ -64,7 +64,7 @@ class FailoverIT {
      * the example is moved to it.
      */
     @Test
-    void anotherNodeServesAfterTheDeathOfTheOneThatLeads() throws IOException {
+    void theServiceFailsOverWhenTheLeaderDies() throws IOException {
         for (var node : test.lab().nodes()) {
             test.crm(node, "configure", "primitive", "busy-" + node.name(), "ocf:quorate:Dummy");
             test.crm(node, "configure", "location", "only-" + node.name(), "busy-" + node.name(), "rule",
@@ -75,7 +75,7 @@ class FailoverIT {
         var victim = test.node(test.view().dc());
         if (!test.active("web").equals(victim)) {
             test.crm(victim, "resource", "move", "service", victim.name());
-            test.awaitView("the service is at " + victim.name(), BEARABLE,
+            test.awaitView("the service is at " + victim.name(), OUTAGE_LIMIT,
                     view -> victim.name().equals(view.places().get("web")) && view.isSettled());
         }
         assertThat(test.view().dc()).isEqualTo(victim.name());
@@ -96,7 +96,7 @@ class FailoverIT {
     private void kill(LabNode victim) throws IOException {
         var killed = System.nanoTime();
         victim.kill9();
-        test.await("another node answers", BEARABLE,
+        test.await("another node answers", OUTAGE_LIMIT,
                 () -> poller.firstFromAnother(victim, killed).isPresent());
         test.awaitSettled();
         var server = test.active("web");
@@ -115,7 +115,7 @@ class FailoverIT {
 
         test.crm(test.another(before), "node", "standby", before.name());
 
-        test.await("another node answers", BEARABLE,
+        test.await("another node answers", OUTAGE_LIMIT,
                 () -> poller.firstFromAnother(before, begun).isPresent());
         test.awaitSettled();
         var after = test.active("web");
@@ -126,7 +126,7 @@ class FailoverIT {
 
     /** A node that the leader cannot reach gets no entries, although it is not lost. */
     @Test
-    void theLeadLeavesANodeThatCannotReachAnother() throws IOException {
+    void leadershipLeavesANodeThatCannotReachAnother() throws IOException {
         var server = test.active("web");
         var pid = test.webServerPid(server);
         var leader = test.node(test.view().dc());
@@ -136,7 +136,7 @@ class FailoverIT {
         leader.cutTowards(other);
         other.cutTowards(leader);
         try {
-            test.await(third.name() + " leads, as all see it", BEARABLE,
+            test.await(third.name() + " leads, as all see it", OUTAGE_LIMIT,
                     () -> test.lab().nodes().stream().allMatch(node -> sees(node, third)));
         } finally {
             leader.healTowards(other);
@@ -162,7 +162,7 @@ class FailoverIT {
 
         test.crm(before, "resource", "move", "service", target.name());
 
-        test.awaitView("the service is at " + target.name(), BEARABLE,
+        test.awaitView("the service is at " + target.name(), OUTAGE_LIMIT,
                 view -> target.name().equals(view.places().get("web")) && view.isSettled());
         assertThat(test.crm(target, "configure", "show").text()).isEqualTo(configured);
     }
@@ -175,10 +175,11 @@ class FailoverIT {
 
         assertThat(server.exec("sh", "-c", "kill -9 " + pid).succeeded()).isTrue();
 
-        test.await("the client has noticed", BEARABLE,
+        test.await("the client has noticed", OUTAGE_LIMIT,
                 () -> poller.since(killed).stream().anyMatch(answer -> !answer.ok()));
         var noticed = System.nanoTime();
-        test.await("the server answers again", BEARABLE, () -> poller.firstGoodSince(noticed).isPresent());
+        test.await("the server answers again", OUTAGE_LIMIT,
+                () -> poller.firstGoodSince(noticed).isPresent());
         test.awaitSettled();
         assertThat(test.active("web")).isEqualTo(server);
         assertThat(test.webServerPid(server)).isNotEqualTo(pid);
@@ -198,21 +199,21 @@ class FailoverIT {
         for (var node : test.lab().nodes()) {
             AddressWatch.start(node, service.address());
         }
-        test.await("the watchers have looked", BEARABLE,
+        test.await("the watchers have looked", OUTAGE_LIMIT,
                 () -> AddressWatch.read(isolated).isPresent("first"));
         var cut = System.nanoTime();
 
         isolated.cutLink();
 
-        test.await("another node answers", BEARABLE,
+        test.await("another node answers", OUTAGE_LIMIT,
                 () -> poller.firstFromAnother(isolated, cut).isPresent());
         var survivor = test.another(isolated);
-        test.await("the address was seen elsewhere", BEARABLE, () -> test.lab().nodes().stream()
+        test.await("the address was seen elsewhere", OUTAGE_LIMIT, () -> test.lab().nodes().stream()
                 .filter(node -> !node.equals(isolated))
                 .anyMatch(node -> AddressWatch.read(node).isPresent("appears")));
         var appears = test.lab().nodes().stream().filter(node -> !node.equals(isolated))
                 .flatMapToLong(node -> AddressWatch.read(node).times("appears")).min().orElseThrow();
-        test.await("the isolated node has noticed", BEARABLE,
+        test.await("the isolated node has noticed", OUTAGE_LIMIT,
                 () -> AddressWatch.read(isolated).isPresent("gone"));
         var gone = AddressWatch.read(isolated).times("gone").max().orElseThrow();
         assertThat(gone).as("the address gone at %s, in µs", isolated.name()).isLessThan(appears);

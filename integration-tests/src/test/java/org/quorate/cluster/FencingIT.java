@@ -68,7 +68,7 @@ class FencingIT {
 
     @Test
     @Order(1)
-    void aDeviceThatStartsAndIsMonitoredActsOnNoNode() throws IOException {
+    void startingAndMonitoringADeviceFencesNoNode() throws IOException {
         assertThat(test.view().places()).containsKey("ipmi");
 
         configure("primitive", "second", "stonith:fence_lab", "params", "pcmk_host_list=n1");
@@ -97,7 +97,7 @@ class FencingIT {
 
     @Test
     @Order(3)
-    void theDeviceIsToldItsPasswordAndNobodyElseIs() throws IOException {
+    void onlyTheDeviceSeesItsPassword() throws IOException {
         var node = test.another();
         test.crm(node, "resource", "secret", "ipmi", "set", "passwd", PASSWORD);
 
@@ -117,7 +117,7 @@ class FencingIT {
 
     @Test
     @Order(4)
-    void levelsAreTriedInTheirOrderAndTheDevicesOfOneTogether() throws IOException {
+    void levelsAreTriedInOrderEachWithAllItsDevices() throws IOException {
         configure("primitive", "dead", "stonith:fence_lab", "params", "pcmk_host_list=n1,n2,n3", "broken=1",
                 "pcmk_reboot_retries=0");
         configure("primitive", "left", "stonith:fence_lab", "params", "pcmk_host_map=n1:l1;n2:l2;n3:l3");

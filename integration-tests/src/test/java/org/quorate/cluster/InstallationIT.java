@@ -39,7 +39,7 @@ class InstallationIT {
     }
 
     @Test
-    void copyingABuildOverItselfWritesIntoNoFileThatARunningProgramHasOpen()
+    void reinstallingDoesNotWriteIntoOpenFiles()
             throws IOException, InterruptedException {
         copy();
         var open = new ArrayList<InputStream>();

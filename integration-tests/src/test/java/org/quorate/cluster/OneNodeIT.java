@@ -40,7 +40,7 @@ class OneNodeIT {
 
     @Test
     @Order(1)
-    void moreTimeToDetectFailuresInterruptsNothing() throws IOException {
+    void raisingFailureDetectionInterruptsNothing() throws IOException {
         test.crm(node, "-w", "configure", "primitive", "calm", "ocf:quorate:Dummy");
 
         test.crm(node, "configure", "property", "failure-detection=30s");
@@ -54,7 +54,7 @@ class OneNodeIT {
 
     @Test
     @Order(2)
-    void whoCannotLeaveSaysForWhat() throws IOException {
+    void aBlockedClusterStopNamesTheBlockingResource() throws IOException {
         test.crm(node, "-w", "configure", "primitive", "stuck", "ocf:quorate:Dummy", "params", "fail_stop=1",
                 "op", "stop", "on-fail=block");
         test.crm(node, "configure", "delete", "stuck");

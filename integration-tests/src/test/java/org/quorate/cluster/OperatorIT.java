@@ -91,7 +91,7 @@ class OperatorIT {
     }
 
     @Test
-    void aParameterThatTheAgentTakesWhileItServesRestartsNothing() throws IOException {
+    void changingAReloadableParameterRestartsNothing() throws IOException {
         dummy("reloaded", "op", "monitor", "interval=500ms");
         long starts = count("start_0", "reloaded");
 
@@ -132,7 +132,7 @@ class OperatorIT {
     }
 
     @Test
-    void whatCanMigrateIsHandedOverLive() throws IOException {
+    void aResourceWithAllowMigrateMigratesLive() throws IOException {
         dummy("guest", "meta", "allow-migrate=true");
         var to = test.another(test.active("guest"));
         long starts = count("start_0", "guest");
@@ -146,7 +146,7 @@ class OperatorIT {
     }
 
     @Test
-    void instancesThatAreToldApartKnowTheirNumbers() throws IOException {
+    void uniqueCloneInstancesAreNumbered() throws IOException {
         test.crm(first, "configure", "primitive", "part", "ocf:quorate:Dummy", "meta", "target-role=Stopped",
                 "op", "monitor", "interval=500ms");
         test.crm(first, "configure", "clone", "parts", "part", "meta", "globally-unique=true", "clone-max=4",
@@ -162,7 +162,7 @@ class OperatorIT {
     }
 
     @Test
-    void whatWasMovedStaysAgainstAPreference() throws IOException {
+    void aMoveOverridesALocationPreferenceUntilCleared() throws IOException {
         dummy("moved");
         test.crm(first, "configure", "location", "likes", "moved", "50:", "n1");
         test.awaitView("it is where it likes to be", ClusterUnderTest.RECOVERY,
@@ -179,7 +179,7 @@ class OperatorIT {
     }
 
     @Test
-    void aMoveIsNoneOfTheBusinessOfOthersThatAvoidEachOther() throws IOException {
+    void anUnrelatedAntiColocationDoesNotBlockAMove() throws IOException {
         dummy("one");
         dummy("two");
         test.crm(first, "configure", "colocation", "apart", "-inf:", "one", "two");
@@ -192,7 +192,7 @@ class OperatorIT {
     }
 
     @Test
-    void aStartThatFailedIsTriedAgainWithAMendedParameter() throws IOException {
+    void aFailedStartIsRetriedAfterAParameterChange() throws IOException {
         test.crm(first, "configure", "primitive", "mended", "ocf:quorate:Dummy", "params", "fail_start=1");
         test.await("it has failed everywhere", ClusterUnderTest.RECOVERY, () -> test.view().isSettled()
                 && test.resource("mended").list("failed", each -> each).size() == 3);
@@ -203,7 +203,7 @@ class OperatorIT {
     }
 
     @Test
-    void whatIsRefusedLeavesNothingPending() throws IOException {
+    void aRefusedRestartLeavesNothingPending() throws IOException {
         dummy("still");
         test.crm(first, "resource", "unmanage", "still");
         long starts = count("start_0", "still");
@@ -218,7 +218,7 @@ class OperatorIT {
     }
 
     @Test
-    void anAcceptedEditIsThereForTheNextCallOnEveryNode() throws IOException {
+    void anAcceptedEditIsVisibleToTheNextCommandOnEveryNode() throws IOException {
         for (int number = 1; number <= 3; number++) {
             for (var node : test.lab().nodes()) {
                 var name = "mine" + number + node.name();
@@ -230,7 +230,7 @@ class OperatorIT {
     }
 
     @Test
-    void inAClusterWhereNothingRunsUnlessAllowedAllRests() throws IOException {
+    void anOptInClusterSettlesAndRunsResourcesOnlyWhereAllowed() throws IOException {
         test.crm(first, "configure", "property", "symmetric-cluster=false");
         try {
             test.crm(first, "configure", "primitive", "allowed", "ocf:quorate:Dummy");
@@ -284,7 +284,7 @@ class OperatorIT {
     }
 
     @Test
-    void whatThePlanOfACommitSaysIsWhatHappens() throws IOException {
+    void theClusterFollowsThePlanOfACommit() throws IOException {
         dummy("base", "params", "op_sleep_start=1");
         dummy("upper");
         test.crm(first, "-w", "configure", "order", "base-first", "base", "upper");

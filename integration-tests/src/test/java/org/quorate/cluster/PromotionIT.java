@@ -129,7 +129,7 @@ class PromotionIT {
 
     @Test
     @Order(5)
-    void whatIsDeletedStopsEverywhere() throws IOException {
+    void aDeletedCloneStopsOnAllNodes() throws IOException {
         var node = test.lab().nodes().getFirst();
 
         test.crm(node, "configure", "delete", "db-first", "front-with-db", "front", "dbs", "db");
@@ -144,7 +144,7 @@ class PromotionIT {
     /** Each instance runs on one node. The promoted role moves from one instance to the other. */
     @Test
     @Order(6)
-    void ofInstancesThatAreToldApartOneIsPromoted() throws IOException {
+    void oneInstanceOfAUniqueCloneIsPromoted() throws IOException {
         var node = test.lab().nodes().getFirst();
         var file = node.disk().resolve("instances.crm");
         java.nio.file.Files.writeString(node.seenFromHere(file), """

@@ -142,7 +142,7 @@ class RefusalIT {
     }
 
     @Test
-    void aWrongClusterKeyIsSaidOnBothSides() throws IOException {
+    void aWrongClusterKeyIsReportedOnBothSides() throws IOException {
         var node = test.node("n3");
         kill(node);
         var key = folder(node).resolve("cluster.key");
@@ -159,7 +159,7 @@ class RefusalIT {
     }
 
     @Test
-    void twoNodesWithOneNameAreToldOnBothSides() throws IOException {
+    void aDuplicateNodeNameIsReportedOnBothSides() throws IOException {
         var node = test.node("n3");
         kill(node);
         var kept = folder(node).resolveSibling("kept");

@@ -58,7 +58,7 @@ class RejoinIT {
     /** Every node's settings still list the peers of the set-up. The log takes precedence. */
     @Test
     @Order(2)
-    void theWholeClusterComesBackWithTheVotersThatTheLogKnows() throws IOException {
+    void aRestartedClusterUsesTheVotersFromTheLog() throws IOException {
         for (var node : test.lab().nodes()) {
             node.kill9();
         }

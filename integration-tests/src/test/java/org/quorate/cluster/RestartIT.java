@@ -87,7 +87,7 @@ class RestartIT {
     @Test
     @Order(3)
     void aKilledDaemonComesBackToItsRunningService() throws IOException {
-        runsOnThrough("failure-detection=20s", server -> {
+        assertServiceSurvives("failure-detection=20s", server -> {
             var daemon = test.cluster().daemon(server);
             daemon.signal("KILL");
             assertThat(daemon.waitFor(Duration.ofSeconds(5))).hasValue(128 + 9);
@@ -100,7 +100,7 @@ class RestartIT {
     @Order(4)
     void aPlannedRestartOfTheDaemonLeavesItsServiceRunning() throws IOException {
         lowerByHalves("10s", "5s", "2s");
-        runsOnThrough("failure-detection=1s", server -> {
+        assertServiceSurvives("failure-detection=1s", server -> {
             assertThat(raftNotes(server)).hasSize(1);
             test.crm(server, "cluster", "restart");
         });
@@ -131,7 +131,7 @@ class RestartIT {
     }
 
     /** Restarts the active node's daemon, and checks that the service keeps its process. */
-    private void runsOnThrough(String detection, Restart restart) throws IOException {
+    private void assertServiceSurvives(String detection, Restart restart) throws IOException {
         var server = test.active("web");
         test.crm(server, "configure", "property", detection);
         test.awaitSettled();

@@ -62,7 +62,7 @@ class WatchdogIT {
 
     /** The fake watchdog resets nothing. The timestamps show that a real one would have reset the machine. */
     @Test
-    void whatANodeHadThatHangsIsTakenOverAfterItsReset() throws IOException {
+    void resourcesOfAHungNodeAreTakenOverAfterItsReset() throws IOException {
         var hangs = test.active("link");
         for (var node : test.lab().nodes()) {
             assertThat(eaten(node).endsWith("V")).as("%s is off", node.name()).isEqualTo(!node.equals(hangs));
@@ -82,7 +82,7 @@ class WatchdogIT {
     }
 
     @Test
-    void itIsOffAfterACleanStop() throws IOException {
+    void theWatchdogIsDisarmedAfterACleanStop() throws IOException {
         var has = test.active("link");
 
         test.crm(has, "resource", "stop", "link");

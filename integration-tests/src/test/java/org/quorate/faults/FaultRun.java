@@ -88,9 +88,9 @@ final class FaultRun implements AutoCloseable {
         var runs = runs();
         assertThat(Running.overlaps(runs)).as("two at a time in %s", scenario).isEmpty();
         if (scenario.isStoppedDaemonOf(Scenario.Victim.ACTIVE)) {
-            judgeStopped(victims.getFirst(), runs, TimeUnit.NANOSECONDS.toMicros(struck));
+            checkPausedDaemon(victims.getFirst(), runs, TimeUnit.NANOSECONDS.toMicros(struck));
         }
-        judge(writer);
+        checkWrites(writer);
         return scenario.procedure() == Procedure.START
                 ? Optional.empty()
                 : Running.silence(runs, TimeUnit.NANOSECONDS.toMicros(struck));
@@ -100,7 +100,7 @@ final class FaultRun implements AutoCloseable {
      * Checks a node whose daemon was paused. Its canary must have ended within lease and budget, without the
      * daemon's help. Neither that daemon nor its successor may have started another.
      */
-    private static void judgeStopped(LabNode victim, List<Running> runs, long struck) {
+    private static void checkPausedDaemon(LabNode victim, List<Running> runs, long struck) {
         var limit = Timings.from(ClusterUnderTest.DETECTION);
         long last = struck + TimeUnit.NANOSECONDS.toMicros(
                 limit.lease().plus(limit.isolationBudget()).plus(SEEN_LATE).toNanos());
@@ -132,7 +132,7 @@ final class FaultRun implements AutoCloseable {
         test.awaitView("the canary runs again", ClusterUnderTest.RECOVERY, FaultRun::isWell);
     }
 
-    /** Whether the node sees all members. Uses the node's own state, which may lag behind other nodes. */
+    /** Whether the node's own state, which may lag behind, shows a settled cluster with all members. */
     private boolean seesAll(LabNode node) {
         return test.cluster().status(node).map(View::of)
                 .filter(view -> view.isQuorate() && view.isSettled()
@@ -172,7 +172,7 @@ final class FaultRun implements AutoCloseable {
     }
 
     /** Checks that every node has every acknowledged write, then removes the writes. */
-    private void judge(Writer writer) {
+    private void checkWrites(Writer writer) {
         for (var node : test.lab().nodes()) {
             test.await("all that was acknowledged is on " + node.name(), ClusterUnderTest.RECOVERY,
                     () -> without(writer.acknowledged(), written(node)).isEmpty());

@@ -57,7 +57,7 @@ class LeadershipIT {
 
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
-    void aChangeOfLeaderIsNobodysOutage() throws IOException {
+    void aLeaderChangeCausesNoOutage() throws IOException {
         var server = test.active("web");
         var pid = test.webServerPid(server);
         long begun = System.nanoTime();

@@ -10,32 +10,32 @@ import org.junit.jupiter.api.Test;
 class RunningTest {
 
     @Test
-    void oneAfterTheOtherIsFine() {
+    void consecutiveRunsDoNotOverlap() {
         assertThat(Running.overlaps(
                 List.of(new Running("n2", 7, 201, 300), new Running("n1", 5, 100, 200)))).isEmpty();
     }
 
     @Test
-    void twoAtATimeAreFound() {
+    void overlappingRunsAreDetected() {
         assertThat(Running.overlaps(
                 List.of(new Running("n2", 7, 150, 300), new Running("n1", 5, 100, 200)))).singleElement()
                 .asString().contains("n1", "n2", "for 50 us");
     }
 
     @Test
-    void oneInsideAnotherIsFound() {
+    void nestedRunsAreDetected() {
         assertThat(Running.overlaps(List.of(new Running("n1", 5, 100, 900), new Running("n2", 7, 150, 160),
                 new Running("n3", 8, 500, 600)))).hasSize(2);
     }
 
     @Test
-    void twoOnOneNodeAreFound() {
+    void overlappingRunsOnOneNodeAreDetected() {
         assertThat(Running.overlaps(
                 List.of(new Running("n1", 5, 100, 200), new Running("n1", 6, 180, 190)))).hasSize(1);
     }
 
     @Test
-    void silenceIsTheLongestTimeBeforeOneThatBeganLater() {
+    void theOutageIsTheLongestGapBeforeALaterRun() {
         var all = List.of(new Running("n1", 5, 0, 1_000), new Running("n2", 7, 3_000, 9_000),
                 new Running("n1", 8, 19_000, 20_000), new Running("n1", 9, 21_000, 30_000));
 

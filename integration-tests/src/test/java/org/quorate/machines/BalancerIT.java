@@ -101,7 +101,7 @@ class BalancerIT {
     }
 
     @Test
-    void theOtherDirectorGoesOn() throws IOException {
+    void theOtherDirectorTakesOver() throws IOException {
         var before = test.active("vip");
         var other = test.node(before.name().equals("n1") ? "n2" : "n1");
         test.await("the other director knows connections", BEARABLE,

@@ -104,7 +104,7 @@ class DatabaseIT {
     }
 
     @Test
-    void anOperatorMovesItToTheOtherMachine() throws IOException {
+    void anOperatorMovesTheDatabaseToTheOtherMachine() throws IOException {
         test.crm(test.lab().nodes().getLast(), "verify");
         var serves = test.active("database");
         var begun = System.nanoTime();
@@ -164,7 +164,7 @@ class DatabaseIT {
      * verbatim.
      */
     @Test
-    void whatIsWrongWithADiskIsToldWithTheCommandsThatMendIt() throws IOException {
+    void diskProblemsAreReportedWithCommandsThatFixThem() throws IOException {
         var serves = test.active("database");
         var idle = test.node(serves.name().equals("n1") ? "n2" : "n1");
         // Use the arbiter, because each crm command takes seconds on a virtual machine.

@@ -37,7 +37,7 @@ class SettledSnapshotTest {
     private int actions;
 
     @Test
-    void ofAThousandResourcesOnThirtyTwoNodesTakesLessThanFourMegabytes() {
+    void aSnapshotOf1000ResourcesOn32NodesIsUnderFourMegabytes() {
         var state = settled(new Size(32, 1000));
 
         var bytes = StateCodec.encode(state);

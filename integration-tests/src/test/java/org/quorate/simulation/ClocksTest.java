@@ -24,12 +24,12 @@ class ClocksTest {
     }
 
     @Test
-    void clocksOffByOnePercentAreMadeUpFor() {
+    void onePercentClockDriftIsSafe() {
         assertThat(broken(Scenario.DRIFT_BOUND)).isEmpty();
     }
 
     @Test
-    void clocksOffByFivePercentLetTwoBeActive() {
+    void fivePercentClockDriftAllowsTwoOwners() {
         assertThat(broken(FIVE_PERCENT)).as("the bound is real").isNotEmpty()
                 .allMatch(violation -> violation.invariant().equals("ActiveAtMostOnce"));
     }

@@ -39,7 +39,7 @@ class ExhaustiveSearchTest {
 
     @ParameterizedTest
     @MethodSource("tasks")
-    void nowhereAreTwoMachinesActive(Exhaustive.Task task) {
+    void noReachableStateHasTwoOwners(Exhaustive.Task task) {
         var result = Exploration.of(task.instance(), new Seams(), task.most());
 
         assertThat(result.story()).as(result.toString()).isEmpty();

@@ -19,7 +19,7 @@ class ReplayTest {
 
     @ParameterizedTest
     @EnumSource(Shape.class)
-    void whoeverReadsTheTraceChangesNothing(Shape shape) {
+    void tracingDoesNotChangeTheRun(Shape shape) {
         var read = Simulation.run(Scenario.draw(8, shape), Trace.Reader.SOMEBODY);
         var unread = Simulation.run(Scenario.draw(8, shape), Trace.Reader.NOBODY);
 

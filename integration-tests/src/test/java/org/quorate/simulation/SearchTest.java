@@ -33,7 +33,7 @@ class SearchTest {
     }
 
     @Test
-    void aFailingSeedIsMadeSmallerAndTold() throws InterruptedException {
+    void aFailingSeedIsMinimizedAndReported() throws InterruptedException {
         long seed = failingSeed();
         var out = new ByteArrayOutputStream();
         var search = new Search(Options.parse("--seeds", "1", "--from", "" + seed, "--nodes", "3"),

@@ -24,7 +24,7 @@ class SeedsSimulationTest {
 
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void twoThousandSeedsBreakNothingAndEachFaultTakesHold() throws InterruptedException {
+    void twoThousandSeedsPassAndEachFaultTakesEffect() throws InterruptedException {
         var out = new ByteArrayOutputStream();
         var search = new Search(Options.parse("--seeds", "2000", "--from", "1"),
                 new PrintStream(out, true, StandardCharsets.UTF_8));
@@ -70,7 +70,7 @@ class SeedsSimulationTest {
             // Test bug: expiry was judged by another clock than the DC's.
             "912, 3"})
     void whatASeedOnceFoundStaysMended(long seed, String shape) {
-        var scenario = Scenario.withTheVotersOfTheSetUp(seed, Shape.of(shape).orElseThrow(),
+        var scenario = Scenario.withFixedVoters(seed, Shape.of(shape).orElseThrow(),
                 Scenario.DRIFT_BOUND);
 
         assertThat(Simulation.run(scenario, Trace.Reader.NOBODY).broken()).as("seed %d", seed).isEmpty();

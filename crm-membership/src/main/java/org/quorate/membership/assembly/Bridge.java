@@ -52,7 +52,7 @@ final class Bridge implements LogListener, LogControl {
      * Connects the heartbeats. Call this before the log starts: the log needs the replicas' reported progress
      * to answer vote requests.
      */
-    void remembersBy(Heartbeats startedHeartbeats) {
+    void connectHeartbeats(Heartbeats startedHeartbeats) {
         memory = startedHeartbeats;
     }
 

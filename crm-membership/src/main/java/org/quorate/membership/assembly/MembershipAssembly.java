@@ -75,7 +75,7 @@ public final class MembershipAssembly implements Membership {
         var bridge = new Bridge(settings.timings(), clock);
         var heartbeats = startHeartbeats(settings, heartbeatSettings(settings, listening, marker, key),
                 new Heartbeats.Ports(clock, InstantSource.system(), bridge, progress, listener));
-        bridge.remembersBy(heartbeats);
+        bridge.connectHeartbeats(heartbeats);
         long until = System.nanoTime() + CONFIRMATION_LIMIT.toNanos();
         try {
             var log = RatisAgreedLog.start(logSettings, stored, state, bridge);
@@ -175,7 +175,7 @@ public final class MembershipAssembly implements Membership {
 
     @Override
     public void heartbeatPeers(SortedMap<NodeName, List<HostPort>> peers) {
-        heartbeats.peersAre(peers);
+        heartbeats.setPeers(peers);
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class AddressBook {
     }
 
     /** Returns a literal or cached address, without a lookup. */
-    private Optional<InetAddress> noted(String host) {
+    private Optional<InetAddress> cached(String host) {
         try {
             return Optional.of(InetAddress.ofLiteral(host));
         } catch (IllegalArgumentException e) {
@@ -61,9 +61,9 @@ public final class AddressBook {
 
     /** Looks a host up within the timeout, and falls back to its last address. Empty if it never resolved. */
     private Optional<InetAddress> find(String host) {
-        var noted = noted(host);
-        if (noted.isPresent() && !known.containsKey(host)) {
-            return noted;
+        var cached = cached(host);
+        if (cached.isPresent() && !known.containsKey(host)) {
+            return cached;
         }
         var found = new CompletableFuture<InetAddress>();
         // Use a platform thread: the lookup cannot be interrupted and would block virtual threads.
@@ -79,9 +79,9 @@ public final class AddressBook {
         if (address == null) {
             if (missing.add(host)) {
                 LOG.warn("cannot resolve host {}{}; will retry", host,
-                        noted.map(old -> ", using its last address " + old.getHostAddress()).orElse(""));
+                        cached.map(old -> ", using its last address " + old.getHostAddress()).orElse(""));
             }
-            return noted;
+            return cached;
         }
         missing.remove(host);
         known.put(host, address);
@@ -96,8 +96,8 @@ public final class AddressBook {
     }
 
     /** The peers whose addresses are all literal or cached. */
-    SortedMap<NodeName, List<InetSocketAddress>> noted(SortedMap<NodeName, List<HostPort>> peers) {
-        return places(peers, this::noted);
+    SortedMap<NodeName, List<InetSocketAddress>> cached(SortedMap<NodeName, List<HostPort>> peers) {
+        return places(peers, this::cached);
     }
 
     /** The peers whose addresses resolve now or resolved earlier. */

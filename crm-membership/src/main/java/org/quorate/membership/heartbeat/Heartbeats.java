@@ -50,17 +50,17 @@ public final class Heartbeats implements AutoCloseable {
     private final PeerResolver resolver;
     private final Mailbox mailbox = new Mailbox();
     private final VitalsRecorder recorder;
-    private final Queue<MembershipEvent> toTell = new ConcurrentLinkedQueue<>();
+    private final Queue<MembershipEvent> pendingEvents = new ConcurrentLinkedQueue<>();
     /** How long incoming datagrams are batched. They arrive in bursts, and waking up is the main cost. */
-    private final long gatherNanos;
+    private final long batchNanos;
     private final Thread thread;
     private volatile HeartbeatState state;
     private volatile boolean closing;
-    private volatile boolean logMoved = true;
+    private volatile boolean logChanged = true;
     /** Why the cluster rejects this node; empty if it does not. */
     private volatile String rejection = "";
     private long wakeAt;
-    private long lookedAt;
+    private long polledAt;
 
     private Heartbeats(HeartbeatSettings settings, Standings known, Ports ports, Links links) {
         this.settings = settings;
@@ -73,9 +73,9 @@ public final class Heartbeats implements AutoCloseable {
         this.core = new HeartbeatCore(settings.self(), settings.timings());
         this.transport = new SecureTransport(settings, links, ports, new SecureRandom());
         this.wakeAt = clock.nanos();
-        this.lookedAt = wakeAt;
+        this.polledAt = wakeAt;
         this.recorder = new VitalsRecorder(wakeAt);
-        this.gatherNanos = settings.timings().heartbeatPeriod().toNanos() / 50;
+        this.batchNanos = settings.timings().heartbeatPeriod().toNanos() / 50;
         this.state = HeartbeatState.begin(known, wakeAt);
         this.thread = Thread.ofPlatform().name("heartbeat").daemon().unstarted(this::run);
     }
@@ -89,16 +89,16 @@ public final class Heartbeats implements AutoCloseable {
             throws IOException, LogStartFailed {
         var heartbeats = new Heartbeats(settings, known, ports, Links.open(settings.listen()));
         var places = heartbeats.resolver.cached(settings.peers());
-        heartbeats.transport.peersAre(places);
+        heartbeats.transport.setPeers(places);
         heartbeats.thread.start();
         if (places.size() < settings.peers().size()) {
-            heartbeats.peersAre(settings.peers());
+            heartbeats.setPeers(settings.peers());
         }
         return heartbeats;
     }
 
     /** Changes the peers. May be called from any thread and does not block. */
-    public void peersAre(SortedMap<NodeName, List<HostPort>> peers) {
+    public void setPeers(SortedMap<NodeName, List<HostPort>> peers) {
         resolver.resolve(peers);
     }
 
@@ -116,13 +116,13 @@ public final class Heartbeats implements AutoCloseable {
 
     /** Queues an event for the listener. Thread-safe. */
     public void tellLater(MembershipEvent event) {
-        toTell.add(event);
+        pendingEvents.add(event);
         links.wakeUp();
     }
 
     /** Makes the heartbeat thread poll the log now. Thread-safe. */
     public void wakeUp() {
-        logMoved = true;
+        logChanged = true;
         links.wakeUp();
     }
 
@@ -142,19 +142,19 @@ public final class Heartbeats implements AutoCloseable {
         recorder.runsWith(given);
         LOG.info("heartbeats priority={} pauses={}", given, RealTime.askForVirtualMachine());
         try {
-            turnUntilClosed();
+            loopUntilClosed();
         } catch (RuntimeException e) {
             LOG.error("the heartbeat thread failed", e);
             listener.accept(new MembershipEvent.LogFailed("the heartbeat thread failed: " + e));
         }
     }
 
-    private void turnUntilClosed() {
-        long lastTurn = clock.nanos();
+    private void loopUntilClosed() {
+        long lastRun = clock.nanos();
         while (!closing) {
             try {
                 if (links.await(millisUntil(wakeAt))) {
-                    LockSupport.parkNanos(gatherNanos);
+                    LockSupport.parkNanos(batchNanos);
                 }
             } catch (IOException e) {
                 listener.accept(
@@ -163,11 +163,11 @@ public final class Heartbeats implements AutoCloseable {
             }
             long now = clock.nanos();
             recorder.woke(wakeAt, now);
-            if (now - lastTurn > timings().failureDetection().toNanos()) {
-                afterPause(now - lastTurn);
+            if (now - lastRun > timings().failureDetection().toNanos()) {
+                afterPause(now - lastRun);
             }
-            turn();
-            lastTurn = clock.nanos();
+            runOnce();
+            lastRun = clock.nanos();
         }
     }
 
@@ -187,23 +187,23 @@ public final class Heartbeats implements AutoCloseable {
         transport.paused(pauseNanos, clock.nanos());
     }
 
-    private void turn() {
+    private void runOnce() {
         long now = clock.nanos();
-        if (logMoved || now - lookedAt >= timings().heartbeatPeriod().toNanos()) {
-            logMoved = false;
-            lookedAt = now;
-            lookAtLog();
+        if (logChanged || now - polledAt >= timings().heartbeatPeriod().toNanos()) {
+            logChanged = false;
+            polledAt = now;
+            pollLog();
         }
-        resolver.take().ifPresent(transport::peersAre);
+        resolver.take().ifPresent(transport::setPeers);
         mailbox.drain().forEach(this::step);
-        for (var event = toTell.poll(); event != null; event = toTell.poll()) {
+        for (var event = pendingEvents.poll(); event != null; event = pendingEvents.poll()) {
             listener.accept(event);
         }
         links.receive(this::receive);
         if (clock.nanos() >= wakeAt) {
             step(new HeartbeatEvent.Tick());
         }
-        progress.keep(clock.nanos());
+        progress.saveIfDue(clock.nanos());
         checkDuplicateName();
     }
 
@@ -234,7 +234,7 @@ public final class Heartbeats implements AutoCloseable {
      * Polls the log. Runs when the log signals a change, and once per period because some changes are not
      * signalled.
      */
-    private void lookAtLog() {
+    private void pollLog() {
         var end = log.logEnd();
         if (!end.equals(state.logEnd())) {
             step(new HeartbeatEvent.LogGrew(end));
@@ -258,8 +258,8 @@ public final class Heartbeats implements AutoCloseable {
 
     /** This node's log has lost entries, so it must not vote. Tells the other nodes how to replace it. */
     private void reportStaleLog(String why) {
-        transport.tellAll("this node is refused: " + why + "; type 'crm cluster replace " + settings.self()
-                + "' here");
+        transport.broadcastObjection("this node is refused: " + why + "; type 'crm cluster replace "
+                + settings.self() + "' here");
         listener.accept(new MembershipEvent.LogFailed(why + ". " + Advice.RETURN));
     }
 

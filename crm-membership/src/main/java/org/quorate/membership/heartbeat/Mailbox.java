@@ -17,10 +17,11 @@ final class Mailbox {
 
     static final int MOST_QUESTIONS = 4096;
 
-    private static final int LEVELS = 7;
+    private static final int UPDATE_KINDS = 7;
     private static final int QUESTION = -1;
 
-    private final AtomicReferenceArray<@Nullable HeartbeatEvent> levels = new AtomicReferenceArray<>(LEVELS);
+    private final AtomicReferenceArray<@Nullable HeartbeatEvent> updates = new AtomicReferenceArray<>(
+            UPDATE_KINDS);
     private final Queue<HeartbeatEvent> questions = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
 
@@ -28,7 +29,7 @@ final class Mailbox {
     boolean offer(HeartbeatEvent event) {
         int slot = slot(event);
         if (slot != QUESTION) {
-            levels.accumulateAndGet(slot, event, Mailbox::newer);
+            updates.accumulateAndGet(slot, event, Mailbox::newer);
             return true;
         }
         if (waiting.incrementAndGet() > MOST_QUESTIONS) {
@@ -41,9 +42,9 @@ final class Mailbox {
     /** Removes and returns all events, in processing order. */
     List<HeartbeatEvent> drain() {
         var events = new ArrayList<HeartbeatEvent>();
-        for (int slot = 0; slot < LEVELS; slot++) {
-            if (levels.get(slot) != null) {
-                var event = levels.getAndSet(slot, null);
+        for (int slot = 0; slot < UPDATE_KINDS; slot++) {
+            if (updates.get(slot) != null) {
+                var event = updates.getAndSet(slot, null);
                 if (event != null) {
                     events.add(event);
                 }

@@ -33,14 +33,14 @@ final class PeerResolver {
 
     /** The peers whose addresses are known without a lookup. */
     SortedMap<NodeName, List<InetSocketAddress>> cached(SortedMap<NodeName, List<HostPort>> peers) {
-        return addresses.noted(peers);
+        return addresses.cached(peers);
     }
 
     /** Returns at once. Unresolved names are retried every {@link #LOOK_UP_AGAIN} until the next call. */
     void resolve(SortedMap<NodeName, List<HostPort>> peers) {
         long order = peersOrder.incrementAndGet();
         Thread.ofVirtual().name("heartbeat-peers").start(() -> {
-            offer(new NewPeers(order, addresses.noted(peers)));
+            offer(new NewPeers(order, addresses.cached(peers)));
             var places = addresses.found(peers);
             offer(new NewPeers(order, places));
             while (places.size() < peers.size() && order == peersOrder.get() && !closing) {

@@ -28,7 +28,7 @@ final class Peers {
     }
 
     /** Replaces the peers. A peer with unchanged addresses keeps its session. */
-    void are(SortedMap<NodeName, List<InetSocketAddress>> places) {
+    void replaceAll(SortedMap<NodeName, List<InetSocketAddress>> places) {
         var changed = new TreeMap<NodeName, Peer>();
         places.forEach((name, addresses) -> {
             var known = peers.get(name);

@@ -41,27 +41,27 @@ public final class ReplicaProgress {
     private final Map<NodeName, Replica> others = new ConcurrentHashMap<>();
     private final Set<NodeName> confirmedBy = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean writing = new AtomicBoolean();
-    private volatile long reach;
+    private volatile long lastIndex;
     private volatile boolean changed;
     private volatile Optional<String> staleReason = Optional.empty();
     private long writeAt = Long.MIN_VALUE;
 
     private record Replica(int number, long applied) {}
 
-    private ReplicaProgress(Path file, int number, long reach) {
+    private ReplicaProgress(Path file, int number, long lastIndex) {
         this.file = file;
         this.number = number;
-        this.reach = reach;
+        this.lastIndex = lastIndex;
     }
 
     /**
      * Loads the progress that an earlier daemon saved.
      *
      * @param number the number of this node's replica
-     * @param reach the index of the last entry of its log on disk
+     * @param lastIndex the index of the last entry of its log on disk
      */
-    public static ReplicaProgress open(Path dataFolder, int number, long reach) {
-        var progress = new ReplicaProgress(dataFolder.resolve(FILE), number, reach);
+    public static ReplicaProgress open(Path dataFolder, int number, long lastIndex) {
+        var progress = new ReplicaProgress(dataFolder.resolve(FILE), number, lastIndex);
         progress.read();
         return progress;
     }
@@ -87,9 +87,9 @@ public final class ReplicaProgress {
     }
 
     /** The trailer for an outgoing message. */
-    ReplicaTrailer under(Message message, NodeName to) {
+    ReplicaTrailer trailerFor(Message message, NodeName to) {
         if (message instanceof Message.Renew renew) {
-            reach = Math.max(reach, renew.appliedIndex());
+            lastIndex = Math.max(lastIndex, renew.appliedIndex());
         }
         var known = others.get(to);
         return known == null
@@ -110,10 +110,11 @@ public final class ReplicaProgress {
             return markStale("node " + from + " remembers voter " + trailer.yourNumber()
                     + " of this node, and this is the folder of voter " + number);
         }
-        if (trailer.yourNumber() == number && trailer.yourIndex() > reach) {
+        if (trailer.yourNumber() == number && trailer.yourIndex() > lastIndex) {
             return markStale("node " + from + " remembers that this node had entries up to "
                     + trailer.yourIndex()
-                    + " of the log, and " + (reach < 0 ? "it has none" : "it has none after " + reach));
+                    + " of the log, and "
+                    + (lastIndex < 0 ? "it has none" : "it has none after " + lastIndex));
         }
         if (message instanceof Message.Answer) {
             confirmedBy.add(from);
@@ -165,7 +166,7 @@ public final class ReplicaProgress {
     }
 
     /** Saves changes on another thread. */
-    void keep(long now) {
+    void saveIfDue(long now) {
         if (changed && now >= writeAt && writing.compareAndSet(false, true)) {
             writeAt = now + WRITE_EVERY;
             Thread.ofVirtual().name("replicas").start(() -> {

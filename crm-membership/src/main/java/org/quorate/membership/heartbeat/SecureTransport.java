@@ -21,7 +21,7 @@ final class SecureTransport {
     static final int EVERY_LINK = -1;
 
     /** Clock skew above this is reported. */
-    private static final long CLOCKS_APART_MS = 1000;
+    private static final long MAX_CLOCK_SKEW_MS = 1000;
     private static final long MILLION = 1_000_000;
     private static final long OBJECTION_EVERY = 1_000_000_000L;
 
@@ -59,12 +59,12 @@ final class SecureTransport {
     }
 
     /** Replaces the peers. */
-    void peersAre(SortedMap<NodeName, List<InetSocketAddress>> places) {
-        peers.are(places);
+    void setPeers(SortedMap<NodeName, List<InetSocketAddress>> places) {
+        peers.replaceAll(places);
     }
 
     void send(NodeName to, Message message, int link) {
-        var content = new Frame.Core(message, progress.under(message, to));
+        var content = new Frame.Core(message, progress.trailerFor(message, to));
         peers.named(to).ifPresent(peer -> send(peer, peer.session().life(), content, link));
     }
 
@@ -112,7 +112,7 @@ final class SecureTransport {
             if (frame.life() != peer.session().life()) {
                 duplicateNames.heard(frame.from(), now);
             }
-            objectToPlace(link, source, frame, now);
+            objectToAddress(link, source, frame, now);
             return Optional.empty();
         }
         boolean forThisLife = frame.toLife() == life;
@@ -152,14 +152,14 @@ final class SecureTransport {
     }
 
     /** Sends this node's problem to all other nodes, which report it to their operators. */
-    void tellAll(String text) {
+    void broadcastObjection(String text) {
         peers.all().forEach(
                 peer -> send(peer, peer.session().life(), new Frame.Objection(text), EVERY_LINK));
     }
 
     private void compareClocks(Frame frame, long now) {
         long apart = wallClock.millis() - frame.wallMillis();
-        if (Math.abs(apart) > CLOCKS_APART_MS) {
+        if (Math.abs(apart) > MAX_CLOCK_SKEW_MS) {
             notices.tell("clock " + frame.from(),
                     "the wall clocks of this node and node " + frame.from() + " are "
                             + Math.abs(apart) + " ms apart (" + (apart > 0 ? "this one" : "the other")
@@ -181,7 +181,7 @@ final class SecureTransport {
     }
 
     /** Reports that a node sends from an address other than its configured one. */
-    private void objectToPlace(int link, SocketAddress source, Frame frame, long now) {
+    private void objectToAddress(int link, SocketAddress source, Frame frame, long now) {
         var text = "node " + frame.from() + " sends from " + Peers.text(source) + " but is configured at "
                 + configuredAt(frame.from(), link) + ": two nodes with one name, or a wrong address";
         notices.tell("place " + frame.from(), text, now);

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 final class Session {
 
     /** A datagram further behind than this is a replay, not reordering. */
-    private static final int OVERTAKEN = 16;
+    private static final int REORDER_WINDOW = 16;
     private static final long CHALLENGE_EVERY = 50_000_000L;
     /** This many unanswered challenges to one life are reported. */
     private static final int UNANSWERED = 10;
@@ -67,7 +67,9 @@ final class Session {
             return new Dropped();
         }
         if (frame.sequence() <= lastSequence[frame.link()]) {
-            return lastSequence[frame.link()] - frame.sequence() > OVERTAKEN ? new Replayed() : new Dropped();
+            return lastSequence[frame.link()] - frame.sequence() > REORDER_WINDOW
+                    ? new Replayed()
+                    : new Dropped();
         }
         lastSequence[frame.link()] = frame.sequence();
         return new Accepted();

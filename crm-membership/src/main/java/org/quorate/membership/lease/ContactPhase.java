@@ -21,12 +21,12 @@ final class ContactPhase {
     private ContactPhase() {}
 
     static void settle(HeartbeatStep step) {
-        resignAlone(step);
+        resignWithoutMajority(step);
         leaveBadLink(step);
     }
 
     /** Resigns if too few voters answer. The leader already stopped submitting after L. */
-    private static void resignAlone(HeartbeatStep step) {
+    private static void resignWithoutMajority(HeartbeatStep step) {
         long asOf = Math.max(step.contact.majorityAsOf(step.standings()), step.detector.since());
         long last = Math.max(asOf, step.detector.gaveUpAt());
         if (step.now - last < step.failureDetection()) {
@@ -51,7 +51,7 @@ final class ContactPhase {
             return;
         }
         var better = step.standings().voters().stream()
-                .filter(voter -> hearsNoLess(step, voter) && hears(step, voter, missed)).findFirst();
+                .filter(voter -> isAsWellConnected(step, voter) && hears(step, voter, missed)).findFirst();
         if (better.isPresent()) {
             step.detector = step.detector.gaveUp(step.now);
             step.effects.add(new HeartbeatEffect.HandOver(better.get(),
@@ -79,7 +79,7 @@ final class ContactPhase {
     }
 
     /** Whether a voter that answers hears every node that this one hears. */
-    private static boolean hearsNoLess(HeartbeatStep step, NodeName voter) {
+    private static boolean isAsWellConnected(HeartbeatStep step, NodeName voter) {
         var own = step.book.heardWithin(step.timings().failureDetection(), step.now);
         var theirs = heardBy(step, voter);
         return !voter.equals(step.self) && !theirs.isEmpty() && theirs.containsAll(own);
@@ -91,7 +91,7 @@ final class ContactPhase {
 
     /** Handles a transfer request. Skips a voter that hears fewer nodes: it would have to transfer again. */
     static void handOver(HeartbeatStep step, NodeName to) {
-        if (hearsNoLess(step, to)) {
+        if (isAsWellConnected(step, to)) {
             step.effects.add(new HeartbeatEffect.HandOver(to, "a transfer was requested"));
         }
     }

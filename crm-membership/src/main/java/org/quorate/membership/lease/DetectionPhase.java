@@ -37,17 +37,17 @@ final class DetectionPhase {
     static void settle(HeartbeatStep step) {
         switch (step.detector.leadership()) {
             case Leadership.Leads _ -> {
-                lookAfter(step, step.detector.watchedSince().keySet());
+                checkSilence(step, step.detector.watchedSince().keySet());
                 findStalled(step, step.detector.watchedSince().keySet());
                 ContactPhase.settle(step);
             }
             case Leadership.Follows(var leader, var _) ->
-                lookAfter(step, List.of(new Owner(leader, Incarnation.NONE)));
+                checkSilence(step, List.of(new Owner(leader, Incarnation.NONE)));
             case Leadership.NoLeader() -> seekLeader(step);
         }
     }
 
-    private static void lookAfter(HeartbeatStep step, Collection<Owner> subjects) {
+    private static void checkSilence(HeartbeatStep step, Collection<Owner> subjects) {
         for (var about : step.detector.inquiries().keySet()) {
             if (!subjects.contains(about)) {
                 step.detector = step.detector.withoutInquiry(about);
@@ -55,17 +55,17 @@ final class DetectionPhase {
         }
         for (var about : subjects) {
             if (!about.node().equals(step.self)) {
-                lookAfter(step, about);
+                checkSilence(step, about);
             }
         }
     }
 
-    private static void lookAfter(HeartbeatStep step, Owner about) {
+    private static void checkSilence(HeartbeatStep step, Owner about) {
         long lastHeardAt = Math.max(step.book.lastHeardAt(about), step.detector.knownSince(about));
-        long inDoubtAt = lastHeardAt + step.failureDetection();
-        if (step.now < inDoubtAt) {
+        long suspectAt = lastHeardAt + step.failureDetection();
+        if (step.now < suspectAt) {
             step.detector = step.detector.withoutInquiry(about);
-            step.wakeBy(inDoubtAt);
+            step.wakeBy(suspectAt);
             return;
         }
         if (!step.detector.inquiries().containsKey(about)) {
@@ -73,7 +73,7 @@ final class DetectionPhase {
                     .with(SilenceInquiry.open(step.detector.lastInquiry() + 1, about, step.now));
         }
         ask(step, about);
-        judge(step, about);
+        evaluateInquiry(step, about);
     }
 
     private static void ask(HeartbeatStep step, Owner about) {
@@ -84,7 +84,7 @@ final class DetectionPhase {
         }
     }
 
-    private static void judge(HeartbeatStep step, Owner about) {
+    private static void evaluateInquiry(HeartbeatStep step, Owner about) {
         var inquiry = step.detector.inquiries().get(about);
         if (inquiry == null) {
             return;

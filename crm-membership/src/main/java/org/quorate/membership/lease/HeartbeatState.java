@@ -34,7 +34,7 @@ public record HeartbeatState(Holder holder, Applied applied, VoterBook book, Con
 
     /** The end of the lease, or {@link Lease#NONE}. */
     public long leaseUntil() {
-        return holder.toldUntil();
+        return holder.reportedUntil();
     }
 
     /**

@@ -95,14 +95,14 @@ final class HeartbeatStep {
         switch (message) {
             case Message.Renew renew -> {
                 answer(from, renew);
-                keepStep(from);
+                alignRenew(from);
             }
             case Message.Answer answer -> LeasePhase.take(this, from, answer);
             case Message.SilenceAsk ask -> send(from,
                     new Message.SilenceTell(ask.inquiry(), book.silentFor(ask.about(), now),
                             logEndFor(from, ask)));
             case Message.SilenceTell tell -> DetectionPhase.take(this, from, tell);
-            case Message.TakeoverAsk ask -> tellAges(from, ask);
+            case Message.TakeoverAsk ask -> answerTakeover(from, ask);
             case Message.TakeoverTell tell -> TakeoverPhase.take(this, from, tell);
         }
     }
@@ -111,7 +111,7 @@ final class HeartbeatStep {
      * Sends a Renew early if it is due soon. This aligns the nodes, so each wakes up twice per period instead
      * of once per datagram. It makes no node send more than twice per period.
      */
-    private void keepStep(NodeName from) {
+    private void alignRenew(NodeName from) {
         if (!from.equals(self) && nextRenewAt - now <= period() / 2) {
             nextRenewAt = now;
         }
@@ -149,7 +149,7 @@ final class HeartbeatStep {
      * Answers a takeover question, unless this voter does not count yet or still sees one of the owners as a
      * member.
      */
-    private void tellAges(NodeName asker, Message.TakeoverAsk ask) {
+    private void answerTakeover(NodeName asker, Message.TakeoverAsk ask) {
         boolean allGone = ask.owners().stream().allMatch(owner -> standings().of(owner) != Standing.MEMBER);
         if (!applied.counts() || !allGone) {
             return;

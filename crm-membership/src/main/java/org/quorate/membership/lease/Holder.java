@@ -8,33 +8,34 @@ import org.quorate.membership.VoterList;
 /**
  * The lease, and its state as last reported to the listener.
  *
- * @param toldUntil the reported end of the lease, or {@link Lease#NONE}
- * @param toldAsOf the start of that lease, or {@link Lease#NONE}
- * @param toldLost whether the loss of this incarnation was reported
+ * @param reportedUntil the reported end of the lease, or {@link Lease#NONE}
+ * @param reportedAsOf the start of that lease, or {@link Lease#NONE}
+ * @param reportedLost whether the loss of this incarnation was reported
  * @param grantedAsOf the start of the last lease granted by the previous voter list, or {@link Lease#NONE}.
  *     It ends after the current L, like any other lease
  */
-record Holder(LeaseHolding holding, long toldUntil, long toldAsOf, boolean toldLost, long grantedAsOf) {
+record Holder(LeaseHolding holding, long reportedUntil, long reportedAsOf, boolean reportedLost,
+        long grantedAsOf) {
 
     static Holder of(LeaseHolding holding) {
         return new Holder(holding, Lease.NONE, Lease.NONE, false, Lease.NONE);
     }
 
     Holder with(LeaseHolding next) {
-        return new Holder(next, toldUntil, toldAsOf, toldLost, grantedAsOf);
+        return new Holder(next, reportedUntil, reportedAsOf, reportedLost, grantedAsOf);
     }
 
     /**
      * Applies a change of the voter list. If no voter has left, the current lease runs to its end, as if this
      * node had applied the change only then. This is needed because the new voter could not be asked earlier.
      */
-    Holder under(VoterList before, VoterList now) {
-        var next = holding.under(before, now);
+    Holder afterVoterChange(VoterList before, VoterList now) {
+        var next = holding.afterVoterChange(before, now);
         if (now.version() == before.version()) {
             return with(next);
         }
-        return new Holder(next, toldUntil, toldAsOf, toldLost,
-                now.hasAllOf(before) ? toldAsOf : Lease.NONE);
+        return new Holder(next, reportedUntil, reportedAsOf, reportedLost,
+                now.hasAllOf(before) ? reportedAsOf : Lease.NONE);
     }
 
     /** The end of the lease, or {@link Lease#NONE}. */
@@ -51,11 +52,11 @@ record Holder(LeaseHolding holding, long toldUntil, long toldAsOf, boolean toldL
     }
 
     /** Records that no lease is held. */
-    Holder toldOver() {
+    Holder withoutReportedLease() {
         return new Holder(holding, Lease.NONE, Lease.NONE, holding.isLost(), grantedAsOf);
     }
 
     boolean isHeld() {
-        return toldUntil != Lease.NONE;
+        return reportedUntil != Lease.NONE;
     }
 }

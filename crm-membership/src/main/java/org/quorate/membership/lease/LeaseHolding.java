@@ -44,7 +44,7 @@ record LeaseHolding(Incarnation mine, SortedMap<NodeName, Long> memberAsOf, Stan
     }
 
     /** Drops the answers of voters that have left the list. */
-    LeaseHolding under(VoterList before, VoterList now) {
+    LeaseHolding afterVoterChange(VoterList before, VoterList now) {
         return new LeaseHolding(mine, now.kept(before, memberAsOf), verdict);
     }
 

@@ -50,8 +50,8 @@ final class LeasePhase {
         var list = step.standings().list();
         var timings = step.timings();
         step.applied = step.applied.with(standings);
-        step.holder = step.holder.under(list, step.standings().list());
-        step.takeovers = TakeoverPhase.under(step, list);
+        step.holder = step.holder.afterVoterChange(list, step.standings().list());
+        step.takeovers = TakeoverPhase.afterVoterChange(step, list);
         if (step.standings().of(me) == Standing.LOST && !me.incarnation().equals(Incarnation.NONE)) {
             step.holder = step.holder.with(step.holder.holding().lost());
         }
@@ -68,7 +68,7 @@ final class LeasePhase {
         var lease = step.timings().lease();
         long until = holder.until(step.standings(), lease);
         boolean held = until != Lease.NONE && step.now < until;
-        if (held && until != holder.toldUntil()) {
+        if (held && until != holder.reportedUntil()) {
             step.tell(new MembershipEvent.LeaseHeld(holding.mine(), until, lease));
         } else if (!held && holder.isHeld()) {
             step.tell(new MembershipEvent.LeaseEnded(holding.mine(), holding.isLost()
@@ -76,10 +76,10 @@ final class LeasePhase {
                     : "no majority of voters has confirmed this node for "
                             + lease.toMillis() + " ms"));
         }
-        if (holding.isLost() && !holder.toldLost()) {
+        if (holding.isLost() && !holder.reportedLost()) {
             step.tell(new MembershipEvent.DeclaredLost(holding.mine()));
         }
-        step.holder = held ? holder.told(until, lease) : holder.toldOver();
+        step.holder = held ? holder.told(until, lease) : holder.withoutReportedLease();
         if (held) {
             step.wakeBy(until);
         }

@@ -40,7 +40,7 @@ record Takeover(TakeoverQuestion question, SortedMap<NodeName, Long> readyAt, in
     }
 
     /** Drops the answers of voters that have left the list. */
-    Takeover under(VoterList before, VoterList now) {
+    Takeover afterVoterChange(VoterList before, VoterList now) {
         return new Takeover(question, now.kept(before, readyAt), asked, nextAskAt);
     }
 

@@ -34,13 +34,13 @@ final class TakeoverPhase {
     }
 
     /** The open questions after a change of the voters. */
-    static SortedMap<Long, Takeover> under(HeartbeatStep step, VoterList before) {
+    static SortedMap<Long, Takeover> afterVoterChange(HeartbeatStep step, VoterList before) {
         var now = step.standings().list();
         if (now.version() == before.version()) {
             return step.takeovers;
         }
         var changed = new TreeMap<>(step.takeovers);
-        changed.replaceAll((_, takeover) -> takeover.under(before, now));
+        changed.replaceAll((_, takeover) -> takeover.afterVoterChange(before, now));
         return Collections.unmodifiableSortedMap(changed);
     }
 

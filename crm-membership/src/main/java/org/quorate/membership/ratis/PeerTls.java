@@ -56,7 +56,7 @@ final class PeerTls {
             var keys = keyManager(privateKey(files.privateKey()), own);
             var builder = GrpcTlsConfig.newBuilder();
             builder.setKeyManager(keys);
-            builder.setTrustManager(new OnlyOurs(trustManager(authority), calls));
+            builder.setTrustManager(new ClusterCaTrust(trustManager(authority), calls));
             builder.setMutualTls(true);
             builder.setSslProvider(SslProvider.JDK);
             return builder.build();
@@ -143,7 +143,7 @@ final class PeerTls {
      * Trusts certificates signed by the cluster's CA, at any address. The JDK adds no host name check to an
      * extended trust manager.
      */
-    private static final class OnlyOurs extends X509ExtendedTrustManager {
+    private static final class ClusterCaTrust extends X509ExtendedTrustManager {
 
         private static final long EVERY_NANOS = 30_000_000_000L;
 
@@ -151,7 +151,7 @@ final class PeerTls {
         private final Calls calls;
         private final AtomicLong nextAt = new AtomicLong(System.nanoTime());
 
-        OnlyOurs(X509TrustManager authority, Calls calls) {
+        ClusterCaTrust(X509TrustManager authority, Calls calls) {
             this.authority = authority;
             this.calls = calls;
         }

@@ -23,12 +23,12 @@ final class PeersFile {
     }
 
     /** Records the expected content, which Ratis has just written. */
-    void shouldSay(LogEntryProto entry) {
+    void expectContent(LogEntryProto entry) {
         newest = entry;
     }
 
     /** Repairs the file if it is damaged. Throws if that fails. */
-    void keep() throws IOException {
+    void repairIfDamaged() throws IOException {
         var entry = newest;
         if (entry != null && !isWhole()) {
             DurableFile.replace(file, entry.toByteArray());

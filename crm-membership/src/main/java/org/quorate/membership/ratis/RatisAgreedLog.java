@@ -67,7 +67,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         this.leaderChanges = new LeaderChanges(marker, server, peers, client.getId(),
                 adminCalls::getAndIncrement);
         this.submitter = new Submitter(server, machine, client.getClientRpc(), client.getId(), group);
-        machine.judgeCloseBy(peers::hasSelf);
+        machine.setPeerCheck(peers::hasSelf);
     }
 
     private record Started(RatisStateMachine machine, LogListener listener, long lifeToken) {}
@@ -189,7 +189,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
             var last = division.getRaftLog().getLastEntryTermIndex();
             return last == null ? LogEnd.EMPTY : new LogEnd(last.getTerm(), last.getIndex());
         } catch (IllegalStateException e) {
-            machine.tellClosed(division.getInfo().getCurrentRole());
+            machine.reportClosed(division.getInfo().getCurrentRole());
             return LogEnd.EMPTY;
         }
     }

@@ -89,7 +89,7 @@ final class RatisStateMachine extends BaseStateMachine {
     public void pause() {
         synchronized (reload) {
             try {
-                storage.keepReceived();
+                storage.syncReceived();
             } catch (IOException e) {
                 throw new UncheckedIOException("the snapshot received cannot be kept", e);
             }
@@ -172,7 +172,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
-        peersFile.shouldSay(LogEntryProto.newBuilder().setTerm(term).setIndex(index)
+        peersFile.expectContent(LogEntryProto.newBuilder().setTerm(term).setIndex(index)
                 .setConfigurationEntry(configuration).build());
     }
 
@@ -189,7 +189,7 @@ final class RatisStateMachine extends BaseStateMachine {
         if (last == null || last.getIndex() < 0) {
             return -1;
         }
-        peersFile.keep();
+        peersFile.repairIfDamaged();
         return storage.take(last, state::snapshot);
     }
 
@@ -227,14 +227,14 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean all) {
-        tellClosed(role.getRole());
+        reportClosed(role.getRole());
     }
 
     /**
      * Reports that the log closed unexpectedly. A voter that was removed while it was away finds out when it
      * stands for election: the others do not know it, and Ratis shuts it down silently.
      */
-    void tellClosed(RaftPeerRole last) {
+    void reportClosed(RaftPeerRole last) {
         if (isCloseExpected || toldClosed.getAndSet(true)) {
             return;
         }
@@ -246,7 +246,7 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /** Sets the check for whether this server is still a peer. It selects the message when the log closes. */
-    void judgeCloseBy(BooleanSupplier stillPeer) {
+    void setPeerCheck(BooleanSupplier stillPeer) {
         isStillPeer = stillPeer;
     }
 

@@ -37,7 +37,7 @@ import org.quorate.membership.setup.DurableFile;
 final class Snapshots extends SimpleStateMachineStorage {
 
     /** The longest time that a snapshot may delay the applying of entries. */
-    private static final Duration HOLD_UP = Duration.ofMillis(500);
+    private static final Duration MAX_APPLY_DELAY = Duration.ofMillis(500);
     /** If the previous snapshot had more bytes than this, the log does not wait at all. */
     private static final long LARGE = 4 << 20;
     /** The number of entries between a failed snapshot (as on a full disk) and the next attempt. */
@@ -75,7 +75,7 @@ final class Snapshots extends SimpleStateMachineStorage {
             writing = new FutureTask<>(() -> write(at, image));
             var last = getLatestSnapshot();
             boolean isLarge = last != null && last.getFile().getFileSize() > LARGE;
-            waitUntil = System.nanoTime() + (isLarge ? 0 : HOLD_UP.toNanos());
+            waitUntil = System.nanoTime() + (isLarge ? 0 : MAX_APPLY_DELAY.toNanos());
             Thread.ofPlatform().name("snapshot").daemon().start(writing);
         }
         try {
@@ -98,7 +98,7 @@ final class Snapshots extends SimpleStateMachineStorage {
      * Syncs a received snapshot to disk. Ratis does not, and it purges the log as soon as the snapshot is
      * renamed.
      */
-    void keepReceived() throws IOException {
+    void syncReceived() throws IOException {
         for (var file : below(received)) {
             DurableFile.force(file);
         }

@@ -40,7 +40,7 @@ public record StoredLog(VoterMarker marker, long last) {
             Snapshots.finishReplacement(group);
             long last = lastEntry(group, AppliedMark.read(settings.dataFolder()));
             if (!TermFile.isWhole(meta)) {
-                TermFile.mend(meta, LogFiles.in(group).lastTerm());
+                TermFile.repair(meta, LogFiles.in(group).lastTerm());
             }
             return new StoredLog(marker, last);
         } catch (IOException e) {

@@ -43,7 +43,7 @@ final class Submitter implements AutoCloseable {
     static final int LONGEST_ENTRY = (1 << 20) + 1;
 
     private static final int MOST_OPEN = 1024;
-    private static final long AGAIN_MS = 25;
+    private static final long RETRY_MS = 25;
 
     private final RaftServer server;
     private final RatisStateMachine machine;
@@ -52,7 +52,7 @@ final class Submitter implements AutoCloseable {
     private final RaftGroupId group;
     private final AtomicLong nextCall = new AtomicLong(1);
     private final Set<Call> open = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean looksAgain = new AtomicBoolean();
+    private final AtomicBoolean retryScheduled = new AtomicBoolean();
     private final ScheduledThreadPoolExecutor timer;
 
     Submitter(RaftServer server, RatisStateMachine machine, RaftClientRpc remote, ClientId client,
@@ -99,8 +99,8 @@ final class Submitter implements AutoCloseable {
                 System.nanoTime() + limit.toNanos());
         open.add(call);
         var _ = call.result.whenComplete((_, _) -> open.remove(call));
-        pursue(call, leader());
-        lookAgain(limit);
+        sendToLeader(call, leader());
+        scheduleRetry(limit);
         return call.result;
     }
 
@@ -109,7 +109,7 @@ final class Submitter implements AutoCloseable {
     }
 
     /** Sends the call to the current leader, unless that leader already has it. */
-    private void pursue(Call call, Optional<RaftPeerId> leads) {
+    private void sendToLeader(Call call, Optional<RaftPeerId> leads) {
         if (System.nanoTime() - call.deadline >= 0) {
             giveUp(call);
             return;
@@ -122,19 +122,19 @@ final class Submitter implements AutoCloseable {
     }
 
     /** Schedules a retry of all pending calls, and repeats while there are any. */
-    private void lookAgain(Duration limit) {
-        if (!looksAgain.compareAndSet(false, true)) {
+    private void scheduleRetry(Duration limit) {
+        if (!retryScheduled.compareAndSet(false, true)) {
             return;
         }
         try {
             var _ = timer.schedule(() -> {
-                looksAgain.set(false);
+                retryScheduled.set(false);
                 var leads = leader();
-                open.forEach(call -> pursue(call, leads));
+                open.forEach(call -> sendToLeader(call, leads));
                 if (!open.isEmpty()) {
-                    lookAgain(LONGEST_LIMIT);
+                    scheduleRetry(LONGEST_LIMIT);
                 }
-            }, Math.clamp(limit.toMillis(), 1, AGAIN_MS), TimeUnit.MILLISECONDS);
+            }, Math.clamp(limit.toMillis(), 1, RETRY_MS), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             open.forEach(call -> {
                 call.lastWhy = "the log is closed";

@@ -24,7 +24,7 @@ final class TermFile {
      * separate the term of the last entry from that of the last vote. Each takes at least 250 ms, so this
      * many would take three days.
      */
-    private static final long LEAP = 1_000_000;
+    private static final long SKIPPED_TERMS = 1_000_000;
 
     private TermFile() {}
 
@@ -44,9 +44,9 @@ final class TermFile {
      *
      * @param lastTerm the term of the last log entry
      */
-    static void mend(Path file, long lastTerm) throws IOException {
+    static void repair(Path file, long lastTerm) throws IOException {
         DurableFile.replace(file,
-                ("term=" + (lastTerm + LEAP) + "\nvotedFor=\n").getBytes(StandardCharsets.US_ASCII));
+                ("term=" + (lastTerm + SKIPPED_TERMS) + "\nvotedFor=\n").getBytes(StandardCharsets.US_ASCII));
         LOG.warn("the log's term was lost, as on a full disk, and was repaired: file={}", file);
     }
 }

@@ -46,7 +46,7 @@ class ClusterTest {
 
     private void joinAll() {
         for (var node : List.copyOf(cluster.running.values())) {
-            agreedInTheEnd(() -> node, "join " + node.name() + " 1");
+            submitWithRetries(() -> node, "join " + node.name() + " 1");
             node.membership().incarnation(ONE);
         }
         cluster.running.values().forEach(ClusterTest::awaitLease);
@@ -66,13 +66,13 @@ class ClusterTest {
     }
 
     /** Retries the submission. On a busy machine an election may be slow, or a delayed leader may resign. */
-    private static void agreedInTheEnd(Supplier<Node> by, String line) {
+    private static void submitWithRetries(Supplier<Node> by, String line) {
         await().atMost(TestCluster.LIMIT.multipliedBy(2)).until(
                 () -> by.get().submit(line, Duration.ofSeconds(3)), Submission.Agreed.class::isInstance);
     }
 
     @Test
-    void everyNodeSubmitsAndAllApplyTheSameInOneOrder() {
+    void allNodesApplyAllSubmissionsInTheSameOrder() {
         for (var node : cluster.running.values()) {
             for (int i = 0; i < 5; i++) {
                 agreed(node.submit("from " + node.name() + " " + i));
@@ -87,7 +87,7 @@ class ClusterTest {
 
     /** A voter counts from its token's entry on, even if that arrives inside a snapshot. */
     @Test
-    void whoeverSubmitsIsToldWhereTheEntryIs() {
+    void aSubmissionReturnsTheIndexOfItsEntry() {
         long last = cluster.leader().membership().log().appliedIndex();
         for (var node : cluster.running.values()) {
             long index = agreed(node.submit("from " + node.name())).index();
@@ -115,7 +115,7 @@ class ClusterTest {
     }
 
     @Test
-    void theOthersGoOnWhenTheLeaderDiesAndFindItSilent() {
+    void survivorsContinueAndReportADeadLeaderAsSilent() {
         joinAll();
         var dead = cluster.leader();
         cluster.running.values().forEach(node -> node.membership()
@@ -123,7 +123,7 @@ class ClusterTest {
 
         cluster.crash(dead);
 
-        agreedInTheEnd(cluster::leader, "after");
+        submitWithRetries(cluster::leader, "after");
         await().atMost(TestCluster.LIMIT).until(() -> cluster.running.values().stream()
                 .flatMap(node -> node.events().stream())
                 .anyMatch(event -> event instanceof MembershipEvent.NodeSilent silent
@@ -181,7 +181,7 @@ class ClusterTest {
     }
 
     @Test
-    void everythingIsThereAfterAllHaveStopped() throws LogStartFailed {
+    void theStateSurvivesAFullClusterRestart() throws LogStartFailed {
         joinAll();
         agreed(cluster.leader().submit("kept"));
         cluster.close();
@@ -245,7 +245,7 @@ class ClusterTest {
     }
 
     @Test
-    void leadershipMovesWhereItIsAskedToAndBackAtACleanClose() {
+    void leadershipMovesOnRequestAndOnACleanClose() {
         var leader = cluster.leader();
         var other = cluster.follower();
 
@@ -260,10 +260,10 @@ class ClusterTest {
     }
 
     @Test
-    void leadershipMovesAlsoWhileEntriesAreWrittenAndNothingAgreedIsLost() {
+    void aLeadershipTransferDuringWritesLosesNoCommittedEntry() {
         cluster.crash(cluster.node("n3"));
         for (int move = 0; move < MOVES; move++) {
-            agreedInTheEnd(cluster::leader, "before " + move);
+            submitWithRetries(cluster::leader, "before " + move);
             var from = cluster.leader();
             var to = cluster.follower();
             await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofMillis(200)).until(() -> {

@@ -57,31 +57,31 @@ class CopiedNodeTest {
     }
 
     /** Starts the copy once, as a supervisor would. Returns whether it is rejected as a copy. */
-    private boolean isTurnedAway(NodeName name) {
+    private boolean isRejected(NodeName name) {
         var events = new CopyOnWriteArrayList<MembershipEvent>();
         try (var _ = startCopyOf(name, events)) {
-            await().atMost(TestCluster.LIMIT).until(() -> wasTurnedAway(events));
+            await().atMost(TestCluster.LIMIT).until(() -> wasRejected(events));
             return true;
         } catch (LogStartFailed e) {
             return String.valueOf(e.getMessage()).contains("copy of another node's folder");
         }
     }
 
-    private static boolean wasTurnedAway(List<MembershipEvent> events) {
+    private static boolean wasRejected(List<MembershipEvent> events) {
         return events.stream().anyMatch(event -> event instanceof MembershipEvent.LogFailed(var why)
                 && why.contains("copy of another node's folder"));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theCopyIsTurnedAwayAndTheClusterGoesOn(boolean isLeaders) throws IOException {
+    void theCopyIsRejectedAndTheClusterContinues(boolean isLeaders) throws IOException {
         cluster = new TestCluster(folder, "n1", "n2", "n3").insecure().startAll();
         assertThat(cluster.leader().submit("before")).isInstanceOf(Submission.Agreed.class);
         var original = isLeaders ? cluster.leader() : cluster.follower();
         copy(original.name());
 
         var tries = CompletableFuture.supplyAsync(
-                () -> IntStream.range(0, 5).filter(_ -> isTurnedAway(original.name())).count());
+                () -> IntStream.range(0, 5).filter(_ -> isRejected(original.name())).count());
         var seen = new ArrayList<Submission>();
         while (!tries.isDone()) {
             seen.add(cluster.leader().submit("line " + seen.size(), Duration.ofSeconds(5)));
@@ -92,11 +92,11 @@ class CopiedNodeTest {
     }
 
     @Test
-    void whoIsAtItsPlaceIsNeverTurnedAway() throws IOException {
+    void aNodeAtItsConfiguredAddressIsNotRejected() throws IOException {
         cluster = new TestCluster(folder, "n1", "n2").insecure().startAll();
 
         assertThat(cluster.leader().submit("one")).isInstanceOf(Submission.Agreed.class);
 
-        assertThat(cluster.running.values()).noneMatch(node -> wasTurnedAway(node.events()));
+        assertThat(cluster.running.values()).noneMatch(node -> wasRejected(node.events()));
     }
 }

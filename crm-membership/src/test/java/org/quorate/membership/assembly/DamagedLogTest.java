@@ -51,7 +51,7 @@ class DamagedLogTest {
     }
 
     /** Simulates a power loss by undoing the effects of a clean stop, such as its snapshot. */
-    private void failedAfter(int commands) throws IOException, LogStartFailed {
+    private void crashAfter(int commands) throws IOException, LogStartFailed {
         var node = started();
         agree(node, commands);
         if (commands == MANY) {
@@ -111,7 +111,7 @@ class DamagedLogTest {
         return find("log_inprogress_.*").getLast();
     }
 
-    private static void keep(Path file, long bytes) throws IOException {
+    private static void truncate(Path file, long bytes) throws IOException {
         try (var access = new RandomAccessFile(file.toFile(), "rw")) {
             access.setLength(bytes);
         }
@@ -153,37 +153,37 @@ class DamagedLogTest {
     }
 
     @Test
-    void anEndThatWasCutOffIsFound() throws IOException, LogStartFailed {
-        failedAfter(30);
+    void aTruncatedLogIsDetected() throws IOException, LogStartFailed {
+        crashAfter(30);
         var log = open();
-        keep(log, written(log) / 2);
+        truncate(log, written(log) / 2);
 
         refuses("the log has lost its end", log.resolveSibling(""));
     }
 
     @Test
-    void anEndThatBecameZerosIsFound() throws IOException, LogStartFailed {
-        failedAfter(30);
+    void aZeroedLogTailIsDetected() throws IOException, LogStartFailed {
+        crashAfter(30);
         var log = open();
         long size = Files.size(log);
-        keep(log, written(log) / 2);
-        keep(log, size);
+        truncate(log, written(log) / 2);
+        truncate(log, size);
 
         refuses("the log", log);
     }
 
     @Test
     void aSegmentWithoutAnEntryIsFound() throws IOException, LogStartFailed {
-        failedAfter(30);
+        crashAfter(30);
         var log = open();
-        keep(log, HEADER);
+        truncate(log, HEADER);
 
         refuses("the log has lost its end", log.resolveSibling(""));
     }
 
     @Test
     void aMissingSegmentIsFound() throws IOException, LogStartFailed {
-        failedAfter(30);
+        crashAfter(30);
         var log = open();
         Files.delete(log);
 
@@ -191,8 +191,8 @@ class DamagedLogTest {
     }
 
     @Test
-    void everyBitOfTheLogCounts() throws IOException, LogStartFailed {
-        failedAfter(5);
+    void aFlippedBitAnywhereInTheLogIsDetected() throws IOException, LogStartFailed {
+        crashAfter(5);
         var log = open();
         var whole = Files.readAllBytes(log);
         int end = written(log);
@@ -208,9 +208,9 @@ class DamagedLogTest {
 
     @Test
     void anEmptiedSegmentBeforeTheLastIsFound() throws IOException, LogStartFailed {
-        failedAfter(FEW);
+        crashAfter(FEW);
         var closed = find("log_[0-9]+-[0-9]+").getFirst();
-        keep(closed, HEADER);
+        truncate(closed, HEADER);
         var before = Files.readAllBytes(closed);
 
         refuses("the log is damaged", closed);
@@ -220,7 +220,7 @@ class DamagedLogTest {
 
     @Test
     void aDamagedSnapshotIsFound() throws IOException, LogStartFailed {
-        failedAfter(MANY);
+        crashAfter(MANY);
         var snapshot = find("snapshot\\.[0-9_]+").getLast();
         flip(snapshot, Files.size(snapshot) / 2);
 
@@ -228,17 +228,17 @@ class DamagedLogTest {
     }
 
     @Test
-    void aSnapshotThatWasCutOffIsFound() throws IOException, LogStartFailed {
-        failedAfter(MANY);
+    void aTruncatedSnapshotIsDetected() throws IOException, LogStartFailed {
+        crashAfter(MANY);
         var snapshot = find("snapshot\\.[0-9_]+").getLast();
-        keep(snapshot, Files.size(snapshot) - 1);
+        truncate(snapshot, Files.size(snapshot) - 1);
 
         refuses("the snapshot of the state is damaged", snapshot);
     }
 
     @Test
     void missingSnapshotsAreFound() throws IOException, LogStartFailed {
-        failedAfter(MANY);
+        crashAfter(MANY);
         for (var snapshot : find("snapshot\\..*")) {
             Files.delete(snapshot);
         }
@@ -248,8 +248,8 @@ class DamagedLogTest {
 
     /** Ratis installs a received snapshot with two renames. */
     @Test
-    void snapshotsThatWerePutAsideForOthersArePutBack() throws IOException, LogStartFailed {
-        failedAfter(MANY);
+    void anInterruptedSnapshotInstallationIsRolledBack() throws IOException, LogStartFailed {
+        crashAfter(MANY);
         var snapshots = find("snapshot\\.[0-9_]+").getLast().resolveSibling("");
         Files.move(snapshots, snapshots.resolveSibling("sm.tmp20261219_001122_333"));
 
@@ -260,7 +260,7 @@ class DamagedLogTest {
 
     /** On a full disk Ratis leaves the file empty and only logs a line. */
     @Test
-    void whoKeepsTheLogStandsInItsFileBeforeItLeavesTheLog() throws IOException, LogStartFailed {
+    void anEmptiedPeersFileIsRepairedBeforeTheLogIsPurged() throws IOException, LogStartFailed {
         var node = started();
         assertThat(node.submit("first")).isInstanceOf(Submission.Agreed.class);
         var peers = find("raft-meta\\.conf").getFirst();
@@ -275,8 +275,8 @@ class DamagedLogTest {
 
     /** A mark that was created on a full disk is empty. */
     @Test
-    void anEmptyMarkIsNone() throws IOException, LogStartFailed {
-        failedAfter(5);
+    void anEmptyAppliedMarkIsIgnored() throws IOException, LogStartFailed {
+        crashAfter(5);
         Files.write(find("applied").getFirst(), new byte[0]);
 
         startsWith(5);
@@ -285,7 +285,7 @@ class DamagedLogTest {
     /** A crash may come between writing a snapshot and its digest. */
     @Test
     void aSnapshotThatWasNotFinishedDoesNoHarm() throws IOException, LogStartFailed {
-        failedAfter(MANY);
+        crashAfter(MANY);
         var snapshot = find("snapshot\\.[0-9_]+").getLast();
         long last = number(snapshot);
         var newer = snapshot.resolveSibling(
@@ -299,7 +299,7 @@ class DamagedLogTest {
 
     @Test
     void anOldCopyOfTheLogAloneIsFound() throws IOException, LogStartFailed {
-        failedAfter(5);
+        crashAfter(5);
         var log = open();
         var old = Files.copy(log, folder.resolve("old"));
         var node = cluster.start("n1");
@@ -320,7 +320,7 @@ class DamagedLogTest {
 
     @Test
     void aDamagedMarkIsFound() throws IOException, LogStartFailed {
-        failedAfter(5);
+        crashAfter(5);
         var mark = find("applied").getFirst();
         flip(mark, 3);
 
@@ -329,8 +329,8 @@ class DamagedLogTest {
 
     /** A crash may lose all or part of an entry that was never acknowledged. */
     @Test
-    void halfAnEntryAtTheEndIsNoDamage() throws IOException, LogStartFailed {
-        failedAfter(5);
+    void aTornLastEntryIsTolerated() throws IOException, LogStartFailed {
+        crashAfter(5);
         var log = open();
         int end = written(log);
         var bytes = Files.readAllBytes(log);
@@ -342,8 +342,8 @@ class DamagedLogTest {
     }
 
     @Test
-    void aWholeLogStartsAgainAndAgain() throws IOException, LogStartFailed {
-        failedAfter(MANY);
+    void anIntactLogSurvivesRepeatedRestarts() throws IOException, LogStartFailed {
+        crashAfter(MANY);
         for (int life : Collections.nCopies(3, 0)) {
             assertThat(life).isZero();
             var again = cluster.start("n1");

@@ -81,7 +81,7 @@ class ForgetfulVoterTest {
     }
 
     @Test
-    void aWipedVoterWithItsFolderOfTheSetUpIsRefused() throws IOException {
+    void aVoterRestoredFromItsSetUpFolderIsRefused() throws IOException {
         agree("one");
         everyoneHas("one");
         cluster.crash(cluster.node("n3"));
@@ -92,7 +92,7 @@ class ForgetfulVoterTest {
     }
 
     @Test
-    void anOldCopyOfTheWholeFolderIsRefusedAlsoWhenTheOthersWereStartedAnew()
+    void anOldFolderCopyIsRefusedEvenAfterTheOthersRestart()
             throws IOException, LogStartFailed {
         agree("one");
         cluster.close(cluster.node("n3"));
@@ -111,7 +111,7 @@ class ForgetfulVoterTest {
     }
 
     @Test
-    void aVoterThatHasAllItHadReturnsAsOften() throws LogStartFailed {
+    void aVoterWithAnIntactLogCanRestartRepeatedly() throws LogStartFailed {
         agree("one");
         everyoneHas("one");
         for (int life = 0; life < 3; life++) {

@@ -85,7 +85,7 @@ class StartTest {
     }
 
     @Test
-    void aFolderThatVanishedIsNotStartedFromEmpty() throws IOException, LogStartFailed {
+    void refusesToStartWithoutItsDataFolder() throws IOException, LogStartFailed {
         deleteAll(stoppedWithLog());
 
         assertThatThrownBy(start()).isInstanceOf(LogStartFailed.class)
@@ -95,7 +95,7 @@ class StartTest {
     }
 
     @Test
-    void aLogThatVanishedIsNotStartedFromEmpty() throws IOException, LogStartFailed {
+    void refusesToStartWithoutItsLog() throws IOException, LogStartFailed {
         var raft = stoppedWithLog().resolve("raft");
         deleteAll(raft);
 
@@ -105,7 +105,7 @@ class StartTest {
     }
 
     @Test
-    void aMarkerThatVanishedIsNamed() throws IOException, LogStartFailed {
+    void aMissingMarkerIsReported() throws IOException, LogStartFailed {
         Files.delete(stoppedWithLog().resolve(VoterMarker.FILE));
 
         assertThatThrownBy(start()).isInstanceOf(LogStartFailed.class)
@@ -115,7 +115,7 @@ class StartTest {
     /** Ratis leaves the file truncated if the disk is full. */
     @ParameterizedTest
     @ValueSource(strings = {"", "#\n", "#\n#Sat Dec 19 00:00:00 UTC 2026\nterm=", "term=3\n"})
-    void aTermFileThatWasCutIsMended(String left) throws IOException, LogStartFailed {
+    void aTruncatedTermFileIsRepaired(String left) throws IOException, LogStartFailed {
         var meta = find(stoppedWithLog(), "raft-meta");
         long before = term(Files.readString(meta));
         Files.writeString(meta, left);
@@ -133,7 +133,7 @@ class StartTest {
     }
 
     @Test
-    void aVoterWhoseTermWasMendedTakesPartAgain() throws IOException, LogStartFailed {
+    void aVoterWithARepairedTermFileRejoins() throws IOException, LogStartFailed {
         cluster = new TestCluster(folder, "n1", "n2", "n3").insecure().startAll();
         assertThat(cluster.leader().submit("before")).isInstanceOf(Submission.Agreed.class);
         var node = cluster.follower();
@@ -175,7 +175,7 @@ class StartTest {
     }
 
     @Test
-    void aTakenPortOfTheLogIsNamed() throws IOException {
+    void aLogPortInUseIsReported() throws IOException {
         cluster = new TestCluster(folder, "n1").insecure();
         var raft = cluster.settings(N1, new Security.Insecure()).own().raft();
 
@@ -200,7 +200,7 @@ class StartTest {
 
     /** If the node's own name does not resolve, it listens on all addresses. */
     @Test
-    void namesWithoutAnAddressKeepNobodyFromStarting() throws IOException, LogStartFailed {
+    void unresolvedHostNamesDoNotPreventAStart() throws IOException, LogStartFailed {
         cluster = new TestCluster(folder, "n1", "n2", "n3").insecure();
         cluster.startAll();
         var node = cluster.follower();
@@ -223,7 +223,7 @@ class StartTest {
     }
 
     @Test
-    void peersWithTheClustersKeysFindEachOtherAndAForeignCertificateIsShutOut()
+    void peersWithClusterKeysConnectAndAForeignCertificateIsRejected()
             throws IOException, InterruptedException, LogStartFailed {
         cluster = new TestCluster(folder, "n1", "n2", "n3");
         var setup = new ClusterSetup(folder);
@@ -249,7 +249,7 @@ class StartTest {
     }
 
     @Test
-    void whoCallsANodeAndReachesAnotherHangsUpAndSaysSo()
+    void aConnectionToTheWrongNodeIsClosedAndReported()
             throws IOException, InterruptedException, LogStartFailed {
         cluster = new TestCluster(folder, "n1", "n2", "n3");
         var n2 = new NodeName("n2");
@@ -270,7 +270,7 @@ class StartTest {
     }
 
     @Test
-    void aWrongClusterKeyIsToldOnBothSides() throws IOException, InterruptedException, LogStartFailed {
+    void aWrongClusterKeyIsReportedOnBothSides() throws IOException, InterruptedException, LogStartFailed {
         cluster = new TestCluster(folder, "n1", "n2");
         var setup = new ClusterSetup(folder);
         setup.make(new TreeSet<>(cluster.peers.keySet()));

@@ -61,14 +61,14 @@ class VoterChangeTest {
     }
 
     @Test
-    void aFourthVoterComesAndGoesAndTheLogStaysWhole() throws IOException, LogStartFailed {
+    void addingAndRemovingAFourthVoterKeepsTheLogIntact() throws IOException, LogStartFailed {
         agreed("before");
         places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         var n4 = startNew(N4, 1);
         assertThat(n4.membership().log().peers()).isEmpty();
 
-        comes(new LogPeer(N4, 1, place(N4)));
-        listed("voters 2 n1=0 n2=0 n3=0 n4=2", 2);
+        addPeer(new LogPeer(N4, 1, place(N4)));
+        commitVoterList("voters 2 n1=0 n2=0 n3=0 n4=2", 2);
         join(n4, 1);
         awaitLease(n4);
         lead(n4);
@@ -79,8 +79,8 @@ class VoterChangeTest {
         assertThat(cluster.node("n1").submit("lost n4 1")).isInstanceOf(Submission.Agreed.class);
         cluster.close(n4);
         places.remove(N4);
-        listed("voters 3 n1=0 n2=0 n3=0", 3);
-        goes(new LogPeer(N4, 1, new HostPort("127.0.0.1", 1)));
+        commitVoterList("voters 3 n1=0 n2=0 n3=0", 3);
+        removePeer(new LogPeer(N4, 1, new HostPort("127.0.0.1", 1)));
 
         agreed("after");
         awaitSameLines();
@@ -89,7 +89,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void aWipedVoterReturnsUnderANewNumberAndAllRestartWithWhatTheyKnow()
+    void aWipedVoterRejoinsUnderANewNumberThatSurvivesARestart()
             throws IOException, LogStartFailed {
         agreed("before");
         var wiped = cluster.node("n3");
@@ -100,12 +100,12 @@ class VoterChangeTest {
         deleteAll(cluster.dataFolder(N3));
         agreed("lost n3 1");
 
-        listed("voters 2 n1=0 n2=0", 2);
-        goes(new LogPeer(N3, 1, place(N3)));
+        commitVoterList("voters 2 n1=0 n2=0", 2);
+        removePeer(new LogPeer(N3, 1, place(N3)));
         lead(cluster.follower());
         var returned = startNew(N3, 2);
-        comes(new LogPeer(N3, 2, place(N3)));
-        listed("voters 3 n1=0 n2=0 n3=3", 3);
+        addPeer(new LogPeer(N3, 2, place(N3)));
+        commitVoterList("voters 3 n1=0 n2=0 n3=3", 3);
         join(returned, 2);
         awaitLease(returned);
         awaitSameLines();
@@ -130,8 +130,8 @@ class VoterChangeTest {
         }
         cluster.crash(removed);
         agreed("lost n3 1");
-        listed("voters 2 n1=0 n2=0", 2);
-        goes(new LogPeer(N3, 1, place(N3)));
+        commitVoterList("voters 2 n1=0 n2=0", 2);
+        removePeer(new LogPeer(N3, 1, place(N3)));
 
         var again = start(N3);
 
@@ -141,7 +141,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void aVoterThatComesWhenTheLogWasPurgedGetsASnapshot() throws IOException, LogStartFailed {
+    void aVoterAddedAfterAPurgeGetsASnapshot() throws IOException, LogStartFailed {
         var leader = cluster.leader();
         var line = "x".repeat(2000).getBytes(UTF_8);
         for (int i = 0; i < 14; i++) {
@@ -155,8 +155,8 @@ class VoterChangeTest {
         places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         var n4 = startNew(N4, 1);
 
-        comes(new LogPeer(N4, 1, place(N4)));
-        listed("voters 2 n1=0 n2=0 n3=0 n4=2", 2);
+        addPeer(new LogPeer(N4, 1, place(N4)));
+        commitVoterList("voters 2 n1=0 n2=0 n3=0 n4=2", 2);
 
         awaitSameLines();
         join(n4, 1);
@@ -164,7 +164,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void aVoterThatIsNotTakenInVotesForNobodyAlsoAfterARestart() throws IOException, LogStartFailed {
+    void aVoterThatWasNotAddedStaysPassiveAfterARestart() throws IOException, LogStartFailed {
         places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         cluster.close(startNew(N4, 1));
 
@@ -178,7 +178,7 @@ class VoterChangeTest {
 
     /** Ratis itself checks only the group. */
     @Test
-    void whoStillRunsUnderTheOldNumberIsNotTakenForTheNewVoter() throws IOException, LogStartFailed {
+    void aDaemonWithTheOldNumberIsNotMistakenForTheNewVoter() throws IOException, LogStartFailed {
         places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
         var old = startNew(N4, 1);
         agreed("before");
@@ -190,12 +190,12 @@ class VoterChangeTest {
 
         assertThat(change).isInstanceOf(PeerChange.NotChanged.class);
         assertThat(old.state().lines()).isEmpty();
-        comes(new LogPeer(N4, 1, place(N4)));
+        addPeer(new LogPeer(N4, 1, place(N4)));
         awaitSameLines();
     }
 
     @Test
-    void aPeerThatDoesNotRunIsNotTakenInAndTheClusterGoesOn() {
+    void addingAStoppedPeerFailsAndTheClusterContinues() {
         var nobody = new LogPeer(N4, 1, FreePorts.next());
         var log = cluster.leader().membership().log();
         var from = log.peers();
@@ -211,7 +211,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void onlyOnePeerComesOrGoesAtATime() {
+    void onlyOnePeerCanChangeAtATime() {
         var log = cluster.leader().membership().log();
         var from = log.peers();
 
@@ -238,7 +238,7 @@ class VoterChangeTest {
                 new Security.Insecure(), cluster.timings));
     }
 
-    private void tellPlaces() {
+    private void updateHeartbeatPeers() {
         var heartbeats = new TreeMap<NodeName, List<HostPort>>();
         places.forEach((name, place) -> heartbeats.put(name, place.links()));
         cluster.running.values().forEach(node -> node.membership().heartbeatPeers(heartbeats));
@@ -260,23 +260,23 @@ class VoterChangeTest {
     }
 
     /** Commits a voter list and waits until it has settled. */
-    private void listed(String line, long version) {
-        tellPlaces();
+    private void commitVoterList(String line, long version) {
+        updateHeartbeatPeers();
         agreed(line);
         await().atMost(TestCluster.LIMIT)
                 .until(() -> cluster.leader().membership().votersSettled() == version);
     }
 
-    private void comes(LogPeer peer) {
-        changed(peers -> peers.add(peer));
+    private void addPeer(LogPeer peer) {
+        changeReplicas(peers -> peers.add(peer));
     }
 
-    private void goes(LogPeer peer) {
-        changed(peers -> peers.remove(peer));
+    private void removePeer(LogPeer peer) {
+        changeReplicas(peers -> peers.remove(peer));
     }
 
     /** Changes the replicas. Retries on the current leader until the change succeeds. */
-    private void changed(Consumer<Set<LogPeer>> how) {
+    private void changeReplicas(Consumer<Set<LogPeer>> how) {
         await().atMost(TestCluster.LIMIT).until(() -> {
             var log = cluster.leader().membership().log();
             var to = new TreeSet<>(log.peers());

@@ -37,24 +37,24 @@ class AddressBookTest {
     }
 
     @Test
-    void aPeerWithoutAnAddressKeepsNobodyElseAway() {
+    void anUnresolvedPeerDoesNotBlockTheOthers() {
         assertThat(book.found(peers())).containsOnlyKeys(N1);
 
         names.put("n2.example", "10.0.0.2");
 
-        assertThat(book.noted(peers())).containsOnlyKeys(N1);
+        assertThat(book.cached(peers())).containsOnlyKeys(N1);
         assertThat(book.found(peers()).get(N2)).singleElement()
                 .satisfies(at -> assertThat(at.getAddress().getHostAddress()).isEqualTo("10.0.0.2"));
     }
 
     @Test
-    void aHostThatWasFoundStaysWhereItWasWhileNoNameServerAnswers() {
+    void aHostKeepsItsLastAddressWhileDnsIsDown() {
         names.put("n2.example", "10.0.0.2");
         var before = book.found(peers());
         names.clear();
 
         assertThat(book.found(peers())).isEqualTo(before);
-        assertThat(book.noted(peers())).isEqualTo(before);
+        assertThat(book.cached(peers())).isEqualTo(before);
 
         names.put("n2.example", "10.0.0.3");
 

@@ -214,7 +214,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void answersAPeerThatHasProvedItsLife() {
+    void answersAPeerThatPassedTheChallenge() {
         introduce();
 
         long before = answers();
@@ -225,7 +225,7 @@ class HeartbeatsTest {
 
     /** The report may come long after the start, from a node that was down at the time. */
     @Test
-    void whoeverLacksWhatAnotherRemembersOfItsLogSaysSoOnBothSides() {
+    void aStaleLogIsReportedOnBothSides() {
         introduce();
         assertThat(events).noneMatch(MembershipEvent.LogFailed.class::isInstance);
         var renew = new Message.Renew(new Incarnation(3), 1, 0, Message.Hearing.TWO_WAY);
@@ -244,7 +244,7 @@ class HeartbeatsTest {
 
     /** Sleeping for the current D / 5 is not a pause, even if that exceeds the D of the set-up. */
     @Test
-    void whatArrivesIsKeptThoughTheThreadSleptForLongerThanTheFailureDetectionOfTheSetUp() {
+    void aSleepLongerThanTheInitialFailureDetectionDropsNoDatagrams() {
         var slow = Timings.from(Duration.ofSeconds(5));
         introduce();
         inForce(slow);
@@ -263,7 +263,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void theLogIsLookedAtAsOftenAsTheTimesInForceSayNotThoseOfTheSetUp()
+    void logPollingFollowsTheCurrentTimings()
             throws IOException, LogStartFailed {
         stop();
         peer = open();
@@ -287,7 +287,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void answersNobodyThatHasNotProvedItsLife() {
+    void doesNotAnswerAPeerBeforeItPassesTheChallenge() {
         for (int i = 0; i < 20; i++) {
             send(renew());
         }
@@ -300,7 +300,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void aDatagramSentBeforeIsRefusedAndReported() {
+    void aReplayedDatagramIsRefusedAndReported() {
         introduce();
         var recorded = renew();
         send(recorded);
@@ -355,7 +355,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void clocksApartAreReported() {
+    void clockSkewIsReported() {
         introduce();
 
         var ask = new Message.SilenceAsk(1, new Owner(N2, Incarnation.NONE));
@@ -368,7 +368,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void twoNodesWithOneNameAreToldOnBothSides() throws IOException {
+    void aDuplicateNodeNameIsReportedOnBothSides() throws IOException {
         introduce();
         try (var impostor = open()) {
             send(impostor, renew());
@@ -385,13 +385,13 @@ class HeartbeatsTest {
     }
 
     @Test
-    void aPortThatIsTakenIsNamed() {
+    void aPortInUseIsReported() {
         assertThatThrownBy(() -> startAt(own)).isInstanceOf(LogStartFailed.class)
                 .hasMessageContaining("heartbeat port is taken").hasMessageContaining(own.toString());
     }
 
     @Test
-    void theThreadThatFailsTellsSo() throws IOException, LogStartFailed {
+    void aFailureOfTheHeartbeatThreadIsReported() throws IOException, LogStartFailed {
         stop();
         peer = open();
         events.clear();

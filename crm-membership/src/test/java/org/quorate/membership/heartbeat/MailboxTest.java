@@ -20,7 +20,7 @@ class MailboxTest {
     }
 
     @Test
-    void ofALevelTheNewestSuffices() {
+    void keepsOnlyTheNewestStateUpdateOfEachKind() {
         assertThat(mailbox.offer(standings(3))).isTrue();
         assertThat(mailbox.offer(standings(4))).isTrue();
 
@@ -30,7 +30,7 @@ class MailboxTest {
 
     /** Otherwise a daemon that has just started keeps the older standings and never joins. */
     @Test
-    void standingsToldLateDoNotReplaceNewerOnes() {
+    void lateStandingsDoNotReplaceNewerOnes() {
         mailbox.offer(standings(4));
         mailbox.offer(standings(3));
 

@@ -16,21 +16,21 @@ import org.quorate.membership.Urgency;
 class RealTimeTest {
 
     /** A thread's scheduling parameters. */
-    private record Place(int policy, int priority, int niceness) {
+    private record ThreadScheduling(int policy, int priority, int niceness) {
 
-        private static final Place ORDINARY = new Place(0, 0, 0);
+        private static final ThreadScheduling ORDINARY = new ThreadScheduling(0, 0, 0);
         private static final int ROUND_ROBIN = 2;
 
         /**
          * Parses fields 19, 40 and 41 of stat; see proc(5). Field 2 is the name, which may contain spaces.
          */
-        static Place of(String stat) {
+        static ThreadScheduling of(String stat) {
             var fields = stat.substring(stat.lastIndexOf(')') + 2).split("\\s+", -1);
-            return new Place(Integer.parseInt(fields[41 - 3]), Integer.parseInt(fields[40 - 3]),
+            return new ThreadScheduling(Integer.parseInt(fields[41 - 3]), Integer.parseInt(fields[40 - 3]),
                     Integer.parseInt(fields[19 - 3]));
         }
 
-        static Place ofThisThread() {
+        static ThreadScheduling ofThisThread() {
             try {
                 return of(Files.readString(Path.of("/proc/thread-self/stat")));
             } catch (IOException e) {
@@ -38,7 +38,7 @@ class RealTimeTest {
             }
         }
 
-        static Place ofAChildProcess() {
+        static ThreadScheduling ofAChildProcess() {
             try {
                 var process = new ProcessBuilder("cat", "/proc/self/stat").start();
                 return of(new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
@@ -48,46 +48,46 @@ class RealTimeTest {
         }
     }
 
-    private record Asked(Urgency given, Place place) {}
+    private record Asked(Urgency given, ThreadScheduling scheduling) {}
 
     @Test
-    void aThreadStandsAsItIsSaidTo() {
-        var heartbeats = afterAsking(RealTime.Level.HEARTBEATS, Place::ofThisThread);
-        var decisions = afterAsking(RealTime.Level.DECISIONS, Place::ofThisThread);
+    void aThreadHasTheReportedPriority() {
+        var heartbeats = afterAsking(RealTime.Level.HEARTBEATS, ThreadScheduling::ofThisThread);
+        var decisions = afterAsking(RealTime.Level.DECISIONS, ThreadScheduling::ofThisThread);
 
-        assertThat(heartbeats.place()).isEqualTo(expected(heartbeats.given(), 2));
-        assertThat(decisions.place()).isEqualTo(expected(decisions.given(), 1));
+        assertThat(heartbeats.scheduling()).isEqualTo(expected(heartbeats.given(), 2));
+        assertThat(decisions.scheduling()).isEqualTo(expected(decisions.given(), 1));
     }
 
     @Test
-    void aProcessThatItStartsIsAnOrdinaryOne() {
-        assertThat(afterAsking(RealTime.Level.HEARTBEATS, Place::ofAChildProcess).place())
-                .isEqualTo(Place.ORDINARY);
+    void aChildProcessDoesNotInheritThePriority() {
+        assertThat(afterAsking(RealTime.Level.HEARTBEATS, ThreadScheduling::ofAChildProcess).scheduling())
+                .isEqualTo(ThreadScheduling.ORDINARY);
     }
 
     @Test
-    void aThreadThatItStartsIsAnOrdinaryOne() {
-        var asked = afterAsking(RealTime.Level.HEARTBEATS, () -> onNewThread(Place::ofThisThread));
+    void aChildThreadDoesNotInheritThePriority() {
+        var asked = afterAsking(RealTime.Level.HEARTBEATS, () -> onNewThread(ThreadScheduling::ofThisThread));
 
-        assertThat(asked.place()).isEqualTo(Place.ORDINARY);
+        assertThat(asked.scheduling()).isEqualTo(ThreadScheduling.ORDINARY);
     }
 
     @Test
     void theThreadOfTheVirtualMachineIsFound() {
-        var own = afterAsking(RealTime.Level.HEARTBEATS, Place::ofThisThread).given();
+        var own = afterAsking(RealTime.Level.HEARTBEATS, ThreadScheduling::ofThisThread).given();
 
         assertThat(RealTime.askForVirtualMachine()).isEqualTo(own);
     }
 
-    private static Place expected(Urgency given, int priority) {
+    private static ThreadScheduling expected(Urgency given, int priority) {
         return switch (given) {
-            case REAL_TIME -> new Place(Place.ROUND_ROBIN, priority, 0);
-            case FAVOURED -> new Place(0, 0, -20);
-            case NONE -> Place.ORDINARY;
+            case REAL_TIME -> new ThreadScheduling(ThreadScheduling.ROUND_ROBIN, priority, 0);
+            case FAVOURED -> new ThreadScheduling(0, 0, -20);
+            case NONE -> ThreadScheduling.ORDINARY;
         };
     }
 
-    private static Asked afterAsking(RealTime.Level level, Supplier<Place> look) {
+    private static Asked afterAsking(RealTime.Level level, Supplier<ThreadScheduling> look) {
         return onNewThread(() -> new Asked(RealTime.askForThisThread(level), look.get()));
     }
 

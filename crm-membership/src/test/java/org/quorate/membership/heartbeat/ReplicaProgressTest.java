@@ -29,7 +29,7 @@ class ReplicaProgressTest {
     }
 
     @Test
-    void remembersTheFarthestOfTheNewestReplicaAlsoInItsNextLife() {
+    void theHighestIndexOfTheNewestReplicaSurvivesARestart() {
         var before = ReplicaProgress.open(folder, 1, -1);
         before.heard(N2, renew(9), new ReplicaTrailer(1, 0, -1));
         before.heard(N2, renew(5), new ReplicaTrailer(1, 0, -1));
@@ -37,9 +37,9 @@ class ReplicaProgressTest {
 
         var after = ReplicaProgress.open(folder, 1, -1);
 
-        assertThat(after.under(ANSWER, N2)).isEqualTo(new ReplicaTrailer(1, 1, 9));
+        assertThat(after.trailerFor(ANSWER, N2)).isEqualTo(new ReplicaTrailer(1, 1, 9));
         assertThat(after.heard(N2, renew(3), new ReplicaTrailer(2, 0, -1))).isEmpty();
-        assertThat(after.under(ANSWER, N2)).isEqualTo(new ReplicaTrailer(1, 2, 3));
+        assertThat(after.trailerFor(ANSWER, N2)).isEqualTo(new ReplicaTrailer(1, 2, 3));
         assertThat(after.of(N2, 1)).isEqualTo(-1);
     }
 
@@ -51,23 +51,23 @@ class ReplicaProgressTest {
 
         var empty = ReplicaProgress.open(folder, 1, -1);
 
-        assertThat(empty.heard(N1, ANSWER, memory.under(ANSWER, N2))).isEmpty();
+        assertThat(empty.heard(N1, ANSWER, memory.trailerFor(ANSWER, N2))).isEmpty();
         assertThat(empty.confirmedBy()).containsExactly(N1);
     }
 
     @Test
-    void whatThisLifeAppliedCannotBeHeldAgainstIt() {
+    void entriesAppliedSinceTheStartDoNotCountAsMissing() {
         var mine = ReplicaProgress.open(folder, 1, 7);
 
         assertThat(mine.heard(N2, ANSWER, new ReplicaTrailer(1, 1, 7))).isEmpty();
-        mine.under(renew(12), N2);
+        mine.trailerFor(renew(12), N2);
 
         assertThat(mine.heard(N2, ANSWER, new ReplicaTrailer(1, 1, 12))).isEmpty();
         assertThat(mine.confirmedBy()).containsExactly(N2);
     }
 
     @Test
-    void whoeverLacksEntriesOrIsAnEarlierVoterIsAccusedOnceAndHasNoVouchers() {
+    void aStaleOrReplacedReplicaIsReportedOnceAndNotConfirmed() {
         var lacking = ReplicaProgress.open(folder, 1, 7);
         lacking.heard(N1, ANSWER, new ReplicaTrailer(1, 1, 7));
 
@@ -82,7 +82,7 @@ class ReplicaProgressTest {
     }
 
     @Test
-    void aPeerOfAnEarlierVersionRemembersNothingAndVouches() {
+    void aPeerThatSendsNoTrailerConfirmsTheLog() {
         var mine = ReplicaProgress.open(folder, 1, -1);
 
         assertThat(mine.heard(N2, renew(5), ReplicaTrailer.NONE)).isEmpty();
@@ -93,7 +93,7 @@ class ReplicaProgressTest {
     }
 
     @Test
-    void aDamagedFileIsForgottenLineByLine() throws IOException {
+    void damagedLinesOfTheFileAreSkipped() throws IOException {
         Files.writeString(folder.resolve(ReplicaProgress.FILE),
                 "n1 1 5\nn2 one\n\u0000\u0000\nn2 1 99999999999999999999\n");
 

@@ -32,7 +32,7 @@ class SessionTest {
     }
 
     @Test
-    void believesALifeOnlyAfterItSentBackAFreshNumber() {
+    void trustsALifeOnlyAfterItEchoesAFreshNonce() {
         assertThat(say(LIFE, 1, 0)).isInstanceOf(Session.ToChallenge.class);
         assertThat(say(LIFE, 2, 100)).isInstanceOf(Session.ToChallenge.class);
         assertThat(admit(LIFE, OWN, 3, new Frame.Echo(999), 200)).isNotInstanceOf(Session.Accepted.class);
@@ -42,7 +42,7 @@ class SessionTest {
     }
 
     @Test
-    void refusesWhatWasSentBefore() {
+    void refusesAReplayedDatagram() {
         prove(LIFE, 1, 0);
         assertThat(say(LIFE, 30, 10)).isInstanceOf(Session.Accepted.class);
 
@@ -76,7 +76,7 @@ class SessionTest {
     }
 
     @Test
-    void whatWasMadeForAnEarlierLifeOfThisNodeIsNotForIt() {
+    void rejectsDatagramsAddressedToAnEarlierLife() {
         prove(LIFE, 1, 0);
 
         assertThat(admit(LIFE, OWN - 1, 9, new Frame.Objection("x"), 10)).isInstanceOf(Session.Dropped.class);
@@ -104,7 +104,7 @@ class SessionTest {
     }
 
     @Test
-    void everyLinkHasItsOwnOrder() {
+    void sequenceNumbersAreCheckedPerLink() {
         prove(LIFE, 1, 0);
         assertThat(say(LIFE, 50, 10)).isInstanceOf(Session.Accepted.class);
 

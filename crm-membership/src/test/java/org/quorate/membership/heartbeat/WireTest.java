@@ -64,7 +64,7 @@ class WireTest {
 
     @ParameterizedTest
     @MethodSource("contents")
-    void whatIsReadIsWhatWasWritten(Frame.Content content) {
+    void framesSurviveARoundTrip(Frame.Content content) {
         var read = wire.read(ByteBuffer.wrap(bytes(wire, content)));
 
         assertThat(read).isEqualTo(new Wire.Authentic(new Frame(1, N1, N2, 11, 12, 13, 14, content)));
@@ -100,7 +100,7 @@ class WireTest {
 
     /** Release a21e810 sends no trailer. */
     @Test
-    void aMessageWithNothingUnderItIsRead() {
+    void aMessageWithoutATrailerIsRead() {
         var message = new Message.SilenceAsk(3, OWNER);
         var buffer = ByteBuffer.allocate(Wire.LONGEST);
         Contents.write(new Frame.Core(message, ReplicaTrailer.NONE), buffer);
@@ -131,7 +131,7 @@ class WireTest {
     }
 
     @Test
-    void anotherClusterIsNoneOfOurBusiness() {
+    void aFrameOfAnotherClusterIsForeign() {
         var other = new Wire("another-key-16-b".getBytes(US_ASCII), new UUID(9, 2));
 
         assertThat(wire.read(ByteBuffer.wrap(bytes(other, new Frame.Echo(1)))))
@@ -140,7 +140,7 @@ class WireTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void noiseIsForeignWhateverItIs(long seed) {
+    void randomBytesAreForeign(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 1000; i++) {
             var noise = new byte[random.nextInt(Wire.LONGEST)];
@@ -150,7 +150,7 @@ class WireTest {
     }
 
     @Test
-    void noiseUnderTheRightKeyEndsNothing() {
+    void randomContentThrowsOnlyExpectedExceptions() {
         var random = new Random(4);
         for (int i = 0; i < 2000; i++) {
             var noise = new byte[random.nextInt(300)];

@@ -43,7 +43,7 @@ class ContactTest {
     }
 
     @Test
-    void aLeaderWithABadLinkLetsTheVoterLeadThatHearsMore() {
+    void aLeaderWithABadLinkHandsOverToABetterConnectedVoter() {
         var y = leadingY();
 
         assertThat(handedTo(hearsZ(y, 9, X, Y, Z))).isEmpty();
@@ -52,23 +52,23 @@ class ContactTest {
     }
 
     @Test
-    void itAsksNoMoreThanOnceInFourD() {
+    void aHandOverIsRequestedAtMostOnceInFourD() {
         assertThat(handedTo(hearsZ(leadingY(), 29, X, Y, Z))).hasSize(1);
         assertThat(handedTo(hearsZ(leadingY(), 31, X, Y, Z))).hasSize(2);
     }
 
     @Test
-    void aMemberThatNobodyHearsIsNoReason() {
+    void aMemberThatNoVoterHearsCausesNoHandOver() {
         assertThat(handedTo(hearsZ(leadingY(), 40, Y, Z))).isEmpty();
     }
 
     @Test
-    void aVoterThatMissesAnotherOneIsNoBetter() {
+    void aVoterWithAnotherBadLinkDoesNotGetLeadership() {
         assertThat(handedTo(hearsZ(leadingY(), 40, X, Z))).isEmpty();
     }
 
     @Test
-    void whatAVoterSaidLongAgoDoesNotCount() {
+    void anOldConnectivityReportIsIgnored() {
         var y = hearsZ(leadingY(), 5, X, Y, Z);
 
         for (int i = 0; i < 20; i++) {
@@ -89,7 +89,7 @@ class ContactTest {
     }
 
     @Test
-    void whoIsAskedForGetsItOnlyIfItHearsNoLess() {
+    void aRequestedHandOverNeedsAnEquallyConnectedTarget() {
         var y = hearsZ(leadingY(), 3, Y, Z);
         y.hears(X, y.twoWay(6)).on(new HeartbeatEvent.HandOverAsked(Z));
         assertThat(handedTo(y)).isEmpty();

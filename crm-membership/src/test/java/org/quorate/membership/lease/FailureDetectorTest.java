@@ -46,7 +46,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void tellsSilenceOnlyWhenAMajorityAskedThenHasHeardNothingForD() {
+    void reportsSilenceOnlyWhenAMajorityFreshlyConfirmsIt() {
         var y = leadingY().passes(400);
         y.hears(Z, y.twoWay(6)).passes(100);
         assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
@@ -60,7 +60,7 @@ class FailureDetectorTest {
 
     /** Voters report their uptime as the silence of an incarnation that they have never heard. */
     @Test
-    void doubtsAMemberOnlyWhenDHasPassedSinceItJoined() {
+    void suspectsAMemberNoSoonerThanDAfterItJoined() {
         var y = leadingY();
         for (int i = 0; i < 20; i++) {
             y.passes(100).hears(X, y.twoWay(6)).hears(Z, y.twoWay(6));
@@ -76,7 +76,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void oneBadLinkOfTheLeaderSilencesNobody() {
+    void oneBadLinkOfTheLeaderCausesNoSilenceReport() {
         var y = leadingY();
 
         for (int i = 0; i < 50; i++) {
@@ -100,7 +100,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void whatWasSaidLongerThanDAgoDoesNotCount() {
+    void answersOlderThanDAreIgnored() {
         var y = leadingY().passes(400);
         y.hears(Z, y.twoWay(6)).passes(100);
         long inquiry = lastAsked(y, Z);
@@ -111,7 +111,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void asksAVoterAgainTheMomentItsOwnSilenceIsLongEnough() {
+    void asksAVoterAgainWhenItsReportedSilenceCouldReachD() {
         var y = leadingY().passes(400);
         y.hears(Z, y.twoWay(6)).passes(100);
 
@@ -121,7 +121,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void tellsAMemberThatIsHeardButStandsStillWhileTheLogGoesOn() {
+    void reportsAMemberThatIsHeardButAppliesNothing() {
         var y = leadingY().on(new HeartbeatEvent.StandingsApplied(Scene.members(20)))
                 .on(new HeartbeatEvent.LogApplied(20, 20));
 
@@ -135,7 +135,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aMemberThatMovesOnlySlowlyIsNotStalled() {
+    void aMemberThatAppliesSlowlyIsNotStalled() {
         var y = leadingY().on(new HeartbeatEvent.StandingsApplied(Scene.members(90)))
                 .on(new HeartbeatEvent.LogApplied(90, 90));
 
@@ -158,7 +158,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aLeaderMaySubmitOnlyForLAfterItCouldAskAMajority() {
+    void aLeaderMaySubmitOnlyWithinLOfContactWithAMajority() {
         var y = leadingY().passes(100);
         y.hears(Z, Scene.answer(Scene.ONE, y.nowMs, Standing.UNKNOWN, 0));
 
@@ -166,7 +166,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void theBestPlacedVoterStandsAtOnceWhenAMajorityMissesTheLeader() {
+    void theBestCandidateStartsAnElectionWhenAMajorityMissesTheLeader() {
         var y = followingX(Y).passes(500);
 
         y.hears(Z, silent(lastAsked(y, Z), 505));
@@ -176,7 +176,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aVoterThatIsNotBestPlacedLetsTheOtherGoFirst() {
+    void aWorseCandidateWaitsForTheBetterOne() {
         var z = followingX(Z).passes(500);
 
         z.hears(Y, silent(lastAsked(z, Y), 505));
@@ -187,7 +187,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void theLongerLogGoesBeforeTheEarlierName() {
+    void candidatesRankByLogEndBeforeName() {
         var z = followingX(Z).on(new HeartbeatEvent.LogGrew(new LogEnd(2, 7))).passes(500);
 
         z.hears(Y, silent(lastAsked(z, Y), 505));
@@ -196,7 +196,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void nobodyStandsWhileTheOthersHearTheLeader() {
+    void noElectionStartsWhileTheOthersHearTheLeader() {
         var y = followingX(Y).passes(500);
 
         y.hears(Z, silent(lastAsked(y, Z), 50)).passes(1000);
@@ -229,7 +229,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aNodeWithoutALeaderStandsNotWhileTheOthersHaveOne() {
+    void aLeaderlessNodeStartsNoElectionWhileOthersHaveALeader() {
         var y = leaderlessY().passes(2100);
         var theyHaveOne = new Message.SilenceTell(lastAsked(y, Z), 0, LogEnd.EMPTY);
 
@@ -239,7 +239,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aVoterThatHearsItsLeaderHelpsNobodyElseToStand() {
+    void aVoterThatHearsItsLeaderSupportsNoOtherCandidate() {
         var ask = new Message.SilenceAsk(7, new Owner(X, Incarnation.NONE));
         var y = Scene.settled(Y).on(new HeartbeatEvent.LogGrew(new LogEnd(2, 6)))
                 .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(Z, 2)));
@@ -252,7 +252,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aVoterHelpsItsLeaderThatLeadsNoMore() {
+    void aVoterSupportsItsFormerLeaderAsACandidate() {
         var y = Scene.settled(Y).on(new HeartbeatEvent.LogGrew(new LogEnd(2, 6)))
                 .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(X, 2)));
 

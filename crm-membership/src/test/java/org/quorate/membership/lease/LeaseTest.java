@@ -28,7 +28,7 @@ class LeaseTest {
     }
 
     @Test
-    void ownVoterAloneIsNoMajority() {
+    void theLocalVoterAloneIsNotAMajority() {
         var x = Scene.settled(X).passes(1000);
 
         assertThat(x.holdsLease()).isFalse();
@@ -48,7 +48,7 @@ class LeaseTest {
 
     /** With the old period of 12 s, the node would be lost under the new D before it renewed. */
     @Test
-    void asksAtOnceWhenOtherTimesComeIntoForce() {
+    void renewsAtOnceWhenTheTimingsChange() {
         var slow = Timings.from(Timings.LONGEST);
         var x = Scene.settled(X).on(new HeartbeatEvent.StandingsApplied(Scene.timed(7, slow))).passes(100);
         x.forget().passes(slow.heartbeatPeriod().toMillis() / 2);
@@ -61,7 +61,7 @@ class LeaseTest {
     }
 
     @Test
-    void anAnswerOlderThanTheLeaseGivesNone() {
+    void anAnswerOlderThanLGrantsNoLease() {
         var x = Scene.settled(X).passes(100);
         long sentAt = x.nowMs;
 
@@ -71,7 +71,7 @@ class LeaseTest {
     }
 
     @Test
-    void tellsTheEndOfTheLeaseTheMomentItRunsOut() {
+    void reportsTheEndOfTheLeaseAsSoonAsItExpires() {
         var x = Scene.settled(X).passes(100);
         x.hears(Y, x.member(x.nowMs));
 
@@ -136,7 +136,7 @@ class LeaseTest {
     }
 
     @Test
-    void aVoterThatIsInDoubtLeavesItsEarlierAnswerStanding() {
+    void anUnknownAnswerDoesNotRevokeAMemberAnswer() {
         var x = Scene.settled(X).passes(100);
         x.hears(Y, x.member(x.nowMs));
 
@@ -155,7 +155,7 @@ class LeaseTest {
     }
 
     @Test
-    void ownVoterThatAppliedItsOwnLossEndsTheLease() {
+    void applyingItsOwnLossEndsTheLease() {
         var x = Scene.settled(X).passes(100);
         x.hears(Y, x.member(x.nowMs));
 

@@ -201,7 +201,7 @@ class TakeoverPropertyTest {
     }
 
     @Test
-    void mostTakeoversComeToAnEnd() {
+    void mostTakeoversAreCleared() {
         int cleared = 0;
         for (long seed = 1; seed <= 40; seed++) {
             var world = new World(seed);

@@ -67,12 +67,12 @@ class TakeoverTest {
     }
 
     @Test
-    void ownVoterAloneIsNoMajority() {
+    void theLocalVoterAloneIsNotAMajority() {
         assertThat(cleared(yAfterLossOf(9, owner(X)).passes(5000))).isFalse();
     }
 
     @Test
-    void addsTimeSinceReceiptNeverSinceTheQuestion() {
+    void theRemainingWaitCountsFromTheReceiptOfTheAnswer() {
         var y = yAfterLossOf(9, owner(X));
 
         y.passes(1000).forget().hears(Z, tell(9, 100));
@@ -135,7 +135,7 @@ class TakeoverTest {
     }
 
     @Test
-    void isToldOnce() {
+    void aClearedTakeoverIsReportedOnce() {
         var y = yAfterLossOf(9, owner(X));
 
         y.hears(Z, tell(9, 60_000)).passes(1000).hears(Z, tell(9, 60_000)).passes(1000);
@@ -144,7 +144,7 @@ class TakeoverTest {
     }
 
     @Test
-    void aLateSecondTellNeverMakesAVoterWaitLonger() {
+    void aLateSecondAnswerDoesNotExtendTheWait() {
         var y = yAfterLossOf(9, owner(X));
 
         y.hears(Z, tell(9, 300)).passes(200).hears(Z, tell(9, 300)).passes(215);

@@ -72,7 +72,7 @@ class VoterListTest {
 
     /** X and Y form a majority of the old list, but only until Y applies the next one. */
     @Test
-    void whoIsCutOffWithTheOldListLosesItsLeaseOnceAMajorityOfItHasTheNext() {
+    void aNodeOnTheOldListLosesItsLeaseOnceAMajorityAppliesTheNext() {
         var x = Scene.settled(X).passes(100);
         x.hears(Y, member(x, OLD));
         assertThat(x.holdsLease()).isTrue();
@@ -87,7 +87,7 @@ class VoterListTest {
 
     /** A start adopted after the timings were shortened may be taken over after the shorter wait. */
     @Test
-    void whatTheListBeforeGaveEndsSoonerToWhenLeasesBecomeShorter() {
+    void shorterTimingsAlsoShortenALeaseFromThePreviousList() {
         var long10s = Timings.from(Duration.ofSeconds(10));
         var x = Scene.settled(X).on(new HeartbeatEvent.StandingsApplied(timed(7, OLD, long10s))).passes(100);
         x.hears(Y, member(x, OLD));
@@ -101,7 +101,7 @@ class VoterListTest {
 
     /** While X and Y lag, no majority of the old list has the next one. A third list must wait. */
     @Test
-    void theChangeHasNotSettledWhileAMajorityOfTheOldListMayStillCountByIt() {
+    void aChangeDoesNotSettleWhileAMajorityMayStillUseTheOldList() {
         var z = Scene.settled(Z).on(applied(7, FOUR)).passes(100);
 
         z.hears(V4, member(z, FOUR)).hears(X, member(z, OLD)).hears(Y, member(z, OLD)).passes(10_000);
@@ -116,7 +116,7 @@ class VoterListTest {
     }
 
     @Test
-    void ofTheNewListTooAMajorityMustHaveAppliedIt() {
+    void settlingAlsoNeedsAMajorityOfTheNewList() {
         var y = Scene.settled(Y).on(applied(7, FOUR)).on(applied(8, FIVE)).passes(100);
 
         y.hears(Z, member(y, FIVE)).passes(10_000);
@@ -128,7 +128,7 @@ class VoterListTest {
 
     /** By the time a third list is allowed, X holds no lease under the first. */
     @Test
-    void nobodyHoldsALeaseByTheFirstListWhenTheThirdMayCome() {
+    void leasesFromTheFirstListEndBeforeAThirdIsAllowed() {
         var x = Scene.settled(X).passes(100);
         var z = Scene.settled(Z).passes(100).on(applied(7, FOUR)).passes(100);
         x.passes(100).hears(Y, member(x, OLD));
@@ -146,7 +146,7 @@ class VoterListTest {
     }
 
     @Test
-    void aLeaseHeldByTheOldListIsKeptAcrossOneChange() {
+    void aLeaseSurvivesOneVoterChange() {
         var x = Scene.settled(X).passes(100);
         x.hears(Y, member(x, OLD)).hears(Z, member(x, OLD));
 
@@ -158,7 +158,7 @@ class VoterListTest {
 
     /** With Z down, X and Y are not a majority of four. X asks the new voter while its lease lasts. */
     @Test
-    void aLeaseHeldByTheOldListLastsUntilTheVoterThatCameHasBeenAsked() {
+    void aLeaseFromTheOldListLastsUntilTheNewVoterIsAsked() {
         var x = Scene.settled(X).passes(100);
         x.hears(Y, member(x, OLD));
         long until = x.state.leaseUntil();
@@ -174,7 +174,7 @@ class VoterListTest {
     }
 
     @Test
-    void aLeaseHeldByTheOldListEndsWithItWhenTheVoterThatCameSaysNothing() {
+    void aLeaseFromTheOldListExpiresIfTheNewVoterIsSilent() {
         var x = Scene.settled(X).passes(100);
         x.hears(Y, member(x, OLD));
         long until = x.state.leaseUntil();
@@ -189,7 +189,7 @@ class VoterListTest {
     }
 
     @Test
-    void whoIsLostKeepsNothingThatTheOldListGave() {
+    void aLostNodeKeepsNoLeaseFromTheOldList() {
         var x = Scene.settled(X).passes(100);
         x.hears(Y, member(x, OLD)).on(applied(7, FOUR));
         assertThat(x.holdsLease()).isTrue();
@@ -200,7 +200,7 @@ class VoterListTest {
     }
 
     @Test
-    void aVoterThatWentCountsNoMore() {
+    void aRemovedVoterNoLongerCounts() {
         var x = Scene.settled(X).on(applied(7, FOUR)).passes(100);
         x.hears(V4, member(x, FOUR)).hears(Y, member(x, FOUR));
         assertThat(x.holdsLease()).isTrue();
@@ -214,7 +214,7 @@ class VoterListTest {
 
     /** Z was wiped and has returned. Answers from its old process do not count. */
     @Test
-    void whatAVoterSaysThatWasReplacedUnderItsNameDoesNotCount() {
+    void answersOfAReplacedVoterAreIgnored() {
         var two = without(OLD, Z);
         var again = with(two, Z);
         var x = Scene.settled(X).passes(100);
@@ -231,7 +231,7 @@ class VoterListTest {
     }
 
     @Test
-    void aTakeoverIsNotClearedByTheWordOfAReplacedVoter() {
+    void aReplacedVoterCannotClearATakeover() {
         var again = with(without(OLD, Z), Z);
         var y = Scene.settled(Y);
         y.on(new HeartbeatEvent.StandingsApplied(standings(7, again, Standing.LOST)));
@@ -251,7 +251,7 @@ class VoterListTest {
     }
 
     @Test
-    void aNodeWhoseOwnStateSaysLostHoldsNothingWhateverTheListMakesOfEarlierAnswers() {
+    void aNodeThatAppliedItsLossHoldsNoLeaseDespiteEarlierAnswers() {
         var five = new VoterList(1, FIVE.since(), new TreeSet<>(), Duration.ZERO);
         var x = Scene.settled(X).on(applied(7, five)).passes(100);
         x.hears(Y, member(x, five));

@@ -58,7 +58,7 @@ class VoterTest {
     }
 
     @Test
-    void aRestartedVoterCountsForNobodyUntilItAppliedATokenOfThisLife() {
+    void aRestartedVoterDoesNotCountUntilItAppliesItsToken() {
         var z = new Scene(Z).on(new HeartbeatEvent.StandingsApplied(Scene.members(5)))
                 .on(new HeartbeatEvent.LogApplied(5, 5));
 
@@ -75,7 +75,7 @@ class VoterTest {
     }
 
     @Test
-    void aRestartedVoterCountsWithAnEntryOfThisLifeThatCameWithinASnapshot() {
+    void aRestartedVoterCountsIfItsTokenArrivesInASnapshot() {
         var z = new Scene(Z).on(new HeartbeatEvent.StandingsApplied(Scene.members(5)))
                 .on(new HeartbeatEvent.TokenAgreed(6))
                 .on(new HeartbeatEvent.StandingsApplied(Scene.members(9)))
@@ -99,7 +99,7 @@ class VoterTest {
     }
 
     @Test
-    void theIndexIsNoFurtherThanTheStandingsWhileCommandsWait() {
+    void theAppliedIndexWaitsForTheStandingsToCatchUp() {
         var z = Scene.settled(Z);
 
         z.on(new HeartbeatEvent.LogApplied(8, 9));
@@ -110,7 +110,7 @@ class VoterTest {
     }
 
     @Test
-    void givesItsUptimeWhereItHasNoAge() {
+    void reportsItsUptimeWhenItHasNoRecordedAnswer() {
         var z = Scene.settled(Z).passes(250).on(new HeartbeatEvent.StandingsApplied(Scene.lost(9, X)));
 
         z.hears(Y, new Message.TakeoverAsk(1, List.of(owner(X))));
@@ -120,7 +120,7 @@ class VoterTest {
     }
 
     @Test
-    void keepsSilentAboutAgesUntilItCounts() {
+    void ignoresTakeoverQuestionsUntilItCounts() {
         var z = new Scene(Z).on(new HeartbeatEvent.StandingsApplied(Scene.lost(9, X)))
                 .on(new HeartbeatEvent.LogApplied(9, 9));
 
@@ -130,7 +130,7 @@ class VoterTest {
     }
 
     @Test
-    void keepsSilentAboutAgesWhileAnOwnerIsAMemberToIt() {
+    void ignoresTakeoverQuestionsWhileAnOwnerIsAMember() {
         var z = Scene.settled(Z);
 
         z.hears(Y, new Message.TakeoverAsk(1, List.of(owner(X))));
@@ -150,7 +150,7 @@ class VoterTest {
     }
 
     @Test
-    void forgetsNoAgeYoungerThanAnyWait() {
+    void remembersAnswersForLongerThanAnyTakeoverWait() {
         var z = Scene.settled(Z);
         z.hears(X, z.twoWay(3)).on(new HeartbeatEvent.StandingsApplied(Scene.lost(9, X)));
         long answeredAt = z.nowMs;

@@ -16,7 +16,7 @@ final class LogRestTest {
     private final List<LogEntryProto> log = new ArrayList<>();
 
     @Test
-    void aCommandIsFollowedByTheNewsOfItsCommit() throws RaftLogIOException {
+    void theLogIsAtRestOnceMetadataRecordsTheLastCommit() throws RaftLogIOException {
         command();
         assertThat(atRest()).isFalse();
 
@@ -25,7 +25,7 @@ final class LogRestTest {
     }
 
     @Test
-    void newsOfAnEarlierCommitIsNotTheLast() throws RaftLogIOException {
+    void metadataOfAnEarlierCommitIsNotEnough() throws RaftLogIOException {
         command();
         command();
         commit(0);
@@ -36,7 +36,7 @@ final class LogRestTest {
     }
 
     @Test
-    void newsOfNewsIsNotWaitedFor() throws RaftLogIOException {
+    void aMetadataEntryNeedsNoFurtherMetadata() throws RaftLogIOException {
         command();
         commit(0);
         commit(0);
@@ -47,7 +47,7 @@ final class LogRestTest {
     }
 
     @Test
-    void whatASnapshotReplacedTellsNothing() throws RaftLogIOException {
+    void aLogWhoseLastEntryWasPurgedIsNotAtRest() throws RaftLogIOException {
         assertThat(LogRest.isAtRest(7, _ -> null)).isFalse();
     }
 

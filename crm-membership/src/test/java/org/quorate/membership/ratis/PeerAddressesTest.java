@@ -26,7 +26,7 @@ class PeerAddressesTest {
     }
 
     @Test
-    void theSettingsCountUntilTheLogKnows() {
+    void usesTheSettingsUntilTheLogHasAConfiguration() {
         assertThat(peerAddresses.at(PLACE)).containsExactly(N3);
 
         peerAddresses.knownBy(() -> List.of(peer(N2, PLACE)));
@@ -36,7 +36,7 @@ class PeerAddressesTest {
 
     /** A new voter reuses a former voter's address, and is not among the log's peers yet. */
     @Test
-    void whoeverComesWhereAVoterWasIsNotTakenForIt() {
+    void aNewVoterAtAReusedAddressIsNotMistakenForTheOldOne() {
         peerAddresses.knownBy(() -> List.of(peer(N2, new HostPort("10.0.0.2", 7480))));
 
         assertThat(peerAddresses.at(PLACE)).isEmpty();

@@ -17,7 +17,7 @@ import org.quorate.membership.setup.Security;
 class RaftOptionsTest {
 
     @Test
-    void ratisReadsTheTimesThatFollowFromFailureDetection() {
+    void ratisGetsTheTimeoutsDerivedFromFailureDetection() {
         var n1 = new NodeName("n1");
         var settings = new LogSettings(n1, new TreeMap<>(Map.of(n1, new HostPort("127.0.0.1", 1))),
                 Path.of("data"), new Security.Insecure(), Timings.from(Duration.ofSeconds(2)));
@@ -35,7 +35,7 @@ class RaftOptionsTest {
     }
 
     @Test
-    void aDiskWithTooLittleRoomIsNamedAndNoNodeIsReplacedForIt() {
+    void aFullDiskIsReportedWithoutAdviceToReplaceTheNode() {
         assertThat(StoredLog.full(Path.of("/data"), RaftOptions.LEAST_FREE)).isEmpty();
         assertThat(StoredLog.full(Path.of("/data"), RaftOptions.LEAST_FREE - 1)).get().asString()
                 .contains("nearly full (15 MB are free, 16 MB are needed): /data. Make room there")

@@ -19,7 +19,7 @@ class RequestFilterTest {
             .build();
 
     @Test
-    void aCertificateVouchesForTheNodeThatItNamesAlone() {
+    void aCertificateAuthenticatesOnlyTheNodeThatItNames() {
         assertThat(RequestFilter.forged(FROM_N2, Optional.of("n2"))).isEmpty();
         assertThat(RequestFilter.forged(FROM_N2, Optional.of("n1"))).hasValue("node n1 speaks as n2");
         assertThat(RequestFilter.forged(FROM_N2, Optional.empty())).isEmpty();

@@ -24,7 +24,7 @@ import org.quorate.membership.NodeName;
 class CertificateAuthorityTest {
 
     @Test
-    void nodesAreVouchedForByTheirOwnClusterOnly(@TempDir Path folder)
+    void nodeCertificatesVerifyOnlyAgainstTheirOwnCa(@TempDir Path folder)
             throws IOException, GeneralSecurityException {
         var ours = certificates(Files.createDirectory(folder.resolve("ours")));
         var theirs = certificates(Files.createDirectory(folder.resolve("theirs")));
@@ -40,7 +40,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void certificatesSayWhatTheyAreFor(@TempDir Path folder) throws IOException, GeneralSecurityException {
+    void certificatesDeclareTheirUsage(@TempDir Path folder) throws IOException, GeneralSecurityException {
         var made = certificates(folder);
 
         assertThat(made.authority().getBasicConstraints()).isZero();

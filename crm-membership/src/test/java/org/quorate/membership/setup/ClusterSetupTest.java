@@ -88,7 +88,7 @@ class ClusterSetupTest {
     }
 
     @Test
-    void whatIsSecretCanBeReadByItsOwnerOnly() throws IOException {
+    void secretFilesAreReadableOnlyByTheirOwner() throws IOException {
         var security = new ClusterSetup(folder).security(N1);
 
         assertThat(mode(security.clusterKey())).isEqualTo("rw-------");
@@ -98,7 +98,7 @@ class ClusterSetupTest {
     }
 
     @Test
-    void aClusterThatIsThereIsNotOverwritten() {
+    void anExistingClusterIsNotOverwritten() {
         assertThatThrownBy(() -> new ClusterSetup(folder).make(new TreeSet<>(List.of(N1))))
                 .isInstanceOf(IOException.class).hasMessageContaining("there is a cluster already");
     }

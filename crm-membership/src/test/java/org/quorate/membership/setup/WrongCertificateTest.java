@@ -92,35 +92,35 @@ class WrongCertificateTest {
     }
 
     @Test
-    void anExpiredOne() throws IOException {
+    void refusesAnExpiredCertificate() throws IOException {
         issue(Instant.now().minus(Duration.ofDays(8000)));
 
         isRefusedBecause("the certificate has expired");
     }
 
     @Test
-    void oneThatIsNotValidYet() throws IOException {
+    void refusesACertificateThatIsNotValidYet() throws IOException {
         issue(Instant.now().plus(Duration.ofDays(3)));
 
         isRefusedBecause("the clock of this machine is behind that");
     }
 
     @Test
-    void thatOfAnotherNode() throws IOException {
+    void refusesAnotherNodesCertificate() throws IOException {
         take(ours.folder(N2), FILES);
 
         isRefusedBecause("the certificate is that of node n2, not of n1");
     }
 
     @Test
-    void thatOfAnotherCluster() throws IOException, InterruptedException {
+    void refusesAnotherClustersCertificate() throws IOException, InterruptedException {
         take(made("theirs").folder(N1), FILES);
 
         isRefusedBecause("the CA is that of another cluster");
     }
 
     @Test
-    void oneOfAnotherAuthority() throws IOException, InterruptedException {
+    void refusesACertificateFromAnotherCa() throws IOException, InterruptedException {
         take(made("theirs").folder(N1), List.of("node.pem", "node-key.pem"));
 
         isRefusedBecause("the certificate was not made by this cluster's CA");

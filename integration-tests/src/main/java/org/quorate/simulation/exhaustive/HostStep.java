@@ -107,7 +107,7 @@ final class HostStep extends HostSite {
             case LocalEvent.AgentEnds(var agent, var ending) -> ends(agent, ending);
             case LocalEvent.TimePassed() -> timePassed();
         }
-        workOff();
+        drainEvents();
     }
 
     private void look() {
@@ -185,7 +185,7 @@ final class HostStep extends HostSite {
         }
     }
 
-    private void workOff() {
+    private void drainEvents() {
         for (var event = events.poll(); event != null; event = events.poll()) {
             var step = NodeController.step(local, event, new Now(WALL, now));
             local = step.state();
@@ -205,7 +205,7 @@ final class HostStep extends HostSite {
     private void perform(HeartbeatEffect effect) {
         switch (effect) {
             case HeartbeatEffect.Send(var to, var message) -> send(to, seams.sent(this, to, message));
-            case HeartbeatEffect.Tell(var event) -> told(seams.told(this, event));
+            case HeartbeatEffect.Tell(var event) -> onMembershipEvent(seams.told(this, event));
             case HeartbeatEffect.StandForElection _,HeartbeatEffect.Resign _,HeartbeatEffect.HandOver _ -> {
             }
         }
@@ -224,7 +224,7 @@ final class HostStep extends HostSite {
         }
     }
 
-    private void told(MembershipEvent event) {
+    private void onMembershipEvent(MembershipEvent event) {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) ->
                 offer(new NodeEvent.LeaseHeld(mine, until, lease));
@@ -257,7 +257,7 @@ final class HostStep extends HostSite {
                 post(new HeartbeatEvent.IncarnationTaken(incarnation));
             case NodeEffect.GuardUntil(var until) -> guardUntil(until);
             case NodeEffect.Isolate(var chains, var _) -> chains.forEach(chain -> chain.forEach(call -> {
-                ran(call);
+                runInstantly(call);
                 offer(new NodeEvent.Isolated(new ResourceId(call.resource()), "stopped"));
             }));
             case NodeEffect.WakeAt(var when) -> nodeWake = when;
@@ -275,7 +275,7 @@ final class HostStep extends HostSite {
         if (takesTime && !isTooLate(call)) {
             machine = machine.with(new MachineState.Agent(action, call.action(), life));
         } else {
-            ended(action, ran(call));
+            ended(action, runInstantly(call));
         }
     }
 
@@ -302,7 +302,7 @@ final class HostStep extends HostSite {
     }
 
     /** Runs an instant, truthful agent. */
-    private ExitCode ran(AgentCall call) {
+    private ExitCode runInstantly(AgentCall call) {
         if (isTooLate(call)) {
             return ExitCode.ERROR;
         }
@@ -330,6 +330,6 @@ final class HostStep extends HostSite {
 
     @Override
     public void run(AgentCall call) {
-        ran(call);
+        runInstantly(call);
     }
 }

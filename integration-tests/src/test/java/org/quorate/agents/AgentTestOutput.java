@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The parsed output of {@code crm ra test}: each step with its problem, if any. */
-record Tried(Map<String, String> steps, String refusal) {
+record AgentTestOutput(Map<String, String> steps, String refusal) {
 
     private static final Pattern STEP = Pattern.compile("  (ok   |odd  |WRONG)  (\\S.*)");
     private static final Pattern ENDED = Pattern.compile("ended with (\\d+)");
@@ -18,7 +18,7 @@ record Tried(Map<String, String> steps, String refusal) {
     /** These steps are not part of a resource's life cycle, so their findings do not count here. */
     private static final List<String> DESCRIPTION = List.of("meta-data", "validate-all");
 
-    static Tried of(String output) {
+    static AgentTestOutput of(String output) {
         var steps = new LinkedHashMap<String, String>();
         var refusal = "";
         var step = "";
@@ -33,7 +33,7 @@ record Tried(Map<String, String> steps, String refusal) {
                 refusal = line.substring("error: ".length());
             }
         }
-        return new Tried(steps, refusal);
+        return new AgentTestOutput(steps, refusal);
     }
 
     /** The result of start, monitor and stop, including their repetitions. */
@@ -43,7 +43,8 @@ record Tried(Map<String, String> steps, String refusal) {
         }
         return steps.entrySet().stream()
                 .filter(step -> !DEATH.contains(step.getKey()) && !DESCRIPTION.contains(step.getKey()))
-                .filter(step -> !step.getValue().isEmpty()).findFirst().map(Tried::fault).orElse("right");
+                .filter(step -> !step.getValue().isEmpty()).findFirst().map(AgentTestOutput::fault)
+                .orElse("right");
     }
 
     String death() {

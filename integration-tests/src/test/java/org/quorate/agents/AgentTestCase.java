@@ -12,12 +12,13 @@ import java.util.List;
  * @param program another program that it needs; may be empty
  * @param pidFile its service's pid file, if the cluster should run it as a clone; otherwise empty
  */
-record Trying(String agent, List<String> parameters, List<String> wrong, String program, String pidFile) {
+record AgentTestCase(String agent, List<String> parameters, List<String> wrong, String program,
+        String pidFile) {
 
     /** Parses a line of agents.txt. */
-    static Trying of(String line) {
+    static AgentTestCase of(String line) {
         var fields = Arrays.stream(line.split("\\|", -1)).map(String::strip).toList();
-        return new Trying(fields.getFirst(), words(fields.get(1)), words(fields.get(2)), fields.get(3),
+        return new AgentTestCase(fields.getFirst(), words(fields.get(1)), words(fields.get(2)), fields.get(3),
                 fields.size() > 4 ? fields.get(4) : "");
     }
 
