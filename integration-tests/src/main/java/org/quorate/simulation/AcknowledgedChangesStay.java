@@ -12,7 +12,7 @@ final class AcknowledgedChangesStay implements Invariant {
 
     @Override
     public void atRest(World world) {
-        requireAll(world, world.newest());
+        requireAll(world, world.log().newest());
     }
 
     private void requireAll(World world, ClusterState state) {

@@ -33,7 +33,7 @@ final class ActiveUnderLease implements Invariant {
 
     /** The isolation budget plus the takeover's drift margin, which is 3 % of L + B. */
     private static Duration grace(World world) {
-        var timings = world.longestTimings();
+        var timings = world.log().longestTimings();
         return timings.takeoverWait().minus(timings.lease());
     }
 }

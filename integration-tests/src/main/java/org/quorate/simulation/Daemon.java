@@ -1,8 +1,6 @@
 package org.quorate.simulation;
 
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.dc.DcEvent;
@@ -33,6 +31,7 @@ final class Daemon implements LogPeer.ReplicaHost, Site {
     private final Machine machine;
     private final Life life;
     private final LogPeer log;
+    private final LogSender sender;
     private final Submitter submitter;
     private final SimulatedHeartbeats heartbeats;
     private final EventLoops loops;
@@ -40,15 +39,14 @@ final class Daemon implements LogPeer.ReplicaHost, Site {
     private final VoterKeeper keeper = new VoterKeeper(this);
     private ClusterState state = ClusterState.EMPTY;
     private long commandIndex = -1;
-    private final Map<NodeName, Integer> heard = new HashMap<>();
     private long calls;
     private boolean wired;
-    private long resultsLate;
 
     Daemon(Machine machine, Life life) {
         this.machine = machine;
         this.life = life;
         var world = machine.world();
+        sender = new LogSender(this);
         log = new LogPeer(machine, world, life, this);
         submitter = new Submitter(life, world.agenda(), log::leader, this::send);
         heartbeats = new SimulatedHeartbeats(this,
@@ -70,7 +68,7 @@ final class Daemon implements LogPeer.ReplicaHost, Site {
         log.begin();
         wired = true;
         changed();
-        heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, log.applied()));
+        heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, log.applier().applied()));
         offerToken();
         machine.world().seams().begun(this);
     }
@@ -101,7 +99,7 @@ final class Daemon implements LogPeer.ReplicaHost, Site {
 
     @Override
     public Standings standings() {
-        return machine.world().standings(state);
+        return machine.world().log().standings(state);
     }
 
     @Override
@@ -182,45 +180,20 @@ final class Daemon implements LogPeer.ReplicaHost, Site {
         submitter.offer(call, new Entry.Ordered(call, command), limit, then);
     }
 
+    LogSender sender() {
+        return sender;
+    }
+
     @Override
     public void send(NodeName to, LogMessage message) {
-        var letter = new LogMessage.Letter(machine.name(), machine.disk().number, numberOf(to), message);
-        if (to.equals(machine.name())) {
-            life.in(10_000, () -> receive(letter));
-            return;
-        }
-        var world = machine.world();
-        var way = new Network.Way(machine.name(), to);
-        if (resultsLate > 0 && isResult(message)) {
-            world.happened(Happening.RESULT_LATE);
-            world.network().straggler(way, resultsLate, () -> world.machine(to).receive(letter));
-        } else {
-            world.network().stream(way, () -> world.machine(to).receive(letter));
-        }
-    }
-
-    /** The replica number from the log. A peer that sends under a newer number is answered under that one. */
-    private int numberOf(NodeName to) {
-        int known = log.replication().numberOf(to);
-        return known == 0 ? 0 : Math.max(known, heard.getOrDefault(to, 0));
-    }
-
-    private static boolean isResult(LogMessage message) {
-        return message instanceof LogMessage.Offer(var _, var content)
-                && content instanceof Entry.Ordered(var _, var command)
-                && (command instanceof Command.ActionResult || command instanceof Command.ActionResults);
-    }
-
-    /** Delays this life's action results on their way to the leader. */
-    void resultsLate(long nanos) {
-        resultsLate = nanos;
+        sender.send(to, message);
     }
 
     void receive(LogMessage.Letter letter) {
         if (!log.admits(letter)) {
             return;
         }
-        heard.merge(letter.from(), letter.fromNumber(), Math::max);
+        sender.received(letter);
         if (letter.message() instanceof LogMessage.Offered offered) {
             submitter.answered(offered);
         } else {
@@ -235,7 +208,7 @@ final class Daemon implements LogPeer.ReplicaHost, Site {
 
     @Override
     public Outcome apply(long index, Entry.Ordered ordered) {
-        var applied = machine.world().apply(machine, index, state, ordered);
+        var applied = machine.world().log().apply(machine, index, state, ordered);
         state = applied.state();
         commandIndex = index;
         if (wired) {
@@ -270,13 +243,13 @@ final class Daemon implements LogPeer.ReplicaHost, Site {
         commandIndex = snapshot.position().index();
         if (wired) {
             changed();
-            heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, log.applied()));
+            heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, log.applier().applied()));
         }
     }
 
     private void changed() {
         heartbeats.post(new HeartbeatEvent.StandingsApplied(standings()));
-        heartbeats.post(new HeartbeatEvent.Watch(machine.world().members(state)));
+        heartbeats.post(new HeartbeatEvent.Watch(machine.world().log().members(state)));
         machine.exempt(state.configuration());
         loops.stateChanged();
         keeper.look();

@@ -16,7 +16,7 @@ final class EverythingRuns implements Invariant {
     @Override
     public void atRest(World world) {
         for (var machine : world.machines()) {
-            if (!world.newestVoters().contains(machine.name())) {
+            if (!world.log().newestVoters().contains(machine.name())) {
                 continue;
             }
             var living = machine.daemon();
@@ -24,7 +24,7 @@ final class EverythingRuns implements Invariant {
                     () -> machine + " is not a member: "
                             + (living == null ? "its daemon does not run" : living.loops().local().phase()));
         }
-        var state = world.newest();
+        var state = world.log().newest();
         require(world.voterAdmin().isIdle() && state.voters().haveSettled(),
                 () -> "a change of voters has not finished: " + state.voters());
         for (var primitive : state.configuration().instances()) {
@@ -47,7 +47,7 @@ final class EverythingRuns implements Invariant {
 
     /** Unique clone instances run, as far as there are enough nodes, and one of them is promoted. */
     private void requireInstances(World world) {
-        var state = world.newest();
+        var state = world.log().newest();
         var instances = state.configuration().instances().stream().map(Resource::id)
                 .filter(ResourceId::isInstance).toList();
         long nodes = state.nodes().values().stream()

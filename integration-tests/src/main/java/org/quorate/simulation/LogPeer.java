@@ -1,9 +1,7 @@
 package org.quorate.simulation;
 
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -11,12 +9,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.lease.LogEnd;
-import org.quorate.simulation.Entry.Call;
 import org.quorate.simulation.Entry.Content;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Outcome;
 
-/** One Raft replica of the simulated log, for one life of its daemon. */
+/** One Raft replica of the simulated log, for one life of its daemon: elections and the follower's side. */
 final class LogPeer {
 
     /** The state machine and the transport of this replica. */
@@ -49,62 +46,45 @@ final class LogPeer {
     private final Life life;
     private final Dice dice;
     private final ReplicaHost host;
-    private final Happenings happenings;
     private final LogReplication replication;
+    private final LogApplier applier;
     private final Set<NodeName> votes = new HashSet<>();
-    private final Map<Call, NodeName> waiting = new HashMap<>();
-    private final Map<Call, Outcome> outcomes = new HashMap<>();
     private Role role = Role.FOLLOWER;
     private @Nullable NodeName leader;
-    private long opening;
-    private long committed;
-    private long applied;
     private long elections;
-    private long lag;
 
     LogPeer(Machine machine, World world, Life life, ReplicaHost host) {
         this.self = machine.name();
         this.disk = machine.disk();
         this.life = life;
         this.dice = world.dice();
-        this.happenings = world.happenings();
         this.host = host;
         this.replication = new LogReplication(this, machine, life, host);
+        this.applier = new LogApplier(this, machine, life, host);
     }
 
     LogReplication replication() {
         return replication;
     }
 
+    LogApplier applier() {
+        return applier;
+    }
+
     boolean leads() {
         return role == Role.LEADER;
     }
 
-    long committed() {
-        return committed;
-    }
-
-    void commitUpTo(long index) {
-        committed = index;
-        applyLater();
-    }
-
     /** Replays the entries known to be committed, before any message is received. */
     void begin() {
-        var snapshot = disk.snapshot;
-        if (snapshot != null) {
-            applied = snapshot.index();
-            host.restore(snapshot.state());
-        }
-        committed = Math.max(disk.replayTo, applied);
-        applyCommitted();
+        applier.replay();
         awaitLeader(dice.millis(250, 500));
     }
 
     Leadership leadership() {
         var known = leader;
         if (role == Role.LEADER) {
-            return applied >= opening
+            return applier.hasAppliedOpening()
                     ? new Leadership.Leads(disk.term)
                     : new Leadership.NoLeader();
         }
@@ -122,16 +102,6 @@ final class LogPeer {
 
     LogEnd end() {
         return new LogEnd(disk.termAt(disk.lastIndex()), disk.lastIndex());
-    }
-
-    long applied() {
-        return applied;
-    }
-
-    /** Sets the delay between learning of a commit and applying it. */
-    void lag(long nanos) {
-        lag = nanos;
-        applyLater();
     }
 
     void stand(NodeName silentLeader, long term) {
@@ -169,7 +139,7 @@ final class LogPeer {
                     standForElection();
                 }
             }
-            case LogMessage.Offer(var call, var content) -> offered(from, call, content);
+            case LogMessage.Offer(var call, var content) -> applier.offered(from, call, content);
             case LogMessage.Offered _ -> throw new IllegalStateException("this message is for the submitter");
         }
     }
@@ -214,7 +184,7 @@ final class LogPeer {
     void follow(@Nullable NodeName whom) {
         role = Role.FOLLOWER;
         replication.stopAddingReplica();
-        waiting.clear();
+        applier.dropWaiting();
         setLeader(whom);
     }
 
@@ -229,8 +199,8 @@ final class LogPeer {
 
     /** The committed replicas, if this node leads. Empty while they change. */
     SortedMap<NodeName, Integer> peers() {
-        return role == Role.LEADER && applied >= opening && !replication.isAddingReplica()
-                && disk.peersSince() <= committed ? disk.peers() : Collections.emptySortedMap();
+        return role == Role.LEADER && applier.hasAppliedOpening() && !replication.isAddingReplica()
+                && disk.peersSince() <= applier.committed() ? disk.peers() : Collections.emptySortedMap();
     }
 
     /**
@@ -270,9 +240,9 @@ final class LogPeer {
         }
         role = Role.LEADER;
         leader = self;
-        waiting.clear();
+        applier.dropWaiting();
         replication.beginTerm();
-        opening = disk.lastIndex();
+        applier.termOpenedAt(disk.lastIndex());
         host.leadershipMoved();
         replication.beat(disk.term);
     }
@@ -295,10 +265,9 @@ final class LogPeer {
         }
         store(append);
         long match = append.previous() + append.entries().size();
-        committed = Math.max(committed, Math.min(append.committed(), match));
         life.in(disk.slowestWrite == 0 ? 0 : dice.between(0, disk.slowestWrite),
                 () -> host.send(from, new LogMessage.Appended(append.term(), true, match)));
-        applyLater();
+        applier.commitUpTo(Math.max(applier.committed(), Math.min(append.committed(), match)));
     }
 
     private void store(LogMessage.Append append) {
@@ -328,73 +297,7 @@ final class LogPeer {
         }
         awaitLeader(dice.millis(1000, 2000));
         var snapshot = install.snapshot();
-        if (snapshot.index() > committed) {
-            happenings.note(Happening.SNAPSHOT_INSTALLED);
-            disk.install(snapshot);
-            committed = snapshot.index();
-            applied = snapshot.index();
-            host.restore(snapshot.state());
-        }
+        applier.install(snapshot);
         host.send(from, new LogMessage.Appended(install.term(), true, snapshot.index()));
-    }
-
-    /** Takes a snapshot of the applied state and purges the entries up to it. */
-    void takeSnapshot() {
-        if (applied > disk.purged()) {
-            happenings.note(Happening.SNAPSHOT_TAKEN);
-            disk.snapshot(applied, host.state());
-        }
-    }
-
-    private void applyLater() {
-        if (lag == 0) {
-            applyCommitted();
-        } else {
-            happenings.note(Happening.LOG_LAGGED);
-            life.in(lag, this::applyCommitted);
-        }
-    }
-
-    private void applyCommitted() {
-        while (applied < committed) {
-            applied++;
-            var content = disk.entry(applied).content();
-            switch (content) {
-                case Entry.Ordered ordered -> answer(ordered.call(), host.apply(applied, ordered));
-                case Entry.Token(var call) -> answer(call, new Outcome.Accepted(applied));
-                case Entry.Opening _,Entry.Peers _ -> {
-                }
-            }
-            host.applied(applied, content);
-            if (role == Role.LEADER && applied == opening) {
-                host.leadershipMoved();
-            }
-        }
-        disk.replayTo = Math.max(disk.replayTo, applied - dice.below(40));
-    }
-
-    private void answer(Call call, Outcome outcome) {
-        outcomes.put(call, outcome);
-        var asker = waiting.remove(call);
-        if (asker != null) {
-            host.send(asker, new LogMessage.Offered(call, new Answer.Agreed(outcome)));
-        }
-    }
-
-    private void offered(NodeName from, Call call, Content content) {
-        var known = outcomes.get(call);
-        if (role != Role.LEADER || applied < opening) {
-            host.send(from, new LogMessage.Offered(call, new Answer.NotTaken("is not the leader")));
-        } else if (known != null) {
-            host.send(from, new LogMessage.Offered(call, new Answer.Agreed(known)));
-        } else if (waiting.containsKey(call)) {
-            waiting.put(call, from);
-        } else if (!host.hasContact()) {
-            host.send(from, new LogMessage.Offered(call,
-                    new Answer.NotTaken("this leader has no contact to a majority of voters")));
-        } else {
-            waiting.put(call, from);
-            replication.write(content);
-        }
     }
 }

@@ -144,7 +144,7 @@ final class LogReplication {
         }
         var entries = disk.between(from - 1, until);
         host.send(to, new LogMessage.Append(disk.term, from - 1, disk.termAt(from - 1), entries,
-                replica.committed()));
+                replica.applier().committed()));
         next.put(to, until + 1);
     }
 
@@ -179,7 +179,7 @@ final class LogReplication {
      * Advances the commit index. Entries of earlier terms are committed only together with one of this term.
      */
     private void commit() {
-        long committed = replica.committed();
+        long committed = replica.applier().committed();
         for (long index = disk.lastIndex(); index > committed && disk.termAt(index) == disk.term; index--) {
             long reached = index;
             if (replica.isMajority((int) disk.peers().keySet().stream()
@@ -187,10 +187,10 @@ final class LogReplication {
                 committed = index;
             }
         }
-        if (committed > replica.committed()) {
-            replica.commitUpTo(committed);
+        if (committed > replica.applier().committed()) {
+            replica.applier().commitUpTo(committed);
             others(this::replicate);
-            if (!replica.isPeer(self) && disk.peersSince() <= replica.committed()) {
+            if (!replica.isPeer(self) && disk.peersSince() <= replica.applier().committed()) {
                 replica.follow(null);
             }
         }

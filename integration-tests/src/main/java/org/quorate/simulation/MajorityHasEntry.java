@@ -15,7 +15,7 @@ final class MajorityHasEntry implements Invariant {
                 copies.add(machine.name());
             }
         }
-        boolean holds = isMajority(copies, world.applier().disk().peersAt(entry.index()).keySet())
+        boolean holds = isMajority(copies, world.log().applier().disk().peersAt(entry.index()).keySet())
                 || world.machines().stream().map(Machine::disk).filter(disk -> has(disk, entry))
                         .anyMatch(disk -> isMajority(copies, disk.peers().keySet()));
         require(holds, () -> "entry " + entry.index() + " is on the disks of " + copies);

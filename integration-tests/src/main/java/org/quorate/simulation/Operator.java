@@ -54,7 +54,7 @@ final class Operator {
 
     /** Submits the configuration, and retries until it is committed. */
     void configure(List<ConfigurationEdit> edits) {
-        if (world.newest().configuration().primitives().isEmpty()) {
+        if (world.log().newest().configuration().primitives().isEmpty()) {
             submit(world.machines().getFirst().name(), edit(edits));
             world.agenda().in(Duration.ofMillis(700), () -> configure(edits));
         }
@@ -96,7 +96,7 @@ final class Operator {
         for (var machine : world.machines()) {
             var daemon = machine.daemon();
             if (machine.name().equals(node) || daemon == null
-                    || !world.newestVoters().contains(machine.name())) {
+                    || !world.log().newestVoters().contains(machine.name())) {
                 continue;
             }
             var known = daemon.state().nodes().get(node);
@@ -113,7 +113,7 @@ final class Operator {
     }
 
     private List<ResourceId> resources() {
-        return world.newest().configuration().primitives().stream()
+        return world.log().newest().configuration().primitives().stream()
                 .filter(primitive -> !primitive.isFenceDevice()).map(primitive -> primitive.id()).toList();
     }
 

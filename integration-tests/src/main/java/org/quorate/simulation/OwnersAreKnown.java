@@ -16,11 +16,11 @@ final class OwnersAreKnown implements Invariant {
 
     @Override
     public void afterStep(World world) {
-        if (world.changes() == changes && world.newestIndex() == index) {
+        if (world.changes() == changes && world.log().newestIndex() == index) {
             return;
         }
         changes = world.changes();
-        index = world.newestIndex();
+        index = world.log().newestIndex();
         for (var machine : world.machines()) {
             machine.services().owned().forEach((resource, truth) -> require(
                     truth == Truth.DENIED || owners(world, machine, resource)
@@ -37,8 +37,8 @@ final class OwnersAreKnown implements Invariant {
                 .filter(promoted -> promoted.isInstance() && promoted.resource().equals(resource))
                 .findFirst();
         return instance.isEmpty()
-                ? world.newest().resource(resource).owners().stream()
-                : world.newest().resource(instance.get()).owners().stream()
+                ? world.log().newest().resource(resource).owners().stream()
+                : world.log().newest().resource(instance.get()).owners().stream()
                         .filter(owner -> owner.promotion().isPresent());
     }
 }

@@ -50,9 +50,9 @@ final class Recovery {
             machine.services().runs().forEach(AgentRun::stopLying);
             var living = machine.daemon();
             if (living != null) {
-                living.resultsLate(0);
+                living.sender().resultsLate(0);
             }
-            if (!world.newestVoters().contains(machine.name())) {
+            if (!world.log().newestVoters().contains(machine.name())) {
                 continue;
             }
             if (machine.disk().canBegin()) {
@@ -68,7 +68,7 @@ final class Recovery {
 
     private void look() {
         boolean all = world.machines().stream()
-                .allMatch(m -> !world.newestVoters().contains(m.name()) || isStayingMember(m));
+                .allMatch(m -> !world.log().newestVoters().contains(m.name()) || isStayingMember(m));
         long now = world.agenda().now();
         if (stayingMember().isPresent() && (all || now >= calm + PATIENCE)) {
             watchedUntil = scenario.seed() % LONGER_ONE_IN == 0 ? calm + WATCHED_LONGER : now + WATCHED;
@@ -97,7 +97,7 @@ final class Recovery {
     /** A member that is not about to leave. */
     private Optional<NodeName> stayingMember() {
         return world.machines().stream().filter(Recovery::isNode)
-                .filter(m -> world.newestVoters().contains(m.name()))
+                .filter(m -> world.log().newestVoters().contains(m.name()))
                 .filter(Recovery::isStayingMember).findFirst()
                 .map(Machine::name);
     }

@@ -8,14 +8,14 @@ final class RestIsIdle implements Invariant {
 
     @Override
     public void atRest(World world) {
-        var state = world.newest();
+        var state = world.log().newest();
         require(Readiness.isComplete(state.progress()),
                 () -> "the transition has not ended: " + state.progress());
         var now = leader(world).clock().wall();
         var decision = Scheduler.schedule(state, now);
         require(!decision.isNeeded(state), () -> "the next transition is " + decision.transition());
-        require(world.quietSince() <= world.agenda().now() - 2_000_000_000L,
-                () -> "an idle cluster writes: last at " + world.quietSince() / 1e9);
+        require(world.log().quietSince() <= world.agenda().now() - 2_000_000_000L,
+                () -> "an idle cluster writes: last at " + world.log().quietSince() / 1e9);
     }
 
     /** The leader's wall clock decides what has expired. Other clocks may be an hour off. */

@@ -53,7 +53,7 @@ final class TroubleMaker {
             case Trouble.WipedDisk(_, var node) -> diskLost(world.machine(node), Disk.Health.WIPED);
             case Trouble.StaleDisk(_, var node) -> diskLost(world.machine(node), Disk.Health.STALE);
             case Trouble.SnapshotTaken(_, var node) -> daemon(world.machine(node))
-                    .ifPresent(living -> living.life().run(() -> living.log().takeSnapshot()));
+                    .ifPresent(living -> living.life().run(() -> living.log().applier().takeSnapshot()));
             case Trouble.VoterComes(_, var length, var node) -> world.voterAdmin().add(node, within(length));
             case Trouble.VoterGoes(_, var node) -> world.voterAdmin().remove(node);
             case Trouble.VoterReplaced(_, var length, var node) -> {
@@ -70,7 +70,7 @@ final class TroubleMaker {
                 world.machines().forEach(machine -> daemon(machine)
                         .ifPresent(living -> slowDecisions(living.loops(), slowest, length)));
             case Trouble.LateResults(_, var length, var node) ->
-                daemon(world.machine(node)).ifPresent(living -> living.resultsLate(length));
+                daemon(world.machine(node)).ifPresent(living -> living.sender().resultsLate(length));
             case Trouble.WallClockSet(_, var node, var by) -> setWallClock(world.machine(node), by);
             case Trouble.Leave(_, var node) -> daemon(world.machine(node))
                     .ifPresent(living -> living.loops().offer(new NodeEvent.LeaveAsked()));
@@ -277,8 +277,8 @@ final class TroubleMaker {
 
     private void lag(Machine machine, long lag, long length) {
         daemon(machine).ifPresent(living -> {
-            living.life().run(() -> living.log().lag(lag));
-            later(length, () -> living.life().run(() -> living.log().lag(0)));
+            living.life().run(() -> living.log().applier().lag(lag));
+            later(length, () -> living.life().run(() -> living.log().applier().lag(0)));
         });
     }
 }

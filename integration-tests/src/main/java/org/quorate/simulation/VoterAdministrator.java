@@ -76,7 +76,7 @@ final class VoterAdministrator {
     void hurry() {
         patience = 0;
         for (var machine : world.machines()) {
-            var awaited = world.newest().voters().awaited(machine.name());
+            var awaited = world.log().newest().voters().awaited(machine.name());
             if (awaited.isPresent() && awaited.get().number() == machine.disk().number
                     && machine.disk().canBegin()) {
                 start(machine);
@@ -102,10 +102,10 @@ final class VoterAdministrator {
     }
 
     private void pursue(NodeName node, Task task) {
-        var voters = world.newest().voters();
+        var voters = world.log().newest().voters();
         var machine = world.machine(node);
         var awaited = voters.awaited(node);
-        boolean listed = world.newestVoters().contains(node);
+        boolean listed = world.log().newestVoters().contains(node);
         if (awaited.isPresent() && task.wish() != Wish.GOES) {
             if (awaited.get().number() != machine.disk().number || !machine.disk().canBegin()) {
                 machine.crash();
@@ -146,7 +146,7 @@ final class VoterAdministrator {
             world.operator().confirmDead(node);
         }
         if (patient % ATTEMPTS_BEFORE_REMOVAL == 0) {
-            world.newest().voters().awaited()
+            world.log().newest().voters().awaited()
                     .forEach(other -> ask(other.name(), new VoterChange.Remove(other.name())));
         }
     }
@@ -157,7 +157,7 @@ final class VoterAdministrator {
      * it as an owner, but block nothing.
      */
     private void requireThatItMayStillRun(NodeName node) {
-        var newest = world.newest();
+        var newest = world.log().newest();
         var known = newest.nodes().get(node);
         if (known == null || known.isMember()) {
             return;
@@ -171,7 +171,7 @@ final class VoterAdministrator {
                 .anyMatch(there -> !there.getKey().equals(node)
                         && there.getValue().activity() instanceof Activity.Active(var role)
                         && (role == Role.PROMOTED || world.claim(entry.getKey()) != Claim.PROMOTE)))
-                && world.quietSince() < world.agenda().now() - SETTLED && hasNoPendingActions(newest);
+                && world.log().quietSince() < world.agenda().now() - SETTLED && hasNoPendingActions(newest);
         if (!owned.isEmpty() && runsElsewhere) {
             throw new Violation("WhatRunsElsewhereIsFree",
                     node + " cannot be replaced, because it is still a possible owner of "
@@ -195,7 +195,7 @@ final class VoterAdministrator {
             tasks.remove(node);
             return;
         }
-        var known = world.newest().nodes().get(node);
+        var known = world.log().newest().nodes().get(node);
         if (known != null && known.isMember()) {
             var living = machine.daemon();
             if (living != null) {

@@ -1,54 +1,24 @@
 package org.quorate.simulation;
 
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.membership.NodeName;
-import org.quorate.membership.Owner;
-import org.quorate.membership.Standings;
-import org.quorate.membership.Timings;
 import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState;
-import org.quorate.simulation.Invariant.Agreed;
 import org.quorate.simulation.Trouble.Moment;
 import org.quorate.state.ActionId;
-import org.quorate.state.Applied;
-import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Kind;
-import org.quorate.state.Owners;
-import org.quorate.state.MembershipFacts;
 
 /** A whole simulated cluster and its environment. */
 final class World {
-
-    /** One entry in this many is applied by every machine. For the others the first result is reused. */
-    private static final long REAPPLY_EVERY = 8;
-
-    /** The size of the cache of membership facts; a power of two. */
-    private static final int CACHED_STATES = 16;
-
-    private record CachedFacts(ClusterState state, Standings standings, SortedSet<Owner> members) {}
-
-    /** The result of an entry's first application. */
-    private record FirstApplication(Agreed agreed, Applied applied) {
-
-        /** Whether the result can be reused: the entry and the previous state are the same objects. */
-        @SuppressWarnings("ReferenceEquality")
-        boolean isReusable(ClusterState before, Entry.Ordered ordered) {
-            return before == agreed.before() && ordered == agreed.entry()
-                    && agreed.index() % REAPPLY_EVERY != 0;
-        }
-    }
 
     private final Agenda agenda = new Agenda();
     private final Trace trace;
@@ -58,22 +28,16 @@ final class World {
     private final SortedMap<NodeName, Machine> machines = new TreeMap<>();
     private final SortedSet<NodeName> voters;
     private final Operator operator = new Operator(this);
-    private final CommitObserver observer = new CommitObserver(this);
     private final TroubleMaker troubleMaker;
     private final List<Invariant> invariants;
     private final List<Invariant> stepInvariants;
-    private final Map<Long, FirstApplication> log = new HashMap<>();
-    private ClusterState newest = ClusterState.EMPTY;
     private final List<Machine> machineList;
-    private final @Nullable CachedFacts[] facts = new CachedFacts[CACHED_STATES];
-    private Timings longestTimings = Timings.DEFAULT;
     private final VoterAdministrator voterAdmin = new VoterAdministrator(this);
+    private final CommittedLog log;
     private final Cib cib;
     private final FencingSetup power;
     private final PowerSwitch powerSwitch;
     private final Happenings happenings = new Happenings();
-    private Machine applier;
-    private long quietSince;
 
     World(Scenario scenario, Seams seams, List<Invariant> invariants, Trace.Reader reader) {
         this.seams = seams;
@@ -92,7 +56,7 @@ final class World {
                         dice.between(1, 1_000_000_000_000L)), dice.split())));
         addSpares(scenario);
         machineList = List.copyOf(machines.values());
-        applier = machineList.getFirst();
+        log = new CommittedLog(this, invariants);
         troubleMaker = new TroubleMaker(this, Simulation.calmFrom(scenario));
     }
 
@@ -137,35 +101,8 @@ final class World {
         invariants.forEach(invariant -> invariant.off(machine));
     }
 
-    /** The machine that last applied an entry. */
-    Machine applier() {
-        return applier;
-    }
-
-    /** The voters of the newest list. */
-    SortedSet<NodeName> newestVoters() {
-        return newest.voters().areKnown() ? newest.voters().names() : voters;
-    }
-
-    Standings standings(ClusterState state) {
-        return facts(state).standings();
-    }
-
-    SortedSet<Owner> members(ClusterState state) {
-        return facts(state).members();
-    }
-
-    /** Caches the membership facts of a state, which machines at the same index share. */
-    @SuppressWarnings("ReferenceEquality")
-    private CachedFacts facts(ClusterState state) {
-        int place = (int) state.position().index() & (CACHED_STATES - 1);
-        var known = facts[place];
-        if (known == null || known.state() != state) {
-            known = new CachedFacts(state, MembershipFacts.standings(state, voters),
-                    MembershipFacts.members(state));
-            facts[place] = known;
-        }
-        return known;
+    CommittedLog log() {
+        return log;
     }
 
     Agenda agenda() {
@@ -211,25 +148,6 @@ final class World {
             throw new IllegalArgumentException("no machine " + name);
         }
         return machine;
-    }
-
-    /** The state after the newest entry that any machine has applied. */
-    ClusterState newest() {
-        return newest;
-    }
-
-    long newestIndex() {
-        return newest.position().index();
-    }
-
-    /** The time of the last commit. */
-    long quietSince() {
-        return quietSince;
-    }
-
-    /** The longest timings that have been in force during the run. */
-    Timings longestTimings() {
-        return longestTimings;
     }
 
     /** The action that makes a machine the resource's owner. */
@@ -279,35 +197,6 @@ final class World {
         for (var invariant : invariants) {
             invariant.atRest(this);
         }
-    }
-
-    Applied apply(Machine machine, long index, ClusterState before, Entry.Ordered ordered) {
-        applier = machine;
-        var known = log.get(index);
-        if (known != null && known.isReusable(before, ordered)) {
-            return known.applied();
-        }
-        var applied = seams.apply(before, index, ordered.command());
-        if (known == null) {
-            var agreed = new Agreed(index, ordered, before, applied.state());
-            log.put(index, new FirstApplication(agreed, applied));
-            newest = applied.state();
-            quietSince = agenda.now();
-            if (!newest.configuration().equals(before.configuration())) {
-                var timings = Owners.timings(newest.configuration());
-                longestTimings = timings.failureDetection().compareTo(longestTimings.failureDetection()) > 0
-                        ? timings
-                        : longestTimings;
-            }
-            trace.add(machine,
-                    () -> index + " " + CommandText.of(ordered.command()) + " -> " + applied.outcome());
-            invariants.forEach(invariant -> invariant.agreed(this, agreed));
-            observer.committed(ordered.command(), applied);
-        } else {
-            invariants.forEach(invariant -> invariant.applied(machine, known.agreed(), applied.state()));
-            return known.applied();
-        }
-        return applied;
     }
 
     void begins(Machine machine, ActionId action, AgentCall call) {

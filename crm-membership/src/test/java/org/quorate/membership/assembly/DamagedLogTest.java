@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -59,9 +57,9 @@ class DamagedLogTest {
                     .until(() -> !find("snapshot.*md5").isEmpty() && find("log_0-.*").isEmpty());
         }
         var asItIs = folder.resolve("as-it-is");
-        copy(cluster.dataFolder(N1), asItIs);
+        DiskEdits.copy(cluster.dataFolder(N1), asItIs);
         cluster.crash(node);
-        delete(cluster.dataFolder(N1));
+        DiskEdits.delete(cluster.dataFolder(N1));
         Files.move(asItIs, cluster.dataFolder(N1));
     }
 
@@ -73,22 +71,6 @@ class DamagedLogTest {
                 answers.add(node.membership().log().submit(line, TestCluster.LIMIT).toCompletableFuture());
             }
             answers.forEach(answer -> assertThat(answer.join()).isInstanceOf(Submission.Agreed.class));
-        }
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (var files = Files.walk(from)) {
-            for (var file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file).toString()));
-            }
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 
@@ -111,31 +93,6 @@ class DamagedLogTest {
         return find("log_inprogress_.*").getLast();
     }
 
-    private static void truncate(Path file, long bytes) throws IOException {
-        try (var access = new RandomAccessFile(file.toFile(), "rw")) {
-            access.setLength(bytes);
-        }
-    }
-
-    private static void flip(Path file, long at) throws IOException {
-        try (var access = new RandomAccessFile(file.toFile(), "rw")) {
-            access.seek(at);
-            int old = access.read();
-            access.seek(at);
-            access.write(old ^ 0x10);
-        }
-    }
-
-    /** The end of the data. Zeros follow up to the preallocated size. */
-    private static int written(Path file) throws IOException {
-        var bytes = Files.readAllBytes(file);
-        int end = bytes.length;
-        while (end > 0 && bytes[end - 1] == 0) {
-            end--;
-        }
-        return end;
-    }
-
     private ThrowingCallable start() {
         return () -> cluster.start("n1");
     }
@@ -156,7 +113,7 @@ class DamagedLogTest {
     void aTruncatedLogIsDetected() throws IOException, LogStartFailed {
         crashAfter(30);
         var log = open();
-        truncate(log, written(log) / 2);
+        DiskEdits.truncate(log, DiskEdits.written(log) / 2);
 
         refuses("the log has lost its end", log.resolveSibling(""));
     }
@@ -166,8 +123,8 @@ class DamagedLogTest {
         crashAfter(30);
         var log = open();
         long size = Files.size(log);
-        truncate(log, written(log) / 2);
-        truncate(log, size);
+        DiskEdits.truncate(log, DiskEdits.written(log) / 2);
+        DiskEdits.truncate(log, size);
 
         refuses("the log", log);
     }
@@ -176,7 +133,7 @@ class DamagedLogTest {
     void aSegmentWithoutAnEntryIsFound() throws IOException, LogStartFailed {
         crashAfter(30);
         var log = open();
-        truncate(log, HEADER);
+        DiskEdits.truncate(log, HEADER);
 
         refuses("the log has lost its end", log.resolveSibling(""));
     }
@@ -195,9 +152,9 @@ class DamagedLogTest {
         crashAfter(5);
         var log = open();
         var whole = Files.readAllBytes(log);
-        int end = written(log);
+        int end = DiskEdits.written(log);
         for (int at = 0; at < end; at += 37) {
-            flip(log, at);
+            DiskEdits.flip(log, at);
             int where = at;
             assertThatThrownBy(start()).as("byte %d of %d", where, end).isInstanceOf(LogStartFailed.class)
                     .hasMessageContaining("crm cluster replace");
@@ -210,7 +167,7 @@ class DamagedLogTest {
     void anEmptiedSegmentBeforeTheLastIsFound() throws IOException, LogStartFailed {
         crashAfter(FEW);
         var closed = find("log_[0-9]+-[0-9]+").getFirst();
-        truncate(closed, HEADER);
+        DiskEdits.truncate(closed, HEADER);
         var before = Files.readAllBytes(closed);
 
         refuses("the log is damaged", closed);
@@ -222,7 +179,7 @@ class DamagedLogTest {
     void aDamagedSnapshotIsFound() throws IOException, LogStartFailed {
         crashAfter(MANY);
         var snapshot = find("snapshot\\.[0-9_]+").getLast();
-        flip(snapshot, Files.size(snapshot) / 2);
+        DiskEdits.flip(snapshot, Files.size(snapshot) / 2);
 
         refuses("the snapshot of the state is damaged", snapshot);
     }
@@ -231,7 +188,7 @@ class DamagedLogTest {
     void aTruncatedSnapshotIsDetected() throws IOException, LogStartFailed {
         crashAfter(MANY);
         var snapshot = find("snapshot\\.[0-9_]+").getLast();
-        truncate(snapshot, Files.size(snapshot) - 1);
+        DiskEdits.truncate(snapshot, Files.size(snapshot) - 1);
 
         refuses("the snapshot of the state is damaged", snapshot);
     }
@@ -322,7 +279,7 @@ class DamagedLogTest {
     void aDamagedMarkIsFound() throws IOException, LogStartFailed {
         crashAfter(5);
         var mark = find("applied").getFirst();
-        flip(mark, 3);
+        DiskEdits.flip(mark, 3);
 
         refuses("damaged", mark);
     }
@@ -332,7 +289,7 @@ class DamagedLogTest {
     void aTornLastEntryIsTolerated() throws IOException, LogStartFailed {
         crashAfter(5);
         var log = open();
-        int end = written(log);
+        int end = DiskEdits.written(log);
         var bytes = Files.readAllBytes(log);
         var torn = Arrays.copyOf(bytes, end + 20);
         System.arraycopy(bytes, HEADER, torn, end, 20);

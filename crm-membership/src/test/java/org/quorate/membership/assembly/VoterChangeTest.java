@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -97,7 +96,7 @@ class VoterChangeTest {
             lead(cluster.node("n1"));
         }
         cluster.crash(wiped);
-        deleteAll(cluster.dataFolder(N3));
+        DiskEdits.delete(cluster.dataFolder(N3));
         agreed("lost n3 1");
 
         commitVoterList("voters 2 n1=0 n2=0", 2);
@@ -299,13 +298,5 @@ class VoterChangeTest {
         var expected = cluster.leader().state().lines();
         await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(cluster.running.values())
                 .allSatisfy(node -> assertThat(node.state().lines()).isEqualTo(expected)));
-    }
-
-    private static void deleteAll(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

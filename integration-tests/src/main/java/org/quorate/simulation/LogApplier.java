@@ -1,0 +1,150 @@
+package org.quorate.simulation;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.quorate.membership.NodeName;
+import org.quorate.simulation.Entry.Call;
+import org.quorate.simulation.Entry.Content;
+import org.quorate.state.Outcome;
+
+/** Applies a replica's committed entries and snapshots, and answers the submissions that wait for them. */
+final class LogApplier {
+
+    private final LogPeer replica;
+    private final Disk disk;
+    private final Life life;
+    private final Dice dice;
+    private final LogPeer.ReplicaHost host;
+    private final Happenings happenings;
+    private final Map<Call, NodeName> waiting = new HashMap<>();
+    private final Map<Call, Outcome> outcomes = new HashMap<>();
+    private long opening;
+    private long committed;
+    private long applied;
+    private long lag;
+
+    LogApplier(LogPeer replica, Machine machine, Life life, LogPeer.ReplicaHost host) {
+        this.replica = replica;
+        this.disk = machine.disk();
+        this.life = life;
+        this.dice = machine.world().dice();
+        this.happenings = machine.world().happenings();
+        this.host = host;
+    }
+
+    /** Restores the snapshot and applies the entries known to be committed. */
+    void replay() {
+        var snapshot = disk.snapshot;
+        if (snapshot != null) {
+            applied = snapshot.index();
+            host.restore(snapshot.state());
+        }
+        committed = Math.max(disk.replayTo, applied);
+        applyCommitted();
+    }
+
+    /** Installs a leader's snapshot if it is ahead of the commit index. */
+    void install(Disk.Snapshot snapshot) {
+        if (snapshot.index() > committed) {
+            happenings.note(Happening.SNAPSHOT_INSTALLED);
+            disk.install(snapshot);
+            committed = snapshot.index();
+            applied = snapshot.index();
+            host.restore(snapshot.state());
+        }
+    }
+
+    /** Records the index of the first entry of this leader's term. */
+    void termOpenedAt(long index) {
+        opening = index;
+    }
+
+    /** Whether the first entry of this leader's term has been applied. */
+    boolean hasAppliedOpening() {
+        return applied >= opening;
+    }
+
+    /** Drops the pending submissions without answering them. */
+    void dropWaiting() {
+        waiting.clear();
+    }
+
+    long committed() {
+        return committed;
+    }
+
+    void commitUpTo(long index) {
+        committed = index;
+        applyLater();
+    }
+
+    long applied() {
+        return applied;
+    }
+
+    /** Sets the delay between learning of a commit and applying it. */
+    void lag(long nanos) {
+        lag = nanos;
+        applyLater();
+    }
+
+    /** Takes a snapshot of the applied state and purges the entries up to it. */
+    void takeSnapshot() {
+        if (applied > disk.purged()) {
+            happenings.note(Happening.SNAPSHOT_TAKEN);
+            disk.snapshot(applied, host.state());
+        }
+    }
+
+    private void applyLater() {
+        if (lag == 0) {
+            applyCommitted();
+        } else {
+            happenings.note(Happening.LOG_LAGGED);
+            life.in(lag, this::applyCommitted);
+        }
+    }
+
+    private void applyCommitted() {
+        while (applied < committed) {
+            applied++;
+            var content = disk.entry(applied).content();
+            switch (content) {
+                case Entry.Ordered ordered -> answer(ordered.call(), host.apply(applied, ordered));
+                case Entry.Token(var call) -> answer(call, new Outcome.Accepted(applied));
+                case Entry.Opening _,Entry.Peers _ -> {
+                }
+            }
+            host.applied(applied, content);
+            if (replica.leads() && applied == opening) {
+                host.leadershipMoved();
+            }
+        }
+        disk.replayTo = Math.max(disk.replayTo, applied - dice.below(40));
+    }
+
+    private void answer(Call call, Outcome outcome) {
+        outcomes.put(call, outcome);
+        var asker = waiting.remove(call);
+        if (asker != null) {
+            host.send(asker, new LogMessage.Offered(call, new Answer.Agreed(outcome)));
+        }
+    }
+
+    void offered(NodeName from, Call call, Content content) {
+        var known = outcomes.get(call);
+        if (!replica.leads() || applied < opening) {
+            host.send(from, new LogMessage.Offered(call, new Answer.NotTaken("is not the leader")));
+        } else if (known != null) {
+            host.send(from, new LogMessage.Offered(call, new Answer.Agreed(known)));
+        } else if (waiting.containsKey(call)) {
+            waiting.put(call, from);
+        } else if (!host.hasContact()) {
+            host.send(from, new LogMessage.Offered(call,
+                    new Answer.NotTaken("this leader has no contact to a majority of voters")));
+        } else {
+            waiting.put(call, from);
+            replica.replication().write(content);
+        }
+    }
+}
