@@ -20,12 +20,13 @@ final class Checks {
 
     private final Path root;
     private final List<String> options;
-    private final Known passed;
+    private final CheckedDigests passed;
 
     Checks(Path root) throws IOException {
         this.root = root;
         this.options = new ArrayList<>(Settings.checks(root));
-        this.passed = Known.read(root.resolve("target/tested/checked"), Digest.of(options.toString()));
+        this.passed = CheckedDigests.read(root.resolve("target/tested/checked"),
+                Digest.of(options.toString()));
         options.addAll(List.of("-proc:none", "-implicit:none"));
     }
 

@@ -30,7 +30,7 @@ final class Format {
     /** Formats the files that are not known to be formatted. Returns those that changed. */
     static List<Path> files(Path root, List<Path> files) throws IOException {
         var settings = Files.readString(root.resolve("config/eclipse-format.properties"));
-        var known = Known.read(root.resolve("target/tested/formatted"), Digest.of(settings));
+        var known = CheckedDigests.read(root.resolve("target/tested/formatted"), Digest.of(settings));
         var written = new ArrayList<Path>();
         Format format = null;
         for (var file : files) {

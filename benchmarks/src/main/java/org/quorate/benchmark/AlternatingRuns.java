@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import org.quorate.benchmark.Command.Took;
+import org.quorate.benchmark.TimedCommand.Took;
 
 /**
  * Runs two programs alternately, so that other load affects both alike.
@@ -19,7 +19,8 @@ record AlternatingRuns(List<Took> first, List<Took> second) {
     /** No new run starts after this time. */
     private static final int ENOUGH_SECONDS = 25;
 
-    static AlternatingRuns of(Optional<Command> first, Optional<Command> second) throws IOException {
+    static AlternatingRuns of(Optional<TimedCommand> first,
+            Optional<TimedCommand> second) throws IOException {
         var duel = new AlternatingRuns(new ArrayList<>(), new ArrayList<>());
         var began = System.nanoTime();
         for (var i = 0; i < RUNS && System.nanoTime() - began < 1e9 * ENOUGH_SECONDS; i++) {
@@ -29,7 +30,7 @@ record AlternatingRuns(List<Took> first, List<Took> second) {
         return duel;
     }
 
-    private static void run(Optional<Command> command, List<Took> times) throws IOException {
+    private static void run(Optional<TimedCommand> command, List<Took> times) throws IOException {
         if (command.isPresent()) {
             command.get().run().ifPresent(times::add);
         }

@@ -16,7 +16,7 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.VerboseMode;
-import org.quorate.benchmark.Command.Took;
+import org.quorate.benchmark.TimedCommand.Took;
 import org.quorate.codec.CibXml;
 import org.quorate.scale.ScaleCib;
 import org.quorate.scale.Size;
@@ -117,10 +117,10 @@ public final class Benchmark {
         out.println("| " + String.join(" | ", cells) + " |");
     }
 
-    private static Optional<Command> program(Path program, String... words) {
+    private static Optional<TimedCommand> program(Path program, String... words) {
         var line = new ArrayList<>(List.of(program.toString()));
         line.addAll(List.of(words));
-        return Files.isExecutable(program) ? Optional.of(new Command(line)) : Optional.empty();
+        return Files.isExecutable(program) ? Optional.of(new TimedCommand(line)) : Optional.empty();
     }
 
     private static double decision(Path file) throws RunnerException {
@@ -133,7 +133,7 @@ public final class Benchmark {
 
     private static String text(List<Took> times, ToDoubleFunction<Took> which) {
         return AlternatingRuns.leastAndMedian(times, which).map(both -> text(both[0]) + " / " + text(both[1]))
-                .orElse("none in " + Command.LIMIT_SECONDS + " s");
+                .orElse("none in " + TimedCommand.LIMIT_SECONDS + " s");
     }
 
     private static Optional<Double> least(List<Took> times, ToDoubleFunction<Took> which) {

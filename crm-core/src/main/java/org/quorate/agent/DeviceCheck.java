@@ -42,7 +42,7 @@ final class DeviceCheck {
 
     private void lines() {
         device.parameters().forEach((name, value) -> {
-            if (!name.startsWith("pcmk_") && FenceDevice.isMoreThanALine(name, value)) {
+            if (!name.startsWith("pcmk_") && FenceDevice.isMultiline(name, value)) {
                 problems.add(new Problem(path(name),
                         "has more than one line, but a fence agent reads one line per parameter"));
             }

@@ -28,7 +28,7 @@ public enum ExitCode {
     }
 
     /** Whether the resource runs and needs no recovery. */
-    public boolean isWell() {
+    public boolean isHealthy() {
         return switch (this) {
             case OK, PROMOTED, DEGRADED, DEGRADED_PROMOTED -> true;
             case ERROR, ARGS, UNIMPLEMENTED, PERMISSION, NOT_INSTALLED, CONFIGURED, NOT_RUNNING,

@@ -49,12 +49,12 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
      */
     public Optional<String> multilineProblem() {
         return parameters.entrySet().stream()
-                .filter(entry -> !entry.getKey().startsWith("pcmk_") && isMoreThanALine(entry.getKey(),
+                .filter(entry -> !entry.getKey().startsWith("pcmk_") && isMultiline(entry.getKey(),
                         entry.getValue()))
                 .map(entry -> "'" + entry.getKey() + "' has more than one line").findFirst();
     }
 
-    static boolean isMoreThanALine(String name, String value) {
+    static boolean isMultiline(String name, String value) {
         return name.contains("=") || name.contains("\n") || value.strip().contains("\n");
     }
 

@@ -18,7 +18,7 @@ public sealed interface FenceOutcome {
     record NotInstalled(String why) implements FenceOutcome {}
 
     /** The equivalent outcome of a resource agent. */
-    default AgentOutcome asOfAgent() {
+    default AgentOutcome toAgentOutcome() {
         return switch (this) {
             case Done(var output) -> new AgentOutcome.Exited(ExitCode.OK, "", output);
             case IsOff _ -> new AgentOutcome.Exited(ExitCode.OK, "", "");

@@ -10,10 +10,10 @@ import org.quorate.codec.JsonAt;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
-import org.quorate.pacemaker.ExitStatus;
+import org.quorate.pacemaker.CrmExit;
 import org.quorate.pacemaker.Invocation;
 import org.quorate.pacemaker.LocalCluster;
-import org.quorate.pacemaker.Step;
+import org.quorate.pacemaker.ToolStep;
 import org.quorate.pacemaker.Tools;
 import org.quorate.pacemaker.Xml;
 import org.quorate.decision.fencing.Unclean;
@@ -52,16 +52,16 @@ final class AgentCommandCalls {
             for (int attempt = 1; attempt <= EditCalls.ATTEMPTS; attempt++) {
                 var state = control.state();
                 var step = Tools.run(invocation, cluster(state), XML);
-                if (!(step instanceof Step.Edits(var edits, _)) || edits.isEmpty()
+                if (!(step instanceof ToolStep.Edits(var edits, _)) || edits.isEmpty()
                         || means.edits().commit(state.cib(),
                                 new EditCalls.Change(UUID.randomUUID().toString(),
                                         edits, origin, "requested by an agent")) == EditCalls.Effect.TAKEN) {
                     return reply(done(step));
                 }
             }
-            return reply(Tools.failed(invocation, ExitStatus.OLD,
+            return reply(Tools.failed(invocation, CrmExit.OLD,
                     "the configuration keeps changing; try again"));
-        } catch (Refusal refusal) {
+        } catch (CallRefusal refusal) {
             return reply(refused(invocation, refusal.reply()));
         }
     }
@@ -79,26 +79,26 @@ final class AgentCommandCalls {
     }
 
     /** Commits the step's change and returns the step. */
-    private Step done(Step step) throws InterruptedException {
+    private ToolStep done(ToolStep step) throws InterruptedException {
         switch (step) {
-            case Step.Says _,Step.Reads _,Step.Writes _,Step.Edits _ -> {
+            case ToolStep.Says _,ToolStep.Reads _,ToolStep.Writes _,ToolStep.Edits _ -> {
                 // nothing is left to commit
             }
-            case Step.Submits(var change, _) -> submit(change.command(UUID.randomUUID().toString()));
-            case Step.Attributes attributes -> submit(attributes(attributes));
-            case Step.Fences fences -> fence(fences);
+            case ToolStep.Submits(var change, _) -> submit(change.command(UUID.randomUUID().toString()));
+            case ToolStep.Attributes attributes -> submit(attributes(attributes));
+            case ToolStep.Fences fences -> fence(fences);
         }
         return step;
     }
 
     /** Marks the node so that the DC fences it. The mark ends with the node's incarnation. */
-    private void fence(Step.Fences fences) throws InterruptedException {
+    private void fence(ToolStep.Fences fences) throws InterruptedException {
         var target = fences.target();
         submit(attributes(
-                new Step.Attributes(target, new TreeMap<>(Map.of("terminate", "true")), Duration.ZERO,
+                new ToolStep.Attributes(target, new TreeMap<>(Map.of("terminate", "true")), Duration.ZERO,
                         fences.then())));
         if (!means.waiting().watch().until(() -> isFenced(target), fences.limit())) {
-            throw new Refusal(Reply.UNSURE, "node " + target, "has not been fenced within "
+            throw new CallRefusal(Reply.UNSURE, "node " + target, "has not been fenced within "
                     + fences.limit().toSeconds() + " s; crm status says why");
         }
     }
@@ -109,7 +109,7 @@ final class AgentCommandCalls {
                 || !status.attributes().containsKey("terminate");
     }
 
-    private Command attributes(Step.Attributes wanted) {
+    private Command attributes(ToolStep.Attributes wanted) {
         ControlCharacters.refuseInNames(wanted.values().keySet());
         return AttributeChange.of(control.state(), wanted.node(), wanted.values(), wanted.delay(),
                 clock.instant());
@@ -117,19 +117,19 @@ final class AgentCommandCalls {
 
     private void submit(Command command) throws InterruptedException {
         if (!control.view().quorum().isQuorate()) {
-            throw new Refusal(Reply.UNAVAILABLE, "", "this node is cut off from the majority");
+            throw new CallRefusal(Reply.UNAVAILABLE, "", "this node is cut off from the majority");
         }
         means.waiting().submitting().submit(command);
     }
 
-    private static Step.Says refused(Invocation call, Reply reply) {
+    private static ToolStep.Says refused(Invocation call, Reply reply) {
         var problems = JsonAt.root(reply.body()).list("problems",
                 problem -> new Problem(problem.text("path"), problem.text("message")));
         var exit = switch (reply.status()) {
-            case Reply.INVALID -> ExitStatus.CONFIG;
-            case Reply.UNAVAILABLE -> ExitStatus.QUORUM;
-            case Reply.UNSURE -> ExitStatus.TIMEOUT;
-            default -> ExitStatus.ERROR;
+            case Reply.INVALID -> CrmExit.CONFIG;
+            case Reply.UNAVAILABLE -> CrmExit.QUORUM;
+            case Reply.UNSURE -> CrmExit.TIMEOUT;
+            default -> CrmExit.ERROR;
         };
         return Tools.failed(call, exit, problems.stream().map(AgentCommandCalls::line)
                 .collect(Collectors.joining("; ")));
@@ -140,19 +140,19 @@ final class AgentCommandCalls {
     }
 
     /** Always writes all fields in this order, because the command reads them without a parser. */
-    private static Reply reply(Step step) {
+    private static Reply reply(ToolStep step) {
         return switch (step) {
-            case Step.Says says -> reply(says, "", "", "");
-            case Step.Reads(var path) -> reply(Step.Says.NOTHING, path, "", "");
-            case Step.Writes(var path, var content, var then) -> reply(then, "", path, content);
-            case Step.Edits(_, var then) -> reply(then, "", "", "");
-            case Step.Submits(_, var then) -> reply(then, "", "", "");
-            case Step.Attributes(_, _, _, var then) -> reply(then, "", "", "");
-            case Step.Fences(_, _, var then) -> reply(then, "", "", "");
+            case ToolStep.Says says -> reply(says, "", "", "");
+            case ToolStep.Reads(var path) -> reply(ToolStep.Says.NOTHING, path, "", "");
+            case ToolStep.Writes(var path, var content, var then) -> reply(then, "", path, content);
+            case ToolStep.Edits(_, var then) -> reply(then, "", "", "");
+            case ToolStep.Submits(_, var then) -> reply(then, "", "", "");
+            case ToolStep.Attributes(_, _, _, var then) -> reply(then, "", "", "");
+            case ToolStep.Fences(_, _, var then) -> reply(then, "", "", "");
         };
     }
 
-    private static Reply reply(Step.Says says, String reads, String writes, String content) {
+    private static Reply reply(ToolStep.Says says, String reads, String writes, String content) {
         return Reply.ok(Reply.fields().put("exit", says.exit().code()).put("out", says.out())
                 .put("error", says.error()).put("reads", reads).put("writes", writes)
                 .put("content", content));

@@ -38,8 +38,8 @@ public final class ApiServer implements AutoCloseable {
     private final ServerSocketChannel listening;
     private final Callers callers;
     private final Routes routes;
-    private final Set<HttpConnection> open = ConcurrentHashMap.newKeySet();
-    private final Set<HttpConnection> refused = ConcurrentHashMap.newKeySet();
+    private final Set<ServerConnection> open = ConcurrentHashMap.newKeySet();
+    private final Set<ServerConnection> refused = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService idleWatch = Executors
             .newSingleThreadScheduledExecutor(Thread.ofVirtual().name("api-idle").factory());
 
@@ -85,7 +85,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private void serve(SocketChannel channel) {
-        var connection = new HttpConnection(channel);
+        var connection = new ServerConnection(channel);
         if (open.size() >= settings.connections()) {
             refuse(connection, Reply.problem(Reply.UNAVAILABLE, "", "too many connections are open ("
                     + settings.connections() + "); try again"));
@@ -111,7 +111,7 @@ public final class ApiServer implements AutoCloseable {
     /**
      * Keeps the connection open for a while. A client that is still writing would otherwise miss the reply.
      */
-    private void refuse(HttpConnection connection, Reply reply) {
+    private void refuse(ServerConnection connection, Reply reply) {
         connection.refuse(reply);
         if (refused.size() >= settings.connections()) {
             connection.close();
@@ -130,7 +130,7 @@ public final class ApiServer implements AutoCloseable {
     private Reply answer(Call call) {
         try {
             return routes.answer(call);
-        } catch (Refusal refusal) {
+        } catch (CallRefusal refusal) {
             return refusal.reply();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -154,11 +154,11 @@ public final class ApiServer implements AutoCloseable {
         if (listening.isOpen()) {
             ApiSocket.unbind(listening, settings.socket());
         }
-        refused.forEach(HttpConnection::close);
+        refused.forEach(ServerConnection::close);
         long until = System.nanoTime() + CLOSE_GRACE.toNanos();
         for (var connection : open) {
             connection.endAfterReply(Duration.ofNanos(Math.max(0, until - System.nanoTime())));
         }
-        open.forEach(HttpConnection::close);
+        open.forEach(ServerConnection::close);
     }
 }

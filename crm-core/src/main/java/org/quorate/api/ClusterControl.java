@@ -39,7 +39,7 @@ public interface ClusterControl extends ClusterView {
     List<Voter> votersAtSetUp();
 
     /** The reasons that would keep a resource off a node despite a move. */
-    List<String> whyNotThere(Command.MoveResource move);
+    List<String> moveObstacles(Command.MoveResource move);
 
     /** The agents of this node. */
     AgentCatalog agents();

@@ -30,20 +30,21 @@ import org.quorate.state.Serving;
 import org.quorate.transition.Readiness;
 
 /** The state, the local view and the decision, read together for one API call. */
-record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision, Optional<Alone> alone) {
+record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision,
+        Optional<NoQuorumView> alone) {
 
     /** Reads the view first: its revision must not be newer than the state shown with it. */
     static ClusterSnapshot of(ClusterView control) {
         var view = control.view();
-        var alone = view.quorum().isQuorate() ? Optional.<Alone>empty() : Optional.of(control.alone());
-        var state = alone.map(Alone::state).orElseGet(control::state);
+        var alone = view.quorum().isQuorate() ? Optional.<NoQuorumView>empty() : Optional.of(control.alone());
+        var state = alone.map(NoQuorumView::state).orElseGet(control::state);
         return new ClusterSnapshot(view, state, control.decision(state), alone);
     }
 
     /** Whether the information about a node may be out of date. */
     boolean isLastKnown(NodeName node) {
         return alone.isPresent()
-                && (!node.equals(view.node()) || alone.get().itself() == Alone.Itself.AS_LAST_KNOWN);
+                && (!node.equals(view.node()) || alone.get().itself() == NoQuorumView.Itself.AS_LAST_KNOWN);
     }
 
     /** Where a resource runs, or may run after a failure. */
@@ -91,7 +92,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
             return Optional.of(last.exitReason());
         }
         var attributes = new EffectiveAttributes(state.configuration(), last.at());
-        return state.configuration().primitive(id).filter(_ -> ExitCode.of(last.exit()).isWell())
+        return state.configuration().primitive(id).filter(_ -> ExitCode.of(last.exit()).isHealthy())
                 .flatMap(primitive -> NearTimeout.warning(key.substring(0, key.lastIndexOf('_')),
                         last.took().minus(attributes.times(primitive, key).delay()),
                         attributes.timeout(primitive, key)));
@@ -190,24 +191,26 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
 
     // ----- names
 
-    /** Looks up a resource. For an unknown name, throws a {@link Refusal} that suggests the closest one. */
+    /**
+     * Looks up a resource. For an unknown name, throws a {@link CallRefusal} that suggests the closest one.
+     */
     ResourceId known(String name) {
         var names = new TreeSet<String>();
         state.configuration().resources().forEach(resource -> names.add(resource.id().value()));
         state.resources().keySet().forEach(id -> names.add(id.value()));
         if (!names.contains(name)) {
-            throw new Refusal(Reply.NOT_FOUND, "resource " + name,
+            throw new CallRefusal(Reply.NOT_FOUND, "resource " + name,
                     "there is no resource '" + name + "'" + Suggestion.hint(name, names));
         }
         return new ResourceId(name);
     }
 
-    /** Looks up a node. For an unknown name, throws a {@link Refusal} that suggests the closest one. */
+    /** Looks up a node. For an unknown name, throws a {@link CallRefusal} that suggests the closest one. */
     NodeName knownNode(String name) {
         var names = new TreeSet<String>();
         nodes().keySet().forEach(node -> names.add(node.value()));
         if (!names.contains(name)) {
-            throw new Refusal(Reply.NOT_FOUND, "node " + name,
+            throw new CallRefusal(Reply.NOT_FOUND, "node " + name,
                     "there is no node '" + name + "'" + Suggestion.hint(name, names));
         }
         return new NodeName(name);

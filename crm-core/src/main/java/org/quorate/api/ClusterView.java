@@ -17,9 +17,9 @@ public interface ClusterView {
     ClusterState state();
 
     /** The view that this node reports while it has no quorum. */
-    default Alone alone() {
+    default NoQuorumView alone() {
         var state = state();
-        return new Alone(Alone.newest(state), state, Alone.Itself.KNOWN);
+        return new NoQuorumView(NoQuorumView.newest(state), state, NoQuorumView.Itself.KNOWN);
     }
 
     /** The security problems in this node's settings and files, one sentence each. */

@@ -34,18 +34,18 @@ final class CommandSubmitter {
         record Before() implements Effect {}
     }
 
-    /** Throws {@link Refusal} if the command had no effect or its outcome is unknown. */
+    /** Throws {@link CallRefusal} if the command had no effect or its outcome is unknown. */
     Effect submit(Command command) throws InterruptedException {
         return switch (said(command)) {
             case Outcome.Accepted(var index) -> new Effect.At(index);
             case Outcome.Duplicate() -> new Effect.Before();
-            case Outcome.Refused(var problems) -> throw new Refusal(Reply.CONFLICT, problems);
+            case Outcome.Refused(var problems) -> throw new CallRefusal(Reply.CONFLICT, problems);
         };
     }
 
     /**
      * Returns the outcome after this node has applied the command, so the caller's next query sees it.
-     * Throws {@link Refusal} if the command was not agreed or its outcome is unknown.
+     * Throws {@link CallRefusal} if the command was not agreed or its outcome is unknown.
      */
     Outcome said(Command command) throws InterruptedException {
         var outcome = agreed(command);
@@ -58,9 +58,9 @@ final class CommandSubmitter {
     private Outcome agreed(Command command) throws InterruptedException {
         return switch (answer(command)) {
             case Answer.Said(var outcome) -> outcome;
-            case Answer.NotAgreed(var why) -> throw new Refusal(Reply.UNAVAILABLE, "",
+            case Answer.NotAgreed(var why) -> throw new CallRefusal(Reply.UNAVAILABLE, "",
                     "the cluster did not agree, nothing changed: " + cause(why));
-            case Answer.Unsure(var why) -> throw new Refusal(Reply.UNSURE, "",
+            case Answer.Unsure(var why) -> throw new CallRefusal(Reply.UNSURE, "",
                     "it is unknown whether the cluster agreed; repeat it with the same key: " + cause(why));
         };
     }

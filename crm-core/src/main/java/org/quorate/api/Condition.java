@@ -30,7 +30,7 @@ sealed interface Condition {
     record Stopped(ResourceId resource) implements Condition {}
 
     /**
-     * Parses a condition such as {@code settled} or {@code member:n1}. Throws {@link Refusal} for unknown
+     * Parses a condition such as {@code settled} or {@code member:n1}. Throws {@link CallRefusal} for unknown
      * names.
      */
     static Condition of(String text, ClusterSnapshot snapshot) {

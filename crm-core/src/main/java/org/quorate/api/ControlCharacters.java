@@ -33,7 +33,7 @@ final class ControlCharacters {
     static void refuseInNames(Collection<String> names) {
         for (var name : names) {
             if (!isPlain(name)) {
-                throw new Refusal(Reply.INVALID, "attribute " + Printable.line(name),
+                throw new CallRefusal(Reply.INVALID, "attribute " + Printable.line(name),
                         "a name has no control characters");
             }
         }

@@ -69,7 +69,7 @@ final class EditCalls {
                 }
                 case Outcome.Refused(var problems) -> {
                     if (base != ANY_VERSION || attempt == ATTEMPTS || !hasMovedOn(cib.version())) {
-                        throw new Refusal(Reply.CONFLICT, problems);
+                        throw new CallRefusal(Reply.CONFLICT, problems);
                     }
                 }
             }
@@ -106,7 +106,7 @@ final class EditCalls {
             if (hasMovedOn(cib.version())) {
                 return Effect.NOT_TAKEN;
             }
-            throw new Refusal(Reply.CONFLICT, problems);
+            throw new CallRefusal(Reply.CONFLICT, problems);
         }
         return Effect.TAKEN;
     }
@@ -124,12 +124,12 @@ final class EditCalls {
     private EditValidation.Findings examine(VersionedConfiguration cib, long base,
             List<ConfigurationEdit> edits, Risks risks) {
         if (base != ANY_VERSION && base != cib.version()) {
-            throw new Refusal(Reply.CONFLICT, "configuration", "the edits were made for version " + base
+            throw new CallRefusal(Reply.CONFLICT, "configuration", "the edits were made for version " + base
                     + " of the configuration, but it is at " + cib.version() + " by now");
         }
         var judged = judge(cib.current(), edits, after -> examination.of(cib.current(), after, risks));
         if (!judged.problems().isEmpty()) {
-            throw new Refusal(Reply.INVALID, judged.problems());
+            throw new CallRefusal(Reply.INVALID, judged.problems());
         }
         return judged;
     }

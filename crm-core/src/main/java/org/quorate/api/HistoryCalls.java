@@ -195,7 +195,7 @@ final class HistoryCalls {
         return notes;
     }
 
-    private static Refusal missing(String message) {
-        return new Refusal(Reply.NOT_FOUND, "", message);
+    private static CallRefusal missing(String message) {
+        return new CallRefusal(Reply.NOT_FOUND, "", message);
     }
 }

@@ -104,7 +104,7 @@ final class NodeAgentValidation {
             case INVALID -> {
                 if (doubted.contains(objection.resource())) {
                     warnings.add(new Problem(path, what + "; it runs anyway"));
-                } else if (inquiries.restsOnOthers(new ResourceId(objection.resource()))) {
+                } else if (inquiries.startsAfterOthers(new ResourceId(objection.resource()))) {
                     warnings.add(
                             new Problem(path,
                                     what + "; fix that, unless a resource that starts earlier provides it"));

@@ -87,7 +87,8 @@ final class NodeCalls {
                         .anyMatch(running -> running.node().equals(snapshot.view().node())))
                 .map(ResourceId::value).toList();
         if (!unmanaged.isEmpty()) {
-            throw new Refusal(Reply.CONFLICT, "node " + snapshot.view().node(), String.join(", ", unmanaged)
+            throw new CallRefusal(Reply.CONFLICT, "node " + snapshot.view().node(), String.join(", ",
+                    unmanaged)
                     + " runs here and is unmanaged or in maintenance, so that it would not be stopped; end"
                     + " the maintenance, stop it by hand, or keep it running while the daemon restarts with"
                     + " crm cluster restart");

@@ -2,7 +2,7 @@ package org.quorate.api;
 
 import java.time.Duration;
 import org.quorate.membership.Timings;
-import org.quorate.membership.Urgency;
+import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Vitals;
 
 /**
@@ -13,5 +13,5 @@ import org.quorate.membership.Vitals;
  * @param guardLeft the time left until the guardian's deadline when it was extended; zero if it was not
  * @param raft the timings with which Raft was started
  */
-public record Punctuality(Vitals heartbeats, Urgency loop, Duration loopDelay, Duration guardLeft,
+public record Punctuality(Vitals heartbeats, ThreadPriority loop, Duration loopDelay, Duration guardLeft,
         Timings raft) {}

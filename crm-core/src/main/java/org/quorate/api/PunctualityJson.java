@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.codec.Json;
 import org.quorate.membership.Timings;
-import org.quorate.membership.Urgency;
+import org.quorate.membership.ThreadPriority;
 import org.quorate.model.Durations;
 import org.quorate.model.EnumWords;
 
@@ -51,15 +51,15 @@ final class PunctualityJson {
         return advice;
     }
 
-    private static Optional<String> ofPriority(Urgency urgency, Duration detection) {
-        if (urgency == Urgency.REAL_TIME || detection.compareTo(Timings.CALM_WITHOUT_PRIORITY) >= 0) {
+    private static Optional<String> ofPriority(ThreadPriority urgency, Duration detection) {
+        if (urgency == ThreadPriority.REAL_TIME || detection.compareTo(Timings.CALM_WITHOUT_PRIORITY) >= 0) {
             return Optional.empty();
         }
-        var has = urgency == Urgency.FAVOURED
+        var has = urgency == ThreadPriority.FAVOURED
                 ? "have no real-time priority, only niceness, because its control group has no "
                         + "cpu.rt_runtime_us"
                 : "have no real-time priority";
-        var grant = urgency == Urgency.FAVOURED
+        var grant = urgency == ThreadPriority.FAVOURED
                 ? "grant that"
                 : "run quorated as root or with LimitRTPRIO=" + NEEDED_RTPRIO;
         return Optional.of("this node's heartbeats " + has + ": with failure-detection="
@@ -69,7 +69,7 @@ final class PunctualityJson {
     }
 
     private static Optional<String> ofRaft(Timings started, Timings inForce) {
-        return started.suitRaftLike(inForce)
+        return started.hasSameRaftTimeouts(inForce)
                 ? Optional.empty()
                 : Optional.of("Raft on this node still runs with the times of failure-detection="
                         + Durations.text(started.failureDetection()) + ", not of the "

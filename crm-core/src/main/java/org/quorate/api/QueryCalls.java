@@ -80,7 +80,7 @@ final class QueryCalls {
         var parsed = AgentName.parse(name);
         if (parsed.isEmpty()) {
             var all = control.agents().agents().stream().map(AgentName::toString).toList();
-            throw new Refusal(Reply.NOT_FOUND, "agent " + name, "is not the name of an agent such as"
+            throw new CallRefusal(Reply.NOT_FOUND, "agent " + name, "is not the name of an agent such as"
                     + " ocf:heartbeat:IPaddr2" + Suggestion.hint(name, all));
         }
         return switch (control.agents().metadata(parsed.get())) {

@@ -32,7 +32,7 @@ final class RequestPreconditions {
         });
     }
 
-    private static Refusal refused(ResourceId id, String why) {
-        return new Refusal(Reply.CONFLICT, "resource " + id, why);
+    private static CallRefusal refused(ResourceId id, String why) {
+        return new CallRefusal(Reply.CONFLICT, "resource " + id, why);
     }
 }

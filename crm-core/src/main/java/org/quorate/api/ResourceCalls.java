@@ -52,9 +52,9 @@ final class ResourceCalls {
                     List.of(id + " runs on " + to + " already"), began).put("to", to.value()));
         }
         var asked = new Command.MoveResource(Call.key(body), id, to, until, at);
-        var obstacles = control.whyNotThere(asked);
+        var obstacles = control.moveObstacles(asked);
         if (!obstacles.isEmpty()) {
-            throw new Refusal(Reply.CONFLICT, "resource " + id,
+            throw new CallRefusal(Reply.CONFLICT, "resource " + id,
                     "it would not move to " + to + ": " + String.join("; ", obstacles));
         }
         var effect = submitting.submit(asked);
@@ -96,7 +96,7 @@ final class ResourceCalls {
             }
         }
         if (best.isEmpty()) {
-            throw new Refusal(Reply.CONFLICT, "resource " + id, "there is no other node that may run it");
+            throw new CallRefusal(Reply.CONFLICT, "resource " + id, "there is no other node that may run it");
         }
         return best.getFirst();
     }
@@ -176,12 +176,12 @@ final class ResourceCalls {
         var snapshot = ClusterSnapshot.of(control);
         var old = FeatureLevel.below(snapshot.state(), FeatureLevel.LAYOUTS);
         if (!old.isEmpty()) {
-            throw new Refusal(Reply.CONFLICT, "",
+            throw new CallRefusal(Reply.CONFLICT, "",
                     "upgrade " + old + " first: that version cannot set fail counts");
         }
         long count = body.whole("count");
         if (count < 0 || count > Failures.INFINITY) {
-            throw new Refusal(Reply.MALFORMED, "count", "must be from 0 to " + Failures.INFINITY);
+            throw new CallRefusal(Reply.MALFORMED, "count", "must be from 0 to " + Failures.INFINITY);
         }
         return submitting
                 .committed(new Command.SetFailcount(Call.key(body), snapshot.known(body.text("resource")),

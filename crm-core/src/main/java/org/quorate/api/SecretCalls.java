@@ -77,18 +77,18 @@ final class SecretCalls {
                 return reply(Reply.fields().put("version", state.cib().version() + 1), arrival);
             }
         }
-        throw new Refusal(Reply.CONFLICT, "configuration", "it keeps changing; try again");
+        throw new CallRefusal(Reply.CONFLICT, "configuration", "it keeps changing; try again");
     }
 
     private static Parameter parameter(ClusterState state, JsonAt body) {
         var id = body.text("resource");
         var resources = state.configuration().resources();
         var resource = resources.stream().filter(each -> each.id().value().equals(id)).findFirst()
-                .orElseThrow(() -> new Refusal(Reply.NOT_FOUND, "resource " + id,
+                .orElseThrow(() -> new CallRefusal(Reply.NOT_FOUND, "resource " + id,
                         "there is no resource '" + id + "'" + Suggestion.hint(id,
                                 resources.stream().map(each -> each.id().value()).toList())));
         return Parameter.of(resource, body.text("parameter"))
-                .orElseThrow(() -> new Refusal(Reply.CONFLICT, "resource " + id,
+                .orElseThrow(() -> new CallRefusal(Reply.CONFLICT, "resource " + id,
                         "it has no agent; parameters are those of its members"));
     }
 
@@ -122,7 +122,7 @@ final class SecretCalls {
 
     private static void isSet(Parameter parameter) {
         if (parameter.values().isEmpty()) {
-            throw new Refusal(Reply.NOT_FOUND, path(parameter), "is not set");
+            throw new CallRefusal(Reply.NOT_FOUND, path(parameter), "is not set");
         }
     }
 
@@ -135,7 +135,7 @@ final class SecretCalls {
                                 ? "'" + Secrets.SEALED + "' is how sealed values begin; give the value itself"
                                 : unfit(parameter.resource(), value);
         if (!fault.isEmpty()) {
-            throw new Refusal(Reply.INVALID, path(parameter), fault);
+            throw new CallRefusal(Reply.INVALID, path(parameter), fault);
         }
         return vault.seal(value);
     }
@@ -153,7 +153,7 @@ final class SecretCalls {
     }
 
     private String opened(Parameter parameter, String sealed) {
-        return vault.open(sealed).orElseThrow(() -> new Refusal(Reply.CONFLICT, path(parameter),
+        return vault.open(sealed).orElseThrow(() -> new CallRefusal(Reply.CONFLICT, path(parameter),
                 "was sealed in another cluster, or changed since; set it again"));
     }
 
@@ -169,7 +169,7 @@ final class SecretCalls {
         isSet(parameter);
         for (var value : parameter.values()) {
             if (!Secrets.isSealed(value)) {
-                throw new Refusal(Reply.CONFLICT, path(parameter),
+                throw new CallRefusal(Reply.CONFLICT, path(parameter),
                         "is no secret: it stands in the configuration for all to read; stash it");
             }
             opened(parameter, value);

@@ -70,7 +70,7 @@ record WhyCall(ClusterView control) {
      * The explanation without quorum. This node cannot decide then, and its last decision would be
      * misleading.
      */
-    private static List<String> saysAlone(ClusterSnapshot snapshot, ResourceId id, Alone alone) {
+    private static List<String> saysAlone(ClusterSnapshot snapshot, ResourceId id, NoQuorumView alone) {
         var self = snapshot.view().node();
         var says = new ArrayList<String>();
         says.add("this node has no quorum and decides nothing; ask a node that has it");

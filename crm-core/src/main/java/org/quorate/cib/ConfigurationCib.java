@@ -8,7 +8,7 @@ import java.util.Map;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
@@ -119,12 +119,12 @@ public final class ConfigurationCib {
         sections.put(section, new ArrayList<>(content));
     }
 
-    private static boolean isSection(Foreign element) {
+    private static boolean isSection(OpaqueElement element) {
         return ConfigurationReader.SECTIONS.contains(element.name());
     }
 
     /** Appends the unknown elements of a section to it. */
-    private void keep(Foreign element) {
+    private void keep(OpaqueElement element) {
         if (isSection(element)) {
             element.children().forEach(child -> sections
                     .computeIfAbsent(element.name(), _ -> new ArrayList<>())

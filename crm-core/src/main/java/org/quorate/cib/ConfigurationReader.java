@@ -12,7 +12,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
 import org.quorate.model.Extras;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
@@ -35,7 +35,7 @@ public final class ConfigurationReader {
 
     private final Element configuration;
     private final SetReader sets;
-    private final List<Foreign> kept = new ArrayList<>();
+    private final List<OpaqueElement> kept = new ArrayList<>();
 
     private ConfigurationReader(Element configuration) {
         this.configuration = configuration;
@@ -98,7 +98,7 @@ public final class ConfigurationReader {
         read(section, element -> element.is(kind)
                 ? Optional.of(read.add(option(element, usualId)))
                 : Optional.empty());
-        read.removeIf(NvSet::saysNothing);
+        read.removeIf(NvSet::isRedundant);
         return read;
     }
 
@@ -117,14 +117,14 @@ public final class ConfigurationReader {
     /** Reads the elements of a section and keeps those that cannot be read. */
     private void read(String section, Reader reader) {
         for (var found : configuration.children(section)) {
-            var unread = new ArrayList<Foreign>();
+            var unread = new ArrayList<OpaqueElement>();
             for (var element : found.children()) {
                 if (reader.read(element).isEmpty()) {
                     unread.add(ForeignCib.foreign(element));
                 }
             }
             if (!unread.isEmpty()) {
-                kept.add(Foreign.of(section).withChildren(unread));
+                kept.add(OpaqueElement.of(section).withChildren(unread));
             }
         }
     }
@@ -135,7 +135,7 @@ public final class ConfigurationReader {
             return Optional.empty();
         }
         var attributes = new ArrayList<NvSet>();
-        var others = new ArrayList<Foreign>();
+        var others = new ArrayList<OpaqueElement>();
 
         for (var child : element.children()) {
             if (child.is("instance_attributes")) {

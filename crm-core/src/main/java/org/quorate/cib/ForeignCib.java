@@ -3,7 +3,7 @@ package org.quorate.cib;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import org.quorate.model.Extras;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 
 /** Converts between XML elements and the elements that the model keeps without interpreting them. */
@@ -11,14 +11,14 @@ public final class ForeignCib {
 
     private ForeignCib() {}
 
-    public static Element element(Foreign foreign) {
+    public static Element element(OpaqueElement foreign) {
         return new Element(foreign.name(), new LinkedHashMap<>(foreign.attributes()),
                 foreign.children().stream().map(ForeignCib::element).toList(), foreign.text(),
                 foreign.layout().comments());
     }
 
-    public static Foreign foreign(Element element) {
-        return new Foreign(element.name(), new java.util.TreeMap<>(element.attributes()),
+    public static OpaqueElement foreign(Element element) {
+        return new OpaqueElement(element.name(), new java.util.TreeMap<>(element.attributes()),
                 element.children().stream().map(ForeignCib::foreign).toList(), element.text());
     }
 

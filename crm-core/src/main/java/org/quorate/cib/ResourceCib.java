@@ -88,7 +88,7 @@ final class ResourceCib {
         var params = new ArrayList<NvSet>();
         params.add(operation.params());
         params.addAll(operation.further());
-        params.removeIf(NvSet::saysNothing);
+        params.removeIf(NvSet::isRedundant);
         var children = new ArrayList<>(sets.elements("instance_attributes", id, params));
         children.addAll(sets.elements("meta_attributes", id, operation.meta()));
         return ForeignCib.with(new Element("op", attributes, children, ""), operation.extras());

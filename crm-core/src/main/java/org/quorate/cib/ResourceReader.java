@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.quorate.model.AgentName;
 import org.quorate.model.Container;
 import org.quorate.model.Extras;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -100,7 +100,7 @@ final class ResourceReader {
     }
 
     /** The {@code <operations>} element with only its unreadable children. */
-    private Foreign aroundOperations(Element operations) {
+    private OpaqueElement aroundOperations(Element operations) {
         return ForeignCib.foreign(operations.withChildren(operations.children().stream()
                 .filter(child -> !isOperation(child)).toList()));
     }
@@ -120,7 +120,7 @@ final class ResourceReader {
         if (sets.kept(element.id()).isEmpty()) {
             attributes.remove("id");
         }
-        var params = sets.sets(element, PARAMS).stream().filter(set -> !set.saysNothing()).toList();
+        var params = sets.sets(element, PARAMS).stream().filter(set -> !set.isRedundant()).toList();
         return new Operation(element.attribute("name", ""), attributes,
                 params.isEmpty() ? NO_PARAMS : params.getFirst(),
                 params.isEmpty() ? List.of() : params.subList(1, params.size()), sets.sets(element, META),
@@ -132,11 +132,11 @@ final class ResourceReader {
     }
 
     /** The ids of a container's readable members, and the XML of the unreadable ones. */
-    private record Members(List<ResourceId> ids, List<Foreign> unread) {}
+    private record Members(List<ResourceId> ids, List<OpaqueElement> unread) {}
 
     private Members members(Element element, Set<String> known) {
         var members = new LinkedHashSet<ResourceId>();
-        var unread = new ArrayList<Foreign>();
+        var unread = new ArrayList<OpaqueElement>();
         for (var child : element.children()) {
             if (!known.contains(child.name())) {
                 read(child).ifPresentOrElse(members::add, () -> unread.add(ForeignCib.foreign(child)));

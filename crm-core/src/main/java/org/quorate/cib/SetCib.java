@@ -2,7 +2,7 @@ package org.quorate.cib;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 
@@ -20,7 +20,7 @@ record SetCib(Ids ids) {
 
     /** The sets of a section, with a default id. Empty sets are left out. */
     List<Element> named(String kind, String id, List<NvSet> sets) {
-        return sets.stream().filter(set -> !set.saysNothing()).map(set -> element(kind, id, set)).toList();
+        return sets.stream().filter(set -> !set.isRedundant()).map(set -> element(kind, id, set)).toList();
     }
 
     private Element element(String kind, String otherwise, NvSet set) {
@@ -46,7 +46,7 @@ record SetCib(Ids ids) {
     }
 
     /** Writes an uninterpreted pair. A pair without a value needs an id; a reference does not. */
-    private Element pair(String set, Foreign kept) {
+    private Element pair(String set, OpaqueElement kept) {
         var element = ForeignCib.element(kept);
         var isOwn = kept.name().equals("nvpair") && kept.attribute("id-ref").isEmpty()
                 && kept.attribute("id").isEmpty();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.model.Extras;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Score;
@@ -31,7 +31,7 @@ record SetReader(Set<String> referred) {
         }
         var values = new TreeMap<String, String>();
         var pairIds = new TreeMap<String, String>();
-        var kept = new ArrayList<Foreign>();
+        var kept = new ArrayList<OpaqueElement>();
         var order = new ArrayList<String>();
         for (var child : element.children()) {
             var name = child.attribute("name", "");

@@ -5,7 +5,7 @@ import static org.quorate.codec.Json.object;
 import static org.quorate.codec.Json.texts;
 
 import org.quorate.model.Extras;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 
 /** The extras of an object as JSON. */
@@ -22,7 +22,7 @@ final class ExtrasJson {
                 .putUnlessEmpty("layout", LayoutJson.json(extras.layout())).done();
     }
 
-    static Json.Obj json(Foreign element) {
+    static Json.Obj json(OpaqueElement element) {
         return object().put("element", element.name())
                 .putUnlessEmpty("attributes", texts(element.attributes()))
                 .putUnlessEmpty("children", list(element.children(), ExtrasJson::json))
@@ -41,16 +41,16 @@ final class ExtrasJson {
                 LayoutJson.of(in));
     }
 
-    static Foreign foreign(JsonAt in) {
+    static OpaqueElement foreign(JsonAt in) {
         return foreign(in, 0);
     }
 
-    private static Foreign foreign(JsonAt in, int depth) {
+    private static OpaqueElement foreign(JsonAt in, int depth) {
         if (depth > MAX_DEPTH) {
             throw in.wrong("elements are nested more than " + MAX_DEPTH + " deep");
         }
         in.only("element", "attributes", "children", "text", "layout");
-        return new Foreign(in.text("element"), in.texts("attributes"),
+        return new OpaqueElement(in.text("element"), in.texts("attributes"),
                 in.list("children", child -> foreign(child, depth + 1)), in.text("text", ""),
                 // Only the objects of a section have a layout.
                 depth == 1 ? LayoutJson.of(in) : Layout.NONE);

@@ -11,7 +11,7 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.NodeStatus.Traits;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 
 /** Encodes the status of a node. */
 final class NodeStatusJson {
@@ -42,7 +42,7 @@ final class NodeStatusJson {
         return new NodeStatus(Values.incarnation(in, "incarnation"), in.text("life"),
                 in.field("presence").word(Presence.class), traits(in.field("traits")), in.texts("attributes"),
                 in.field("since").instant(), in.whole("changedAt"),
-                in.has("longestHold") ? Values.nanos(in, "longestHold") : Owner.FOR_EVER);
+                in.has("longestHold") ? Values.nanos(in, "longestHold") : PossibleOwner.FOR_EVER);
     }
 
     static Traits traits(JsonAt in) {

@@ -14,7 +14,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.Failures;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Reloadable;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
@@ -83,7 +83,7 @@ final class ResourceStatusJson {
                 .putUnlessEmpty("others", reloadable.others()).done();
     }
 
-    private static Json json(Owner owner) {
+    private static Json json(PossibleOwner owner) {
         var fields = object().put("node", owner.node().value())
                 .put("incarnation", owner.incarnation().value())
                 .put("grantedBy", owner.grantedBy().toString())
@@ -174,13 +174,13 @@ final class ResourceStatusJson {
         return new Reloadable(new TreeSet<>(in.list("reloadable", JsonAt::text)), in.text("others", ""));
     }
 
-    private static Owner owner(JsonAt in) {
-        return new Owner(Values.node(in, "node"), Values.incarnation(in, "incarnation"),
+    private static PossibleOwner owner(JsonAt in) {
+        return new PossibleOwner(Values.node(in, "node"), Values.incarnation(in, "incarnation"),
                 Values.actionId(in.field("grantedBy")), in.whole("grantedAt", 0), Values.nanos(in, "wait"),
                 in.whole("lostAt", 0),
                 in.has("isolation") ? in.field("isolation").word(Isolation.class) : Isolation.NONE,
                 in.maybe("promotedBy").map(
-                        by -> new Owner.Promotion(Values.actionId(by), in.whole("promotedAt", 0))));
+                        by -> new PossibleOwner.Promotion(Values.actionId(by), in.whole("promotedAt", 0))));
     }
 
     private static Request request(JsonAt in) {

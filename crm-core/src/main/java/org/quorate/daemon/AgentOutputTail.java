@@ -37,7 +37,7 @@ final class AgentOutputTail {
      * masked.
      */
     static List<String> ofFencing(Configuration configuration, AgentOutcome outcome) {
-        return outcome.code().isWell() ? List.of() : lastLines(outcome, output -> {
+        return outcome.code().isHealthy() ? List.of() : lastLines(outcome, output -> {
             var masked = output;
             for (var primitive : configuration.primitives()) {
                 for (var set : primitive.params()) {
@@ -50,7 +50,7 @@ final class AgentOutputTail {
 
     private static List<String> lastLines(AgentOutcome outcome, UnaryOperator<String> mask) {
         var output = switch (outcome) {
-            case AgentOutcome.Exited(var code, _, var said) -> code.isWell() ? "" : said;
+            case AgentOutcome.Exited(var code, _, var said) -> code.isHealthy() ? "" : said;
             case AgentOutcome.TimedOut(_, _, var said) -> said;
             case AgentOutcome.NotInstalled _,AgentOutcome.CouldNotRun _ -> "";
         };

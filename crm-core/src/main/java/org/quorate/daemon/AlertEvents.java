@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.agent.ExitCode;
 import org.quorate.history.ActionWords;
-import org.quorate.history.Chronicle;
+import org.quorate.history.EntryEvents;
 import org.quorate.membership.NodeName;
 import org.quorate.model.EnumWords;
 import org.quorate.model.ResourceId;
@@ -28,7 +28,7 @@ record AlertEvents(NodeName self, ClusterState before, ClusterState after) {
             case Command.NodeLost lost -> node(lost.node(), "lost");
             case Command.NodeLeft left -> node(left.node(), "lost");
             case Command.ActionResults(var results, _) -> results.stream().flatMap(this::of);
-            case Command.ActionResult result when Chronicle.isEndedBy(result, before, after) ->
+            case Command.ActionResult result when EntryEvents.isEndedBy(result, before, after) ->
                 before.progress().transition().action(result.action()).stream()
                         .flatMap(action -> ended(action.work(), result.result()));
             case Command.MonitorChanged changed when changed.node().equals(self) ->
@@ -58,7 +58,7 @@ record AlertEvents(NodeName self, ClusterState before, ClusterState after) {
             case Work.Fence fence ->
                 Stream.of(Map.of("kind", "fencing", "node", fence.target().value(), "task",
                         EnumWords.word(fence.kind()), "rc", Integer.toString(result.exit()), "desc",
-                        ActionWords.line(fence) + ": " + Chronicle.result(result)));
+                        ActionWords.line(fence) + ": " + EntryEvents.result(result)));
             case Work.Run run when run.node().equals(self)
                     && !(run.isProbe() && ExitCode.of(result.exit()) == ExitCode.NOT_RUNNING) ->
                 resource(run.resource(), run.key(), result, run.expected());
@@ -80,6 +80,6 @@ record AlertEvents(NodeName self, ClusterState before, ClusterState after) {
                 Integer.toString(result.exit()),
                 "target_rc", Integer.toString(expected.number()), "status", status, "exec_time",
                 Long.toString(result.took().toMillis()), "desc",
-                result.exit() == 0 ? "ok" : Chronicle.result(result)));
+                result.exit() == 0 ? "ok" : EntryEvents.result(result)));
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.quorate.agent.Bulletin;
+import org.quorate.agent.AttributePublisher;
 import org.quorate.api.AttributeChange;
 import org.quorate.codec.CommandCodec;
 import org.quorate.codec.OutcomeCodec;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Keeps this node's transient attributes at their last reported values, also across incarnations. It
  * compares them with the agreed state and submits the differences, one change at a time.
  */
-final class AttributeKeeper implements Bulletin, AutoCloseable {
+final class AttributeKeeper implements AttributePublisher, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AttributeKeeper.class);
     /** A submission can be lost in a leader change. A repeat is harmless, so the wait is short. */

@@ -17,7 +17,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
-import org.quorate.api.Alone;
+import org.quorate.api.NoQuorumView;
 import org.quorate.api.ClusterControl;
 import org.quorate.api.ClusterHistory;
 import org.quorate.api.DecisionView;
@@ -43,7 +43,7 @@ import org.quorate.state.Voter;
 /** Implements {@link ClusterControl} for this daemon. */
 final class Control implements ClusterControl {
 
-    private final Settings settings;
+    private final DaemonSettings settings;
     private final ReplicatedState replicated;
     private final Membership membership;
     private final AgentCatalog agents;
@@ -51,7 +51,7 @@ final class Control implements ClusterControl {
     private final InquiryDesk inquiries;
     private final Inbox inbox;
     private final CompletionStage<String> ended;
-    private final Places places;
+    private final VoterAddresses places;
     private final ClusterHistory history;
     private final Supplier<Punctuality> punctuality;
     private final AtomicLong revision = new AtomicLong(1);
@@ -62,7 +62,7 @@ final class Control implements ClusterControl {
 
     /** The parts of the daemon that the control uses. */
     record Parts(ReplicatedState replicated, Membership membership, Agents agents, Inbox inbox,
-            CompletionStage<String> ended, Places places, Supplier<Punctuality> punctuality,
+            CompletionStage<String> ended, VoterAddresses places, Supplier<Punctuality> punctuality,
             QuorumLossRecord.Self self) {}
 
     /** This node's agents, the vault for their secrets, and the way to ask other nodes' agents. */
@@ -70,7 +70,7 @@ final class Control implements ClusterControl {
 
     private record Waiting(long known, CompletableFuture<Long> change) {}
 
-    Control(Settings settings, Parts parts, ClusterHistory history) {
+    Control(DaemonSettings settings, Parts parts, ClusterHistory history) {
         this.history = history;
         this.settings = settings;
         replicated = parts.replicated();
@@ -113,11 +113,11 @@ final class Control implements ClusterControl {
 
     @Override
     public List<String> unsafe() {
-        return Exposure.of(settings);
+        return SecurityWarnings.of(settings);
     }
 
     @Override
-    public Alone alone() {
+    public NoQuorumView alone() {
         return quorumLoss.get().of(state(), self);
     }
 
@@ -173,8 +173,8 @@ final class Control implements ClusterControl {
     }
 
     @Override
-    public List<String> whyNotThere(Command.MoveResource move) {
-        return Explain.whyNotThere(replicated.current(), Instant.now(), move);
+    public List<String> moveObstacles(Command.MoveResource move) {
+        return Explain.moveObstacles(replicated.current(), Instant.now(), move);
     }
 
     @Override

@@ -41,8 +41,8 @@ final class Daemon implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
 
-    private final Settings settings;
-    private final Places places;
+    private final DaemonSettings settings;
+    private final VoterAddresses places;
     /** Identifies this daemon process. */
     private final String life = UUID.randomUUID().toString();
     private final InquiryDesk inquiries;
@@ -79,9 +79,9 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    private Daemon(Settings settings) throws IOException, LogStartFailed {
+    private Daemon(DaemonSettings settings) throws IOException, LogStartFailed {
         this.settings = settings;
-        places = new Places(settings.peers());
+        places = new VoterAddresses(settings.peers());
         Files.createDirectories(settings.folders().run());
         lock = lock(settings);
         secure(settings);
@@ -145,9 +145,9 @@ final class Daemon implements AutoCloseable {
         return asked.isPresent() ? Optional.of(RoleServer.start(asked.get(), control)) : Optional.empty();
     }
 
-    private static void secure(Settings settings) throws IOException {
-        Exposure.close(settings.folders().data());
-        Exposure.of(settings).forEach(unsafe -> LOG.warn("UNSAFE: {}", unsafe));
+    private static void secure(DaemonSettings settings) throws IOException {
+        SecurityWarnings.close(settings.folders().data());
+        SecurityWarnings.of(settings).forEach(unsafe -> LOG.warn("UNSAFE: {}", unsafe));
     }
 
     private AgreedLog log() {
@@ -159,7 +159,7 @@ final class Daemon implements AutoCloseable {
      *
      * @throws LogStartFailed when the log is damaged, missing, or its address is in use
      */
-    static Daemon start(Settings settings) throws IOException, LogStartFailed {
+    static Daemon start(DaemonSettings settings) throws IOException, LogStartFailed {
         var daemon = new Daemon(settings);
         LOG.info("quorated runs node={} cluster={} socket={}", settings.node(), settings.cluster(),
                 settings.folders().socket());
@@ -177,7 +177,7 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    private static FileLock lock(Settings settings) throws IOException {
+    private static FileLock lock(DaemonSettings settings) throws IOException {
         var lock = RunLock.take(settings.folders().run()).orElseThrow(() -> new IOException(
                 "another quorated runs with the run folder " + settings.folders().run()
                         + "; stop it with 'crm cluster stop', or name another folder in the settings"));
@@ -188,7 +188,7 @@ final class Daemon implements AutoCloseable {
 
     private LocalState.Self self() {
         var arbiter = settings.peers().get(settings.node());
-        var kind = arbiter == null ? NodeStatus.Kind.NODE : Places.kind(arbiter.role());
+        var kind = arbiter == null ? NodeStatus.Kind.NODE : VoterAddresses.kind(arbiter.role());
         return new LocalState.Self(settings.node(), life,
                 new NodeStatus.Traits(kind, isolation(), Version.FEATURE_LEVEL, BootNames.read(),
                         watchdog.notice().orElse(java.time.Duration.ZERO)),

@@ -242,9 +242,9 @@ final class Effects {
         }
         tickets.remove(running.action());
         outputs.put(EntryNotes.key(running.action()),
-                AgentOutputTail.ofFencing(replicated.current().configuration(), outcome.asOfAgent()));
+                AgentOutputTail.ofFencing(replicated.current().configuration(), outcome.toAgentOutcome()));
         var took = Duration.ofNanos(parts.membership().clock().nanos() - running.startedNanos());
-        parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), outcome.asOfAgent(), took));
+        parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), outcome.toAgentOutcome(), took));
     }
 
     void takeoverCleared(long question) {

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.RecentWorst;
-import org.quorate.membership.Urgency;
+import org.quorate.membership.ThreadPriority;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +32,7 @@ final class EventThread<E> implements AutoCloseable {
     private final Work<E> work;
     private final Thread thread;
     private final RecentWorst delay;
-    private volatile Urgency urgency = Urgency.NONE;
+    private volatile ThreadPriority urgency = ThreadPriority.NONE;
     private long wake = NEVER;
 
     /**
@@ -42,7 +42,7 @@ final class EventThread<E> implements AutoCloseable {
      * @param events handles a batch, in order
      * @param woken runs at the time given to {@link #wakeAt}
      */
-    record Work<E>(Supplier<Urgency> priority, Consumer<List<E>> events, Runnable woken) {}
+    record Work<E>(Supplier<ThreadPriority> priority, Consumer<List<E>> events, Runnable woken) {}
 
     private record Waiting<E>(E event, long since) {}
 
@@ -76,7 +76,7 @@ final class EventThread<E> implements AutoCloseable {
     }
 
     /** The thread's scheduling priority. Thread-safe. */
-    Urgency urgency() {
+    ThreadPriority urgency() {
         return urgency;
     }
 

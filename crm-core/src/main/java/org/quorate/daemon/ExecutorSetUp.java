@@ -8,7 +8,7 @@ final class ExecutorSetUp {
 
     private ExecutorSetUp() {}
 
-    static ExecutorSettings of(Settings settings) {
+    static ExecutorSettings of(DaemonSettings settings) {
         var folders = settings.folders();
         var usual = ExecutorSettings.Folders.usual(folders.program().resolve("lib"), folders.run());
         var root = System.getenv("OCF_ROOT");

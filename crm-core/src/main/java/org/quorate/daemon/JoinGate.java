@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
-import org.quorate.node.AskingToJoin;
+import org.quorate.node.JoinConditions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Delays this node's request to join until {@link AskingToJoin} allows it, up to a limit. */
+/** Delays this node's request to join until {@link JoinConditions} allows it, up to a limit. */
 final class JoinGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
@@ -45,7 +45,7 @@ final class JoinGate {
             return;
         }
         Thread.ofVirtual().name("admission").start(() -> {
-            long end = System.nanoTime() + AskingToJoin.LIMIT.toNanos();
+            long end = System.nanoTime() + JoinConditions.LIMIT.toNanos();
             while (!isReady() && System.nanoTime() < end) {
                 LockSupport.parkNanos(LOOK_EVERY.toNanos());
             }
@@ -58,11 +58,11 @@ final class JoinGate {
     }
 
     private boolean isReady() {
-        return AskingToJoin.isAllowed(self, newestVoters.get(), membership.view());
+        return JoinConditions.isAllowed(self, newestVoters.get(), membership.view());
     }
 
     private boolean isHeard() {
-        return AskingToJoin.isHeard(self, newestVoters.get(), membership.view());
+        return JoinConditions.isHeard(self, newestVoters.get(), membership.view());
     }
 
     private synchronized void say() {

@@ -58,7 +58,7 @@ final class LogEffects {
     }
 
     private static Duration limit(Command command) {
-        return command.isOfTheMoment() ? BRIEF_LIMIT : SUBMIT_LIMIT;
+        return command.isShortLived() ? BRIEF_LIMIT : SUBMIT_LIMIT;
     }
 
     private static Answer answer(Submission submission) {

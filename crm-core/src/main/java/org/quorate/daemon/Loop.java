@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.membership.BootClock;
-import org.quorate.membership.Urgency;
+import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.heartbeat.RealTime;
 import org.quorate.node.NodeController;
 import org.quorate.node.NodeEffect;
@@ -102,7 +102,7 @@ final class Loop implements AutoCloseable {
     }
 
     /** The loop's scheduling priority. Thread-safe. */
-    Urgency urgency() {
+    ThreadPriority urgency() {
         return thread.urgency();
     }
 

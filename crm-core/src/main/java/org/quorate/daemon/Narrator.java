@@ -3,12 +3,12 @@ package org.quorate.daemon;
 import java.time.Duration;
 import java.time.Instant;
 import org.quorate.history.AppliedEntry;
-import org.quorate.history.Chronicle;
+import org.quorate.history.EntryEvents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the {@link Chronicle} to the daemon's log file. It skips the entries that the log replays at the
+ * Writes the {@link EntryEvents} to the daemon's log file. It skips the entries that the log replays at the
  * start, up to the first command that is newer than the daemon.
  */
 final class Narrator {
@@ -31,7 +31,7 @@ final class Narrator {
         if (!isNews) {
             return;
         }
-        for (var event : Chronicle.of(entry, MOST_ACTIONS)) {
+        for (var event : EntryEvents.of(entry, MOST_ACTIONS)) {
             switch (event.kind()) {
                 case FAILURE, DEGRADED, NODE_LOST, QUORUM_LOST, GAP -> LOG.warn("{}", event.text());
                 case CONFIGURATION, REQUEST, NODE, TRANSITION, PLANNED, RESULT ->

@@ -137,7 +137,7 @@ public final class Quorated {
         return refused(List.of(problem));
     }
 
-    private int serve(Settings settings) {
+    private int serve(DaemonSettings settings) {
         openLog(settings.folders().log());
         try (var daemon = Daemon.start(settings)) {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> leave(daemon)));

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.api.Alone;
+import org.quorate.api.NoQuorumView;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
@@ -51,20 +51,21 @@ record QuorumLossRecord(Optional<Instant> lostAt, Incarnation was, Map<ResourceI
     }
 
     /** The last agreed state, corrected by this node's local knowledge. */
-    Alone of(ClusterState agreed, Self self) {
-        var since = lostAt.orElseGet(() -> Alone.newest(agreed));
+    NoQuorumView of(ClusterState agreed, Self self) {
+        var since = lostAt.orElseGet(() -> NoQuorumView.newest(agreed));
         var status = agreed.nodes().get(self.node());
         if (status == null) {
-            return new Alone(since, agreed, Alone.Itself.KNOWN);
+            return new NoQuorumView(since, agreed, NoQuorumView.Itself.KNOWN);
         }
         if (status.life().equals(self.life())) {
             return status.incarnation().equals(was)
-                    ? new Alone(since, corrected(agreed, self.node()), Alone.Itself.KNOWN, letGo)
-                    : new Alone(since, agreed, Alone.Itself.KNOWN);
+                    ? new NoQuorumView(since, corrected(agreed, self.node()), NoQuorumView.Itself.KNOWN,
+                            letGo)
+                    : new NoQuorumView(since, agreed, NoQuorumView.Itself.KNOWN);
         }
-        return self.boot().isAnotherThan(status.traits().boot())
-                ? new Alone(since, emptied(agreed, self.node()), Alone.Itself.KNOWN)
-                : new Alone(since, agreed, Alone.Itself.AS_LAST_KNOWN);
+        return self.boot().differsFrom(status.traits().boot())
+                ? new NoQuorumView(since, emptied(agreed, self.node()), NoQuorumView.Itself.KNOWN)
+                : new NoQuorumView(since, agreed, NoQuorumView.Itself.AS_LAST_KNOWN);
     }
 
     private ClusterState corrected(ClusterState agreed, NodeName node) {

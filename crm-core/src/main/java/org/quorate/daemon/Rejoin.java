@@ -74,7 +74,7 @@ final class Rejoin {
         return Quorated.USAGE;
     }
 
-    private int rejoin(Settings settings) {
+    private int rejoin(DaemonSettings settings) {
         try {
             refuseWhileItRuns(settings);
             var data = settings.folders().data().normalize();
@@ -109,7 +109,7 @@ final class Rejoin {
         return Quorated.REFUSED;
     }
 
-    private static void refuseWhileItRuns(Settings settings) throws IOException {
+    private static void refuseWhileItRuns(DaemonSettings settings) throws IOException {
         Files.createDirectories(settings.folders().run());
         var lock = RunLock.take(settings.folders().run())
                 .orElseThrow(() -> new IOException("quorated runs on this node, and its data is in use: type"

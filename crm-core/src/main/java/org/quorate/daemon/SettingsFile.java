@@ -16,7 +16,7 @@ import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.assembly.PeerSettings;
-import org.quorate.membership.assembly.Role;
+import org.quorate.membership.assembly.MemberRole;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.Security;
 import org.quorate.codec.CodecException;
@@ -69,7 +69,7 @@ public final class SettingsFile {
     /** The result of reading the file. */
     sealed interface Result {
 
-        record Read(Settings settings) implements Result {}
+        record Read(DaemonSettings settings) implements Result {}
 
         record Wrong(List<Problem> problems) implements Result {
 
@@ -167,11 +167,13 @@ public final class SettingsFile {
         if (!problems.isEmpty()) {
             return new Result.Wrong(problems);
         }
-        var folders = new Settings.Folders(folder.resolve(values.getOrDefault("data", "data")),
+        var folders = new DaemonSettings.Folders(folder.resolve(values.getOrDefault("data", "data")),
                 folder.resolve(values.getOrDefault("run", "/run/quorate")),
                 folder.resolve(values.getOrDefault("log", "/var/log/quorate/quorated.log")), program);
-        var settings = new Settings(values.getOrDefault("cluster", ""), new NodeName(name), peers, folders,
-                security, tracking, new Settings.Access(values.getOrDefault("callers", "haclient"), roles),
+        var settings = new DaemonSettings(values.getOrDefault("cluster", ""), new NodeName(name), peers,
+                folders,
+                security, tracking,
+                new DaemonSettings.Access(values.getOrDefault("callers", "haclient"), roles),
                 watchdog);
         try {
             var _ = new MembershipSettings(settings.node(), peers, folders.data(), security,
@@ -262,7 +264,7 @@ public final class SettingsFile {
         try {
             var links = words.subList(2, words.size()).stream().map(HostPort::parse).toList();
             peers.put(new NodeName(name), new PeerSettings(links, HostPort.parse(words.get(1)),
-                    Role.valueOf(words.getFirst().toUpperCase(Locale.ROOT))));
+                    MemberRole.valueOf(words.getFirst().toUpperCase(Locale.ROOT))));
         } catch (IllegalArgumentException e) {
             problemAt(key, String.valueOf(e.getMessage()));
         }

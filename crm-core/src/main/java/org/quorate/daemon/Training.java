@@ -28,7 +28,7 @@ import org.quorate.membership.HostPort;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.assembly.PeerSettings;
-import org.quorate.membership.assembly.Role;
+import org.quorate.membership.assembly.MemberRole;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.model.AgentName;
 import org.quorate.model.ConfigurationEdit;
@@ -123,18 +123,19 @@ final class Training {
                 .findFirst();
     }
 
-    private static List<Settings> settings(Path folder) throws IOException, InterruptedException {
+    private static List<DaemonSettings> settings(Path folder) throws IOException, InterruptedException {
         var setup = new ClusterSetup(folder.resolve("cluster"));
         var _ = setup.make(new TreeSet<>(NODES));
         var peers = new TreeMap<NodeName, PeerSettings>();
         for (var node : NODES) {
-            peers.put(node, new PeerSettings(List.of(freeAddress()), freeAddress(), Role.NODE));
+            peers.put(node, new PeerSettings(List.of(freeAddress()), freeAddress(), MemberRole.NODE));
         }
-        var all = new ArrayList<Settings>();
+        var all = new ArrayList<DaemonSettings>();
         for (var node : NODES) {
-            all.add(new Settings("training", node, peers, new Settings.Folders(setup.dataFolder(node),
-                    folder.resolve(node + "-run"), folder.resolve(node + "-log"), Program.folder()),
-                    setup.security(node), Tracking.MARKS, new Settings.Access("", Optional.empty()),
+            all.add(new DaemonSettings("training", node, peers,
+                    new DaemonSettings.Folders(setup.dataFolder(node),
+                            folder.resolve(node + "-run"), folder.resolve(node + "-log"), Program.folder()),
+                    setup.security(node), Tracking.MARKS, new DaemonSettings.Access("", Optional.empty()),
                     Optional.empty()));
         }
         return all;

@@ -37,7 +37,7 @@ final class DcPlacement {
 
     private static boolean isFree(ClusterState cluster, NodeName node) {
         return cluster.resources().entrySet().stream()
-                .filter(entry -> Claims.isSole(cluster, entry.getKey()))
+                .filter(entry -> Claims.isExclusive(cluster, entry.getKey()))
                 .noneMatch(entry -> entry.getValue().owners().stream()
                         .anyMatch(owner -> owner.node().equals(node)));
     }

@@ -88,7 +88,7 @@ final class Blockages {
 
     private static boolean isAsWanted(ResourceView resource) {
         return resource.history().activeNodes().size() == 1
-                && resource.history().on().values().stream().noneMatch(resource::isToRecover);
+                && resource.history().on().values().stream().noneMatch(resource::needsRecovery);
     }
 
     /** The reasons why the resource cannot follow a requested move. */

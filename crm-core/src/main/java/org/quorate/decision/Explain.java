@@ -49,7 +49,7 @@ public final class Explain {
     }
 
     /** The reasons why the requested move would not take place; empty if it would. */
-    public static List<String> whyNotThere(ClusterState state, Instant now, Command.MoveResource move) {
+    public static List<String> moveObstacles(ClusterState state, Instant now, Command.MoveResource move) {
         var asked = Apply.apply(state, state.position().index() + 1, move);
         if (!(asked.outcome() instanceof Outcome.Refused)) {
             var decision = Scheduler.schedule(asked.state(), now);
@@ -73,7 +73,7 @@ public final class Explain {
      * The node after the move. In a globally unique clone with one promoted instance, that instance moves.
      */
     private static Optional<NodeName> moved(ClusterState state, Placement placement) {
-        return Claims.hasSolePromotion(state, placement.resource())
+        return Claims.hasExclusivePromotion(state, placement.resource())
                 && placement.choice() instanceof Choice.OnEach(var spots, _)
                         ? spots.stream().filter(spot -> spot.role() == Role.PROMOTED)
                                 .map(Placement.Spot::node)

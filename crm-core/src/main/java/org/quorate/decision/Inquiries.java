@@ -62,7 +62,7 @@ public final class Inquiries {
     }
 
     /** Whether the resource starts after another one, which may provide what it needs on the node. */
-    public boolean restsOnOthers(ResourceId id) {
+    public boolean startsAfterOthers(ResourceId id) {
         var top = configuration.topOf(id);
         return configuration.groupOf(id).filter(group -> !group.members().getFirst().equals(id)).isPresent()
                 || configuration.constraints().stream()

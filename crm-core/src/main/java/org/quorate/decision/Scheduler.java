@@ -15,7 +15,7 @@ import org.quorate.decision.placement.Placement;
 import org.quorate.decision.placement.Placements;
 import org.quorate.decision.plan.Planner;
 import org.quorate.decision.plan.Planner.Planned;
-import org.quorate.decision.situation.Horizon;
+import org.quorate.decision.situation.TimedChanges;
 import org.quorate.state.Action;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Reason;
@@ -55,7 +55,7 @@ public final class Scheduler {
                 .map(action -> withRisk(action, planned.risks())).toList();
         return new Decision(new Transition(id, state.position().index(), now, actions),
                 List.copyOf(placements.values()), Blockages.of(planned, placements),
-                Horizon.expired(situation), nextLook(planned, now));
+                TimedChanges.expired(situation), nextLook(planned, now));
     }
 
     /** If a promotion loses data, that replaces its usual reason. */
@@ -103,7 +103,7 @@ public final class Scheduler {
     }
 
     private static Instant nextLook(Planned planned, Instant now) {
-        var next = Horizon.next(planned.situation());
+        var next = TimedChanges.next(planned.situation());
         if (!planned.isWaiting()) {
             return next;
         }

@@ -217,7 +217,7 @@ final class AgentLauncher {
         var end = status > 128 && status < 160
                 ? "killed by signal " + (status - 128)
                 : call.agent().isOcf() && meaning.number() != status ? "it ended with " + status : "";
-        var last = meaning.isWell() || meaning == ExitCode.NOT_RUNNING ? "" : AgentOutput.lastLine(error);
+        var last = meaning.isHealthy() || meaning == ExitCode.NOT_RUNNING ? "" : AgentOutput.lastLine(error);
         return end.isEmpty() || last.isEmpty() ? end + last : end + ": " + last;
     }
 }

@@ -52,11 +52,11 @@ final class ExplainedOperations implements Operations {
             return DrbdFailures.of(output(outcome), DrbdFacts.of(call, definition(call, run), ""))
                     .map(outcome::because).orElse(outcome);
         }
-        return call.isRecurring() && outcome.code().isWell() ? watched(call, run, outcome) : outcome;
+        return call.isRecurring() && outcome.code().isHealthy() ? watched(call, run, outcome) : outcome;
     }
 
     private static boolean hasFailed(AgentOutcome outcome) {
-        return !outcome.code().isWell() && outcome.code() != ExitCode.NOT_RUNNING;
+        return !outcome.code().isHealthy() && outcome.code() != ExitCode.NOT_RUNNING;
     }
 
     private static String output(AgentOutcome outcome) {

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
-import org.quorate.agent.Bulletin;
+import org.quorate.agent.AttributePublisher;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.agent.check.Finding;
@@ -41,14 +41,14 @@ final class LocalChecks implements Operations {
 
     private final Path folder;
     private final Commands commands;
-    private final Bulletin bulletin;
+    private final AttributePublisher bulletin;
     private final CheckRunner checkRunner = new CheckRunner();
     /** A cache of the state files. */
     private final Map<String, CheckState> standings = new ConcurrentHashMap<>();
     private final Map<String, Shown> shown = new ConcurrentHashMap<>();
 
     /** @param folder where agents keep their state */
-    LocalChecks(Path folder, Commands commands, Bulletin bulletin) {
+    LocalChecks(Path folder, Commands commands, AttributePublisher bulletin) {
         this.folder = folder;
         this.commands = commands;
         this.bulletin = bulletin;

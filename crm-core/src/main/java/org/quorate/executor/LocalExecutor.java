@@ -15,7 +15,7 @@ import java.util.function.Function;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.AgentRunner;
-import org.quorate.agent.Bulletin;
+import org.quorate.agent.AttributePublisher;
 import org.quorate.agent.FenceOutcome;
 import org.quorate.agent.FenceRunner;
 import org.quorate.agent.MonitorRunner;
@@ -53,7 +53,8 @@ public final class LocalExecutor implements AutoCloseable {
     private final ProcessFenceRunner fencing;
     private final ResourceProcesses processes;
     private final ResourceTraces traces;
-    private final AtomicReference<Bulletin> bulletin = new AtomicReference<>(Bulletin.NONE);
+    private final AtomicReference<AttributePublisher> bulletin = new AtomicReference<>(
+            AttributePublisher.NONE);
 
     private LocalExecutor(ExecutorSettings settings, Vault vault, Reports reports) throws IOException {
         cgroups = settings.tracking() == Tracking.CGROUPS
@@ -138,7 +139,7 @@ public final class LocalExecutor implements AutoCloseable {
     }
 
     /** Sets where checks publish their attributes. */
-    public void tell(Bulletin readers) {
+    public void tell(AttributePublisher readers) {
         bulletin.set(readers);
     }
 

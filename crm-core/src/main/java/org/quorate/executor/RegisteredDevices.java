@@ -86,7 +86,7 @@ final class RegisteredDevices {
         var answer = attempts.run(new FenceCall(device, FenceAction.MONITOR, "", call.timeout()), run);
         return answer instanceof FenceOutcome.Done && level >= THOROUGH
                 ? askOfNodes(call, device, run)
-                : answer.asOfAgent();
+                : answer.toAgentOutcome();
     }
 
     /**
@@ -113,7 +113,7 @@ final class RegisteredDevices {
                             output);
                 }
                 case FenceOutcome.TimedOut _,FenceOutcome.NotInstalled _ -> {
-                    return status.asOfAgent();
+                    return status.toAgentOutcome();
                 }
             }
         }

@@ -95,7 +95,7 @@ final class ResourceTraces {
 
     /** Whether the resource is active, in any role, even if degraded or failed while promoted. */
     static boolean isActive(ExitCode code) {
-        return code.isWell() || code == ExitCode.FAILED_PROMOTED;
+        return code.isHealthy() || code == ExitCode.FAILED_PROMOTED;
     }
 
     Unkillables unkillables() {

@@ -52,7 +52,7 @@ final class StartedPlugins {
             Path mark) throws IOException {
         long end = System.nanoTime() + call.timeout().toNanos();
         var outcome = plugin.apply(call);
-        while (!outcome.code().isWell()) {
+        while (!outcome.code().isHealthy()) {
             var left = Duration.ofNanos(end - System.nanoTime()).minus(PAUSE);
             boolean isFinal = !(outcome instanceof AgentOutcome.Exited) || left.toMillis() < 1;
             if (isFinal || !run.pause(PAUSE)) {

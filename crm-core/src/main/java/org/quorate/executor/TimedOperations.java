@@ -66,7 +66,7 @@ final class TimedOperations implements Operations {
         var took = Duration.ofNanos(System.nanoTime() - began);
         NearTimeout.warning(call.action().word(), took, call.timeout()).ifPresent(warning -> {
             var key = call.resource() + " " + call.action();
-            if (outcome.code().isWell() && took.compareTo(longest.getOrDefault(key, Duration.ZERO)) > 0) {
+            if (outcome.code().isHealthy() && took.compareTo(longest.getOrDefault(key, Duration.ZERO)) > 0) {
                 longest.put(key, took);
                 LOG.warn("{}: {}", call.resource(), warning);
             }

@@ -73,10 +73,11 @@ public final class Validations {
 
     private static Optional<Objection> judged(AgentCall call, AgentOutcome outcome) {
         return switch (outcome) {
-            case AgentOutcome.Exited(var code, var why, _) -> code.isWell() || code == ExitCode.UNIMPLEMENTED
-                    || code == ExitCode.NOT_RUNNING
-                            ? Optional.empty()
-                            : objection(call, Objection.Kind.INVALID, why.isEmpty() ? code.text() : why);
+            case AgentOutcome.Exited(var code, var why, _) ->
+                code.isHealthy() || code == ExitCode.UNIMPLEMENTED
+                        || code == ExitCode.NOT_RUNNING
+                                ? Optional.empty()
+                                : objection(call, Objection.Kind.INVALID, why.isEmpty() ? code.text() : why);
             case AgentOutcome.NotInstalled(var why) -> objection(call, Objection.Kind.NO_AGENT, why);
             case AgentOutcome.CouldNotRun(var why) -> objection(call, Objection.Kind.UNANSWERED, why);
             case AgentOutcome.TimedOut(var after, _, _) -> objection(call, Objection.Kind.UNANSWERED,

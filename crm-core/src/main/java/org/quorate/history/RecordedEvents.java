@@ -18,7 +18,7 @@ import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 
 /**
- * The events that the history keeps for a log entry: those of the {@link Chronicle}, and when each resource
+ * The events that the history keeps for a log entry: those of the {@link EntryEvents}, and when each resource
  * stopped or began to serve. A resource serves while it is active on some node. A promotable one must be
  * promoted.
  */
@@ -36,7 +36,7 @@ public final class RecordedEvents {
 
     public static List<HistoryEvent> of(AppliedEntry entry) {
         var recorded = new RecordedEvents(entry);
-        Chronicle.of(entry, MOST_ACTIONS).forEach(recorded::add);
+        EntryEvents.of(entry, MOST_ACTIONS).forEach(recorded::add);
         return recorded.events;
     }
 

@@ -13,30 +13,32 @@ import java.util.stream.Stream;
  * @param select the kinds of events to send, as elements such as {@code select_nodes}
  */
 public record Alert(String id, String path, String recipient, Map<String, String> parameters,
-        Map<String, String> meta, List<Foreign> select) {
+        Map<String, String> meta, List<OpaqueElement> select) {
 
     /** The enabled alerts. The values of a recipient override those of its alert. */
     public static List<Alert> of(Configuration configuration) {
         return configuration.extras().elements().stream().filter(kept -> kept.name().equals("alerts"))
                 .flatMap(section -> children(section, "alert")).flatMap(alert -> {
                     var recipients = children(alert, "recipient").toList();
-                    return (recipients.isEmpty() ? Stream.of(Foreign.of("recipient")) : recipients.stream())
+                    return (recipients.isEmpty()
+                            ? Stream.of(OpaqueElement.of("recipient"))
+                            : recipients.stream())
                             .map(recipient -> read(alert, recipient));
                 }).filter(alert -> OptionKind.isTrue(alert.meta.getOrDefault("enabled", "true"))).toList();
     }
 
-    private static Alert read(Foreign alert, Foreign recipient) {
+    private static Alert read(OpaqueElement alert, OpaqueElement recipient) {
         return new Alert(alert.attribute("id").orElse(""), alert.attribute("path").orElse(""),
                 recipient.attribute("value").orElse(""), values("instance_attributes", alert, recipient),
                 values("meta_attributes", alert, recipient),
                 children(alert, "select").flatMap(select -> select.children().stream()).toList());
     }
 
-    private static Stream<Foreign> children(Foreign parent, String name) {
+    private static Stream<OpaqueElement> children(OpaqueElement parent, String name) {
         return parent.children().stream().filter(child -> child.name().equals(name));
     }
 
-    private static Map<String, String> values(String kind, Foreign... owners) {
+    private static Map<String, String> values(String kind, OpaqueElement... owners) {
         var values = new TreeMap<String, String>();
         Stream.of(owners).flatMap(owner -> children(owner, kind)).flatMap(set -> children(set, "nvpair"))
                 .forEach(pair -> pair.attribute("name")

@@ -68,7 +68,7 @@ public sealed interface ConfigurationEdit {
     }
 
     /** Adds an uninterpreted element, or replaces the one with the same name and id. */
-    record PutForeign(Foreign element) implements ConfigurationEdit {}
+    record PutForeign(OpaqueElement element) implements ConfigurationEdit {}
 
     /** Replaces the whole configuration. */
     record Replace(Configuration configuration) implements ConfigurationEdit {}

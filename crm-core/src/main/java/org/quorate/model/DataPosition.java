@@ -74,7 +74,7 @@ public final class DataPosition {
     }
 
     /** How many transactions the other holds that this one does not. */
-    public long lacksOf(DataPosition other) {
+    public long missingFrom(DataPosition other) {
         long lacking = 0;
         for (var source : other.spans.entrySet()) {
             var own = spans.getOrDefault(source.getKey(), List.of());

@@ -36,7 +36,7 @@ final class Deletion {
     }
 
     /** The id of a kept element, or its name if it has none. */
-    static String nameOf(Foreign element) {
+    static String nameOf(OpaqueElement element) {
         return element.attribute("id").orElse(element.name());
     }
 

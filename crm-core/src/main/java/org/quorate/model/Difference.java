@@ -71,11 +71,11 @@ public final class Difference {
         section(Section.OP_DEFAULTS, from.opDefaults(), to.opDefaults());
     }
 
-    private boolean isKept(Foreign element) {
+    private boolean isKept(OpaqueElement element) {
         return to.extras().elements().stream().anyMatch(other -> nameOf(other).equals(nameOf(element)));
     }
 
-    private static String nameOf(Foreign element) {
+    private static String nameOf(OpaqueElement element) {
         return element.attribute("id").orElse(element.name());
     }
 
@@ -156,7 +156,7 @@ public final class Difference {
     }
 
     private static List<NvSet> normal(Section section, List<NvSet> sets) {
-        return OptionSets.sorted(section, sets).stream().filter(set -> !set.saysNothing())
+        return OptionSets.sorted(section, sets).stream().filter(set -> !set.isRedundant())
                 .map(set -> set.id().equals(section.usualId())
                         ? new NvSet("", set.score(), set.rules(), set.values(), set.pairIds(), set.extras())
                         : set)
@@ -164,7 +164,7 @@ public final class Difference {
     }
 
     private static boolean isBare(NodeEntry node) {
-        return node.attributes().saysNothing() && node.utilization().isEmpty() && node.extras().isEmpty();
+        return node.attributes().isRedundant() && node.utilization().isEmpty() && node.extras().isEmpty();
     }
 
     /** Whether setting the changed values one by one leads to the wanted layout. */

@@ -69,7 +69,7 @@ public sealed interface Expression {
     record OfOperation(String operation, String interval) implements Expression {}
 
     /** An expression that is kept as XML. The package {@code rules} evaluates it as false. */
-    record Unread(Foreign element) implements Expression {}
+    record Unread(OpaqueElement element) implements Expression {}
 
     /** The placeholder in a rule that refers to another rule. */
     Expression NOTHING = new Combined(Junction.AND, List.of());

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * The parts of an object that have no field of their own: attributes such as {@code description},
  * uninterpreted elements, and the layout.
  */
-public record Extras(SortedMap<String, String> attributes, List<Foreign> elements, Layout layout) {
+public record Extras(SortedMap<String, String> attributes, List<OpaqueElement> elements, Layout layout) {
 
     public static final Extras NONE = new Extras(new TreeMap<>(), List.of());
 
@@ -20,7 +20,7 @@ public record Extras(SortedMap<String, String> attributes, List<Foreign> element
         elements = List.copyOf(elements);
     }
 
-    public Extras(SortedMap<String, String> attributes, List<Foreign> elements) {
+    public Extras(SortedMap<String, String> attributes, List<OpaqueElement> elements) {
         this(attributes, elements, Layout.NONE);
     }
 
@@ -34,7 +34,7 @@ public record Extras(SortedMap<String, String> attributes, List<Foreign> element
     }
 
     /** The first element of that name. */
-    public Optional<Foreign> element(String name) {
+    public Optional<OpaqueElement> element(String name) {
         return elements.stream().filter(element -> element.name().equals(name)).findFirst();
     }
 
@@ -44,13 +44,13 @@ public record Extras(SortedMap<String, String> attributes, List<Foreign> element
         return new Extras(changed, elements, layout);
     }
 
-    public Extras with(Foreign element) {
+    public Extras with(OpaqueElement element) {
         var changed = new java.util.ArrayList<>(elements);
         changed.add(element);
         return new Extras(attributes, changed, layout);
     }
 
-    public Extras withElements(List<Foreign> changed) {
+    public Extras withElements(List<OpaqueElement> changed) {
         return new Extras(attributes, changed, layout);
     }
 

@@ -13,7 +13,7 @@ public final class Instances {
     /**
      * Whether instances are unique: as {@code globally-unique} says, or by default if a node may run several.
      */
-    public static boolean areToldApart(Clone clone) {
+    public static boolean areUnique(Clone clone) {
         return NvSet.unconditional(clone.meta(), "globally-unique").map(OptionKind::isTrue)
                 .orElseGet(() -> number(clone, "clone-node-max") > 1);
     }
@@ -21,12 +21,12 @@ public final class Instances {
     /** Whether any globally unique clone is promotable. */
     public static boolean areAnyPromoted(Configuration configuration) {
         return configuration.resources().stream().anyMatch(
-                resource -> resource instanceof Clone clone && clone.isPromotable() && areToldApart(clone));
+                resource -> resource instanceof Clone clone && clone.isPromotable() && areUnique(clone));
     }
 
     /** The number of instances; 0 if it is not set or the clone is anonymous. */
     public static int count(Clone clone) {
-        return areToldApart(clone) ? Math.clamp(configured(clone), 0, MOST) : 0;
+        return areUnique(clone) ? Math.clamp(configured(clone), 0, MOST) : 0;
     }
 
     /** The value of {@code clone-max}, even if it is too large; 0 if it is not set. */

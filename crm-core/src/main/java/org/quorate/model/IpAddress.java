@@ -26,7 +26,7 @@ public record IpAddress(BigInteger bits, int width) {
     }
 
     /** Whether the text looks like an address, valid or not: numbers separated by dots. */
-    public static boolean isMeant(String text) {
+    public static boolean looksLikeAddress(String text) {
         return DOTTED.matcher(text).matches() && text.contains(".");
     }
 
@@ -35,7 +35,7 @@ public record IpAddress(BigInteger bits, int width) {
         if (parse(text).isPresent()) {
             return Optional.empty();
         }
-        if (isMeant(text)) {
+        if (looksLikeAddress(text)) {
             var parts = List.of(text.split("\\.", -1));
             var wrong = parts.stream().filter(part -> part.length() > 3 || Integer.parseInt(part) > HIGHEST)
                     .findFirst();

@@ -161,7 +161,7 @@ public final class Layouts {
     }
 
     /** Alerts and ACL objects are the children of a section. */
-    private Foreign section(Foreign section) {
+    private OpaqueElement section(OpaqueElement section) {
         return section.withChildren(each(section.children(), child -> child.withLayout(
                 ofObject.apply(child.attribute("id").orElse(""), child.layout()))));
     }

@@ -47,7 +47,7 @@ public final class LiveLimits {
         problems.add(new Problem(path, why + ONLY));
     }
 
-    private void unread(Foreign element) {
+    private void unread(OpaqueElement element) {
         problems.add(new Problem("xml " + element.name(),
                 "this " + element.name() + element.attribute("id").map(id -> " '" + id + "'").orElse("")
                         + " is not understood"));
@@ -68,7 +68,7 @@ public final class LiveLimits {
     }
 
     private void clone(String path, Resource.Clone clone) {
-        if (!Instances.areToldApart(clone)) {
+        if (!Instances.areUnique(clone)) {
             return;
         }
         int count = Instances.configured(clone);

@@ -62,7 +62,7 @@ public record NodeEntry(NodeName name, NvSet attributes, List<NvSet> utilization
                 later.put(number, later.getOrDefault(number, NvSet.of(Map.of())).with(name, value));
             }
         }
-        return Stream.concat(Stream.of(first), later.values().stream()).filter(set -> !set.saysNothing())
+        return Stream.concat(Stream.of(first), later.values().stream()).filter(set -> !set.isRedundant())
                 .toList();
     }
 }

@@ -48,7 +48,7 @@ public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, 
     }
 
     /** Whether the set could be omitted without effect. */
-    public boolean saysNothing() {
+    public boolean isRedundant() {
         return values.isEmpty() && extras.isEmpty();
     }
 
@@ -91,7 +91,7 @@ public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, 
 
     private Extras withoutWord(String name) {
         return extras.withElements(extras.elements().stream()
-                .filter(pair -> !pair.equals(Foreign.of("nvpair", "name", name))).toList());
+                .filter(pair -> !pair.equals(OpaqueElement.of("nvpair", "name", name))).toList());
     }
 
     public NvSet withExtras(Extras changed) {

@@ -26,7 +26,7 @@ public record Operation(String name, SortedMap<String, String> attributes, NvSet
         further = List.copyOf(further);
         meta = List.copyOf(meta);
         if (extras.hasOrder()) {
-            int sets = further.size() + (params.saysNothing() ? 0 : 1);
+            int sets = further.size() + (params.isRedundant() ? 0 : 1);
             extras = extras.fitted(Layout.VALUES, attributes.keySet())
                     .fitted(Layout.PARTS, Part.sets(sets, meta.size(), 0));
         }

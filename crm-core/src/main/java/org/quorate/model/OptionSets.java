@@ -86,7 +86,7 @@ public final class OptionSets {
             changed.set(at, changed.get(at).with(pair.getKey(), pair.getValue()));
         }
         changed.set(home, changed.get(home).withLayout(layout));
-        if (changed.size() > sets.size() && changed.getFirst().saysNothing()) {
+        if (changed.size() > sets.size() && changed.getFirst().isRedundant()) {
             changed.removeFirst();
         }
         return changed;
@@ -107,7 +107,7 @@ public final class OptionSets {
         var kept = new ArrayList<NvSet>();
         for (var set : sets) {
             var changed = set.without(name);
-            if (!changed.saysNothing() || set.values().isEmpty()) {
+            if (!changed.isRedundant() || set.values().isEmpty()) {
                 kept.add(changed);
             }
         }

@@ -44,7 +44,7 @@ public final class Validation {
     }
 
     /** The configuration without orders that contradict each other. */
-    public static Configuration withoutCircles(Configuration configuration) {
+    public static Configuration withoutCycles(Configuration configuration) {
         return OrderCycles.without(configuration);
     }
 

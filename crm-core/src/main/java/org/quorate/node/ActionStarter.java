@@ -16,7 +16,7 @@ import org.quorate.state.ActionId;
 import org.quorate.state.Claims;
 import org.quorate.state.OpRecord;
 import org.quorate.state.OtherOwner;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
@@ -149,7 +149,7 @@ final class ActionStarter {
     }
 
     private static boolean isGated(NodeStep step, Run run) {
-        return Claims.isSoleMadeBy(step.cluster(), run);
+        return Claims.isExclusiveClaim(step.cluster(), run);
     }
 
     /** A running promote could undo a demote, or make a probe's result wrong. So both wait for it to end. */
@@ -193,7 +193,7 @@ final class ActionStarter {
      * The source of a migration is no longer active when migrate_from is ready. That holds only for a member
      * without a later grant.
      */
-    private static boolean hasHandedOver(Owner owner, Action taking, Run run) {
+    private static boolean hasHandedOver(PossibleOwner owner, Action taking, Run run) {
         return run.task() == Task.MIGRATE_FROM && !owner.isLost()
                 && owner.node().value().equals(run.told().get(Run.SOURCE))
                 && owner.grantedBy().compareTo(taking.id()) < 0;
@@ -217,10 +217,11 @@ final class ActionStarter {
         step.state = step.state.withActions(step.state.actions().withdraw(action));
     }
 
-    private static void ask(NodeStep step, Action action, List<Owner> others) {
+    private static void ask(NodeStep step, Action action, List<PossibleOwner> others) {
         var ticket = step.ticket();
-        var required = others.stream().mapToLong(Owner::lostAt).max().orElse(0);
-        var wait = others.stream().map(Owner::takeoverWait).max(Duration::compareTo).orElse(Duration.ZERO);
+        var required = others.stream().mapToLong(PossibleOwner::lostAt).max().orElse(0);
+        var wait = others.stream().map(PossibleOwner::takeoverWait).max(Duration::compareTo)
+                .orElse(Duration.ZERO);
         var owners = others.stream()
                 .map(owner -> new org.quorate.membership.Owner(owner.node(), owner.incarnation())).distinct()
                 .toList();

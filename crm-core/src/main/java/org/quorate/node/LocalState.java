@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.node.isolation.Holdings;
+import org.quorate.node.isolation.HeldResources;
 import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Frozen;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 
 /**
  * The state that the node controller keeps between events.
@@ -150,7 +150,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
     }
 
     /** A takeover question and the possible owners it asks about; an answer counts for these alone. */
-    public record Asked(long question, List<Owner> owners) {
+    public record Asked(long question, List<PossibleOwner> owners) {
 
         public Asked {
             owners = List.copyOf(owners);
@@ -194,8 +194,8 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         return phase instanceof Phase.In(var mine, _) ? mine : Incarnation.NONE;
     }
 
-    Holdings holdings() {
-        return new Holdings(cluster, self.name(), mine(), actions.started().keySet());
+    HeldResources holdings() {
+        return new HeldResources(cluster, self.name(), mine(), actions.started().keySet());
     }
 
     LocalState withoutLeftovers() {

@@ -28,17 +28,17 @@ final class AttrdUpdater {
         this.cluster = cluster;
     }
 
-    static Step run(Given given, LocalCluster cluster) {
+    static ToolStep run(Given given, LocalCluster cluster) {
         return new AttrdUpdater(given, cluster).step();
     }
 
-    private Step step() {
+    private ToolStep step() {
         var what = given.oneOf("update", "update-both", "update-delay", "query", "delete", "refresh");
         return switch (what) {
             case "query" -> query();
-            case "refresh" -> Step.Says.NOTHING;
+            case "refresh" -> ToolStep.Says.NOTHING;
             case "delete" -> known().isEmpty()
-                    ? Step.Says.NOTHING
+                    ? ToolStep.Says.NOTHING
                     : NodeValues.delete(cluster, node(), name());
             case "update-delay" -> set(known().orElseThrow(this::isNotSet), delay());
             default -> set(given.needed(what), given.has("delay") ? delay() : knownDelay());
@@ -58,10 +58,10 @@ final class AttrdUpdater {
     }
 
     private Refused isNotSet() {
-        return new Refused(ExitStatus.NO_SUCH, "'" + name() + "' is not set on node " + node());
+        return new Refused(CrmExit.NO_SUCH, "'" + name() + "' is not set on node " + node());
     }
 
-    private Step query() {
+    private ToolStep query() {
         var nodes = given.has("all") ? cluster.nodes() : List.of(node());
         var lines = new StringBuilder();
         for (var node : nodes) {
@@ -71,7 +71,7 @@ final class AttrdUpdater {
         if (lines.isEmpty()) {
             throw isNotSet();
         }
-        return new Step.Says(ExitStatus.OK, lines.toString(), "");
+        return new ToolStep.Says(CrmExit.OK, lines.toString(), "");
     }
 
     private Duration knownDelay() {
@@ -82,19 +82,20 @@ final class AttrdUpdater {
         var text = given.needed("delay");
         return Durations.parse(text)
                 .filter(delay -> delay.compareTo(Command.SetAttributes.LONGEST_DELAY) <= 0)
-                .orElseThrow(() -> new Refused(ExitStatus.USAGE, "the delay '" + text
+                .orElseThrow(() -> new Refused(CrmExit.USAGE, "the delay '" + text
                         + "' is not a duration of up to 1 hour, such as 5s"));
     }
 
-    private Step set(String value, Duration delay) {
+    private ToolStep set(String value, Duration delay) {
         if (known().filter(value::equals).isPresent() && delay.equals(knownDelay())) {
-            return Step.Says.NOTHING;
+            return ToolStep.Says.NOTHING;
         }
         var stored = NodeValues.stored(cluster, node());
         var isNew = Attributes.value(stored, name()).isEmpty();
         var name = isNew && given.has("private")
                 ? Attributes.privately(name())
                 : Attributes.nameIn(stored, name());
-        return new Step.Attributes(node(), new TreeMap<>(Map.of(name, value)), delay, Step.Says.NOTHING);
+        return new ToolStep.Attributes(node(), new TreeMap<>(Map.of(name, value)), delay,
+                ToolStep.Says.NOTHING);
     }
 }

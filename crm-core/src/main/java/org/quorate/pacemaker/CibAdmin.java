@@ -31,15 +31,15 @@ final class CibAdmin {
         this.files = files;
     }
 
-    static Step run(Given given, Files files) {
+    static ToolStep run(Given given, Files files) {
         return new CibAdmin(given, files).step();
     }
 
-    private Step step() {
+    private ToolStep step() {
         var what = given.oneOf("query", "create", "modify", "replace", "delete", "delete-all", "patch",
                 "upgrade", "erase", "bump");
         if (!given.has(what)) {
-            throw new Refused(ExitStatus.USAGE, "one of -Q, -C, -M, -R, -D, -P is missing");
+            throw new Refused(CrmExit.USAGE, "one of -Q, -C, -M, -R, -D, -P is missing");
         }
         var root = files.cibOrLive().root();
         return switch (what) {
@@ -49,21 +49,21 @@ final class CibAdmin {
             case "replace" -> files.change(root, replace(root, input()));
             case "delete", "delete-all" -> files.change(root, delete(root, what.equals("delete-all")));
             case "patch" -> files.change(root, CibPatch.apply(root, input()));
-            default -> throw new Refused(ExitStatus.NOT_IMPLEMENTED, "--" + what + " is not supported");
+            default -> throw new Refused(CrmExit.NOT_IMPLEMENTED, "--" + what + " is not supported");
         };
     }
 
     // ----- queries
 
-    private Step query(Element root) {
+    private ToolStep query(Element root) {
         var found = given.has("xpath") ? selected(root) : List.of(scope(root));
         if (found.isEmpty()) {
-            throw new Refused(ExitStatus.NO_SUCH, "nothing there matches " + given.needed("xpath"));
+            throw new Refused(CrmExit.NO_SUCH, "nothing there matches " + given.needed("xpath"));
         }
         var elements = found.stream().map(way -> Tree.at(root, way))
                 .map(element -> given.has("no-children") ? element.withChildren(List.of()) : element)
                 .toList();
-        return new Step.Says(ExitStatus.OK, ElementText.indented(elements.size() == 1
+        return new ToolStep.Says(CrmExit.OK, ElementText.indented(elements.size() == 1
                 ? elements.getFirst()
                 : Element.of("xpath-query").withChildren(elements)), "");
     }
@@ -76,11 +76,11 @@ final class CibAdmin {
     private List<Integer> scope(Element root) {
         var name = given.text("scope").orElse("cib");
         if (!name.equals("cib") && !SECTIONS.contains(name)) {
-            throw new Refused(ExitStatus.USAGE, "there is no section '" + name + "'"
+            throw new Refused(CrmExit.USAGE, "there is no section '" + name + "'"
                     + org.quorate.model.Suggestion.hint(name, SECTIONS));
         }
         return Tree.find(root, element -> element.is(name)).orElseThrow(
-                () -> new Refused(ExitStatus.NO_SUCH, "there is no section " + name + " in it"));
+                () -> new Refused(CrmExit.NO_SUCH, "there is no section " + name + " in it"));
     }
 
     // ----- changing
@@ -97,12 +97,12 @@ final class CibAdmin {
         var way = scope(root);
         var section = Tree.at(root, way);
         if (section.is("cib") || section.is("configuration")) {
-            throw new Refused(ExitStatus.USAGE, "say where to create it, such as: -o constraints");
+            throw new Refused(CrmExit.USAGE, "say where to create it, such as: -o constraints");
         }
         var wanted = input.is(section.name()) ? input.children() : List.of(input);
         for (var element : wanted) {
             if (Tree.find(section, other -> Tree.isSame(other, element)).isPresent()) {
-                throw new Refused(ExitStatus.EXISTS,
+                throw new Refused(CrmExit.EXISTS,
                         "there is a " + element.name() + " '" + element.id() + "' already");
             }
         }
@@ -136,7 +136,7 @@ final class CibAdmin {
     }
 
     private static Refused isMissing(Element input) {
-        return new Refused(ExitStatus.NO_SUCH,
+        return new Refused(CrmExit.NO_SUCH,
                 "there is no " + input.name() + (input.id().isEmpty() ? "" : " '" + input.id() + "'"));
     }
 

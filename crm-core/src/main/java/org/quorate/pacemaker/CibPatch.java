@@ -75,12 +75,12 @@ final class CibPatch {
     /** Refuses a patch that was made for another version of the configuration. */
     static Element apply(Element root, Element diff) {
         if (!diff.is("diff") || !diff.attribute("format", "").equals("2")) {
-            throw new Refused(ExitStatus.DATA, "this is not a patch in format 2, as crm_diff creates");
+            throw new Refused(CrmExit.DATA, "this is not a patch in format 2, as crm_diff creates");
         }
         var source = diff.child("version").flatMap(version -> version.child("source"))
                 .map(version -> version.attribute("epoch", "")).orElse("");
         if (!source.equals(root.attribute("epoch", ""))) {
-            throw new Refused(ExitStatus.OLD, "the difference is from version " + source
+            throw new Refused(CrmExit.OLD, "the difference is from version " + source
                     + " of the configuration, which is at " + root.attribute("epoch", "") + " by now");
         }
         var changed = root;
@@ -103,7 +103,7 @@ final class CibPatch {
                 });
             }
             case "modify" -> way.isEmpty() ? root : Tree.changed(root, way, known -> modified(known, change));
-            default -> throw new Refused(ExitStatus.NOT_IMPLEMENTED,
+            default -> throw new Refused(CrmExit.NOT_IMPLEMENTED,
                     "a change '" + change.attribute("operation", "") + "' is not supported");
         };
     }
@@ -111,7 +111,7 @@ final class CibPatch {
     private static Element modified(Element known, Element change) {
         var result = change.child("change-result").map(Element::children).orElse(List.of());
         if (result.size() != 1) {
-            throw new Refused(ExitStatus.DATA, "a change has no result: " + change.attribute("path", ""));
+            throw new Refused(CrmExit.DATA, "a change has no result: " + change.attribute("path", ""));
         }
         return result.getFirst().withChildren(known.children());
     }
@@ -134,7 +134,7 @@ final class CibPatch {
             element = element.children().get(child);
         }
         if (end != path.length()) {
-            throw new Refused(ExitStatus.DATA, "this path is not understood: " + path);
+            throw new Refused(CrmExit.DATA, "this path is not understood: " + path);
         }
         return way;
     }
@@ -145,6 +145,6 @@ final class CibPatch {
                 return place;
             }
         }
-        throw new Refused(ExitStatus.OLD, "there is no " + step(wanted) + " any more");
+        throw new Refused(CrmExit.OLD, "there is no " + step(wanted) + " any more");
     }
 }

@@ -11,35 +11,35 @@ final class CrmAdmin {
 
     private CrmAdmin() {}
 
-    static Step run(Given given, LocalCluster cluster) {
+    static ToolStep run(Given given, LocalCluster cluster) {
         return switch (given.oneOf("status", "dc_lookup", "nodes", "pacemakerd")) {
             case "dc_lookup" -> dc(given, cluster);
-            case "nodes" -> new Step.Says(ExitStatus.OK,
+            case "nodes" -> new ToolStep.Says(CrmExit.OK,
                     MonitorText.text(cluster.nodes().stream().map(node -> given.has("quiet")
                             ? node.value()
                             : "member node: " + node + " (" + LocalCluster.number(node) + ")").toList()),
                     "");
-            case "pacemakerd" -> Step.Says.out("Status of pacemakerd: 'Pacemaker is running'");
+            case "pacemakerd" -> ToolStep.Says.out("Status of pacemakerd: 'Pacemaker is running'");
             default -> status(given, cluster);
         };
     }
 
-    private static Step dc(Given given, LocalCluster cluster) {
+    private static ToolStep dc(Given given, LocalCluster cluster) {
         if (cluster.dc().isEmpty()) {
-            throw new Refused(ExitStatus.NO_SUCH, "no DC is known");
+            throw new Refused(CrmExit.NO_SUCH, "no DC is known");
         }
-        return Step.Says
+        return ToolStep.Says
                 .out(given.has("quiet") ? cluster.dc() : "Designated Controller is: " + cluster.dc());
     }
 
     /** A member counts as answering, because its heartbeats are recent. */
-    private static Step status(Given given, LocalCluster cluster) {
+    private static ToolStep status(Given given, LocalCluster cluster) {
         var node = cluster.node(given.needed("status"));
         if (!cluster.isMember(node)) {
-            throw new Refused(ExitStatus.TIMEOUT, "node " + node + " does not answer");
+            throw new Refused(CrmExit.TIMEOUT, "node " + node + " does not answer");
         }
         var state = node.value().equals(cluster.dc()) ? "S_IDLE" : "S_NOT_DC";
-        return Step.Says
+        return ToolStep.Says
                 .out(given.has("quiet") ? state : "Controller on " + node + " in state " + state + ": ok");
     }
 }

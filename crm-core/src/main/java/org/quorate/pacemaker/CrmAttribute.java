@@ -57,7 +57,7 @@ final class CrmAttribute {
                     return scope;
                 }
             }
-            throw new Refused(ExitStatus.USAGE,
+            throw new Refused(CrmExit.USAGE,
                     "there is no type '" + word + "'; there are status, nodes, crm_config");
         }
     }
@@ -74,14 +74,14 @@ final class CrmAttribute {
         this.scope = scope;
     }
 
-    static Step attribute(Given given, Files files) {
+    static ToolStep attribute(Given given, Files files) {
         var name = given.has("promotion")
                 ? PROMOTION + resource(given.text("promotion"), files.call())
                 : given.needed("name");
         return new CrmAttribute(given, files.cluster(), name, scope(given)).step();
     }
 
-    static Step master(Given given, Files files) {
+    static ToolStep master(Given given, Files files) {
         var lifetime = given.text("lifetime").orElse("forever");
         return new CrmAttribute(given, files.cluster(),
                 PROMOTION + resource(given.text("resource"), files.call()),
@@ -91,7 +91,7 @@ final class CrmAttribute {
     /** The instances of an anonymous clone share one score per node. Their agents get no instance number. */
     private static String resource(Optional<String> named, Invocation call) {
         return named.filter(text -> !text.isEmpty()).or(() -> call.variable("OCF_RESOURCE_INSTANCE"))
-                .orElseThrow(() -> new Refused(ExitStatus.USAGE,
+                .orElseThrow(() -> new Refused(CrmExit.USAGE,
                         "no resource is named, and OCF_RESOURCE_INSTANCE is not set"));
     }
 
@@ -112,12 +112,12 @@ final class CrmAttribute {
         return switch (lifetime) {
             case "reboot" -> Scope.STATUS;
             case "forever" -> Scope.NODES;
-            default -> throw new Refused(ExitStatus.USAGE,
+            default -> throw new Refused(CrmExit.USAGE,
                     "there is no lifetime '" + lifetime + "'; there are reboot and forever");
         };
     }
 
-    private Step step() {
+    private ToolStep step() {
         var update = given.text("update");
         return switch (given.oneOf("query", "update", "delete")) {
             case "update" -> set(update.orElse(""));
@@ -132,10 +132,10 @@ final class CrmAttribute {
 
     // ----- queries
 
-    private Step query() {
-        var value = value().or(() -> given.text("default")).orElseThrow(() -> new Refused(ExitStatus.NO_SUCH,
+    private ToolStep query() {
+        var value = value().or(() -> given.text("default")).orElseThrow(() -> new Refused(CrmExit.NO_SUCH,
                 "'" + name + "' is not set" + (isOfNode() ? " on node " + node() : "")));
-        return Step.Says.out(given.has("quiet")
+        return ToolStep.Says.out(given.has("quiet")
                 ? value
                 : "scope=" + scope.word + "  name=" + name + " value=" + value);
     }
@@ -170,16 +170,16 @@ final class CrmAttribute {
 
     // ----- changing
 
-    private Step set(String value) {
+    private ToolStep set(String value) {
         if (value().filter(value::equals).isPresent()) {
-            return Step.Says.NOTHING;
+            return ToolStep.Says.NOTHING;
         }
         if (!isOfNode()) {
             var set = new NvSet(setId(), org.quorate.model.Score.ZERO, List.of(), values(value));
             return edits(new ConfigurationEdit.SetValues(section(), set));
         }
         if (scope == Scope.STATUS) {
-            return new Step.Attributes(node(), values(value), Duration.ZERO, Step.Says.NOTHING);
+            return new ToolStep.Attributes(node(), values(value), Duration.ZERO, ToolStep.Says.NOTHING);
         }
         return edits(given.has("utilization")
                 ? new ConfigurationEdit.PutNode(new NodeEntry(node(), NvSet.of(Map.of()),
@@ -205,9 +205,9 @@ final class CrmAttribute {
     }
 
     /** Deleting an unset value succeeds. */
-    private Step delete() {
+    private ToolStep delete() {
         if (value().isEmpty()) {
-            return Step.Says.NOTHING;
+            return ToolStep.Says.NOTHING;
         }
         if (!isOfNode()) {
             return edits(new ConfigurationEdit.UnsetValues(section(), List.of(name)));
@@ -219,7 +219,7 @@ final class CrmAttribute {
             return edits(new ConfigurationEdit.UnsetNodeAttribute(node(), name));
         }
         var before = cluster.state().configuration();
-        return new Step.Edits(Difference.between(before, withoutCapacity(before)), Step.Says.NOTHING);
+        return new ToolStep.Edits(Difference.between(before, withoutCapacity(before)), ToolStep.Says.NOTHING);
     }
 
     private Configuration withoutCapacity(Configuration before) {
@@ -229,7 +229,7 @@ final class CrmAttribute {
                 : node).toList());
     }
 
-    private static Step edits(ConfigurationEdit edit) {
-        return new Step.Edits(List.of(edit), Step.Says.NOTHING);
+    private static ToolStep edits(ConfigurationEdit edit) {
+        return new ToolStep.Edits(List.of(edit), ToolStep.Says.NOTHING);
     }
 }

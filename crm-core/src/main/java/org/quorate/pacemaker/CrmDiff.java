@@ -15,14 +15,14 @@ final class CrmDiff {
     private CrmDiff() {}
 
     /** Exits with 1 if there is a difference, as {@code diff} does. */
-    static Step run(Given given, Files files) {
+    static ToolStep run(Given given, Files files) {
         if (given.has("patch")) {
-            throw new Refused(ExitStatus.NOT_IMPLEMENTED, "--patch is not supported; cibadmin --patch is");
+            throw new Refused(CrmExit.NOT_IMPLEMENTED, "--patch is not supported; cibadmin --patch is");
         }
         var difference = CibPatch.between(cib(given, files, "original"), cib(given, files, "new"));
         return difference.children().size() == 1
-                ? Step.Says.NOTHING
-                : new Step.Says(ExitStatus.ERROR, ElementText.indented(difference), "");
+                ? ToolStep.Says.NOTHING
+                : new ToolStep.Says(CrmExit.ERROR, ElementText.indented(difference), "");
     }
 
     private static Cib cib(Given given, Files files, String name) {

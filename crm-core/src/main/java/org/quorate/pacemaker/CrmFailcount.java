@@ -15,7 +15,7 @@ final class CrmFailcount {
 
     private CrmFailcount() {}
 
-    static Step run(Given given, LocalCluster cluster) {
+    static ToolStep run(Given given, LocalCluster cluster) {
         var node = given.text("node").map(cluster::node).orElse(cluster.self());
         var name = NodeValues.FAIL_COUNT + given.needed("resource") + "#" + given.text("operation")
                 .map(operation -> operation + "_" + interval(given)).orElse("");
@@ -30,13 +30,14 @@ final class CrmFailcount {
         }
         var text = count >= INFINITY ? "INFINITY" : Long.toString(count);
         var shown = given.has("operation") ? name : name.substring(0, name.length() - 1);
-        return Step.Says.out(given.has("quiet") ? text : "scope=status  name=" + shown + " value=" + text);
+        return ToolStep.Says
+                .out(given.has("quiet") ? text : "scope=status  name=" + shown + " value=" + text);
     }
 
     private static long interval(Given given) {
         var text = given.text("interval").orElse("0");
         return Durations.parse(text).orElseThrow(
-                () -> new Refused(ExitStatus.USAGE, "'" + text + "' is not a duration such as 10s"))
+                () -> new Refused(CrmExit.USAGE, "'" + text + "' is not a duration such as 10s"))
                 .toMillis();
     }
 }

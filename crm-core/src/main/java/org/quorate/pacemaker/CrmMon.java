@@ -18,14 +18,14 @@ final class CrmMon {
     private CrmMon() {}
 
     /** Produces one report. With {@code -d}, the client command calls this repeatedly. */
-    static Step run(Given given, Files files) {
+    static ToolStep run(Given given, Files files) {
         var report = Report.of(files.cibOrLive(), files.cluster().now());
         var page = given.text("as-html").or(() -> given.text("output-to").filter(_ -> isHtml(given)));
         if (page.isPresent()) {
-            return new Step.Writes(page.get(), html(report, given.text("interval").orElse("")),
-                    Step.Says.NOTHING);
+            return new ToolStep.Writes(page.get(), html(report, given.text("interval").orElse("")),
+                    ToolStep.Says.NOTHING);
         }
-        return new Step.Says(ExitStatus.OK, isXml(given)
+        return new ToolStep.Says(CrmExit.OK, isXml(given)
                 ? ElementText.indented(MonitorXml.of(report))
                 : isHtml(given) ? html(report, "") : MonitorText.of(report), "");
     }
@@ -50,7 +50,7 @@ final class CrmMon {
         return switch (format) {
             case "xml" -> true;
             case "text", "console", "html" -> false;
-            default -> throw new Refused(ExitStatus.USAGE,
+            default -> throw new Refused(CrmExit.USAGE,
                     "there is no output as '" + format + "'; there are text, html and xml");
         };
     }

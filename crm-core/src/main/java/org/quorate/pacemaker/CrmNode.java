@@ -14,32 +14,32 @@ final class CrmNode {
 
     private CrmNode() {}
 
-    static Step run(Given given, LocalCluster cluster) {
+    static ToolStep run(Given given, LocalCluster cluster) {
         if (given.has("remove")) {
-            throw new Refused(ExitStatus.NOT_IMPLEMENTED,
+            throw new Refused(CrmExit.NOT_IMPLEMENTED,
                     "a node is removed with: crm cluster remove " + given.needed("remove"));
         }
         if (given.has("partition")) {
-            return Step.Says.out(cluster.nodes().stream().filter(cluster::isMember).map(NodeName::value)
+            return ToolStep.Says.out(cluster.nodes().stream().filter(cluster::isMember).map(NodeName::value)
                     .collect(Collectors.joining(" ")));
         }
         if (given.has("list")) {
-            return new Step.Says(ExitStatus.OK, cluster.nodes().stream().map(node -> line(cluster, node))
+            return new ToolStep.Says(CrmExit.OK, cluster.nodes().stream().map(node -> line(cluster, node))
                     .collect(Collectors.joining()), "");
         }
         if (given.has("quorum")) {
-            return Step.Says.out(cluster.quorum() == Quorum.HELD ? "1" : "0");
+            return ToolStep.Says.out(cluster.quorum() == Quorum.HELD ? "1" : "0");
         }
         if (given.has("cluster-id")) {
-            return Step.Says.out(Long.toString(LocalCluster.number(cluster.self())));
+            return ToolStep.Says.out(Long.toString(LocalCluster.number(cluster.self())));
         }
         if (given.has("name-for-id")) {
-            return Step.Says.out(nameOf(given.needed("name-for-id"), cluster));
+            return ToolStep.Says.out(nameOf(given.needed("name-for-id"), cluster));
         }
         if (given.has("name")) {
-            return Step.Says.out(cluster.self().value());
+            return ToolStep.Says.out(cluster.self().value());
         }
-        throw new Refused(ExitStatus.USAGE, "one of -n, -l, -p, -q, -i is missing");
+        throw new Refused(CrmExit.USAGE, "one of -n, -l, -p, -q, -i is missing");
     }
 
     private static String line(LocalCluster cluster, NodeName node) {
@@ -51,6 +51,6 @@ final class CrmNode {
         return cluster.nodes().stream()
                 .filter(node -> Long.toString(LocalCluster.number(node)).equals(number))
                 .map(NodeName::value).findFirst().orElseThrow(
-                        () -> new Refused(ExitStatus.NO_SUCH, "there is no node with the number " + number));
+                        () -> new Refused(CrmExit.NO_SUCH, "there is no node with the number " + number));
     }
 }

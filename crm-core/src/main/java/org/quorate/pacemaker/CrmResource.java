@@ -34,11 +34,11 @@ final class CrmResource {
         this.files = files;
     }
 
-    static Step run(Given given, Files files) {
+    static ToolStep run(Given given, Files files) {
         return new CrmResource(given, files).step();
     }
 
-    private Step step() {
+    private ToolStep step() {
         var what = given.oneOf("list", "locate", "list-raw", "list-operations", "list-all-operations",
                 "get-parameter", "set-parameter", "delete-parameter", "ban", "clear", "cleanup", "refresh",
                 "fail");
@@ -59,8 +59,8 @@ final class CrmResource {
         };
     }
 
-    private static Step lines(List<String> lines) {
-        return new Step.Says(ExitStatus.OK, MonitorText.text(lines), "");
+    private static ToolStep lines(List<String> lines) {
+        return new ToolStep.Says(CrmExit.OK, MonitorText.text(lines), "");
     }
 
     private Report report() {
@@ -74,7 +74,7 @@ final class CrmResource {
     // ----- queries
 
     /** The DRBD agent expects the old word "Master" after the node name. */
-    private Step locate() {
+    private ToolStep locate() {
         var lines = new ArrayList<String>();
         for (var resource : report().named(resource())) {
             for (var place : Report.places(resource)) {
@@ -110,14 +110,14 @@ final class CrmResource {
         return lines;
     }
 
-    private Step value() {
+    private ToolStep value() {
         var name = given.needed("get-parameter");
         var root = files.cibOrLive().root();
         var resource = Tree.at(root, definition(root));
         return resource.children(sets()).stream().flatMap(set -> set.children("nvpair").stream())
                 .filter(pair -> pair.attribute("name", "").equals(name)).findFirst()
-                .map(pair -> Step.Says.out(pair.attribute("value", "")))
-                .orElseGet(() -> new Step.Says(ExitStatus.OK, "", "crm_resource: '" + name
+                .map(pair -> ToolStep.Says.out(pair.attribute("value", "")))
+                .orElseGet(() -> new ToolStep.Says(CrmExit.OK, "", "crm_resource: '" + name
                         + "' is not set for '" + resource() + "'\n"));
     }
 
@@ -131,14 +131,14 @@ final class CrmResource {
         var _ = report().named(resource());
         return Tree.find(root, element -> element.id().equals(resource())
                 && List.of("primitive", "group", "clone", "master", "bundle").contains(element.name()))
-                .orElseThrow(() -> new Refused(ExitStatus.NO_SUCH,
+                .orElseThrow(() -> new Refused(CrmExit.NO_SUCH,
                         "'" + resource() + "' is an instance and has no values of its own"));
     }
 
     // ----- changing
 
     /** Sets a value, or removes it. */
-    private Step set(String name, Optional<String> value) {
+    private ToolStep set(String name, Optional<String> value) {
         var root = files.cibOrLive().root();
         var after = Tree.changed(root, definition(root), resource -> {
             var old = resource.children(sets()).stream().filter(set -> set.child("rule").isEmpty())
@@ -160,7 +160,7 @@ final class CrmResource {
     }
 
     /** Adds a location with an id that {@code --clear} recognizes. */
-    private Step ban() {
+    private ToolStep ban() {
         var resource = report().named(resource()).getFirst();
         var node = given.text("node").map(files.cluster()::node).orElseGet(() -> whereItRuns(resource));
         var top = Report.name(resource.top());
@@ -177,13 +177,13 @@ final class CrmResource {
     private NodeName whereItRuns(ScheduledResource resource) {
         var places = Report.places(resource);
         if (places.size() != 1) {
-            throw new Refused(ExitStatus.USAGE,
+            throw new Refused(CrmExit.USAGE,
                     "'" + resource() + "' runs on " + places.size() + " nodes; name one with --node");
         }
         return Report.nodeName(places.getFirst().node());
     }
 
-    private Step clear() {
+    private ToolStep clear() {
         var top = Report.name(report().named(resource()).getFirst().top());
         var begin = BAN + top + "-on-" + given.text("node").orElse("");
         return change(constraints -> constraints.stream().filter(constraint -> given.has("node")
@@ -191,28 +191,28 @@ final class CrmResource {
                 : !constraint.id().startsWith(begin)).toList());
     }
 
-    private Step change(java.util.function.UnaryOperator<List<Element>> change) {
+    private ToolStep change(java.util.function.UnaryOperator<List<Element>> change) {
         var root = files.cibOrLive().root();
         var section = Tree.find(root, element -> element.is("constraints")).orElseThrow(
-                () -> new Refused(ExitStatus.DATA, "there is no section constraints"));
+                () -> new Refused(CrmExit.DATA, "there is no section constraints"));
         return files.change(root, Tree.changed(root, section,
                 constraints -> constraints.withChildren(change.apply(constraints.children()))));
     }
 
-    private Step forget(Command.What what) {
+    private ToolStep forget(Command.What what) {
         var resources = given.has("resource")
                 ? report().named(resource()).stream().flatMap(resource -> resource.primitives().stream())
                         .map(primitive -> new ResourceId(Report.name(primitive))).distinct().toList()
                 : List.<ResourceId>of();
         return NodeValues.forget(what, resources,
                 given.text("node").map(files.cluster()::node).stream().toList(), files.cluster(),
-                Step.Says.NOTHING);
+                ToolStep.Says.NOTHING);
     }
 
     /** {@code --fail} restarts the resource. */
-    private Step fail() {
+    private ToolStep fail() {
         var id = new ResourceId(Report.name(report().named(resource()).getFirst().top()));
-        return new Step.Submits(key -> new Command.RestartResource(key, id, files.cluster().now()),
-                Step.Says.NOTHING);
+        return new ToolStep.Submits(key -> new Command.RestartResource(key, id, files.cluster().now()),
+                ToolStep.Says.NOTHING);
     }
 }

@@ -6,7 +6,7 @@ import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;
 import org.quorate.policy.Policy;
-import org.quorate.policy.play.Unchanged;
+import org.quorate.policy.play.AssumedDigests;
 
 /** {@code crm_simulate -Ls}: shows the next transition, for agents that wait until it is empty. */
 final class CrmSimulate {
@@ -16,7 +16,7 @@ final class CrmSimulate {
 
     private CrmSimulate() {}
 
-    static Step run(Given given, Files files) {
+    static ToolStep run(Given given, Files files) {
         var cib = given.has("xml-pipe")
                 ? files.cib(Invocation.INPUT)
                 : given.text("xml-file").map(files::cib).orElseGet(files::cibOrLive);
@@ -26,7 +26,7 @@ final class CrmSimulate {
         lines.addAll(MonitorText.resources(Report.of(cib, now)));
         lines.add("");
         // The live CIB has no digests, so assume that resources run with the current parameters.
-        var decided = Policy.read(Unchanged.assume(cib, now), now);
+        var decided = Policy.read(AssumedDigests.assume(cib, now), now);
         var plan = Policy.decide(decided);
         if (given.has("show-scores")) {
             lines.add("Assignment Scores:");
@@ -37,7 +37,7 @@ final class CrmSimulate {
         }
         lines.add("Transition Summary:");
         lines.addAll(plan.changes().stream().map(CrmSimulate::line).toList());
-        return new Step.Says(ExitStatus.OK, MonitorText.text(lines), "");
+        return new ToolStep.Says(CrmExit.OK, MonitorText.text(lines), "");
     }
 
     private static String line(Change change) {

@@ -34,7 +34,7 @@ final class CrmTicket {
         tickets = Tickets.of(cluster.state().configuration());
     }
 
-    static Step run(Given given, LocalCluster cluster) {
+    static ToolStep run(Given given, LocalCluster cluster) {
         var command = new CrmTicket(given, cluster);
         return CHANGES.stream().anyMatch(given::has) || given.has("cleanup")
                 ? command.change()
@@ -47,25 +47,25 @@ final class CrmTicket {
 
     // ----- queries
 
-    private Step show() {
+    private ToolStep show() {
         if (given.has("get-attr")) {
             var name = given.needed("get-attr");
             var value = known().getOrDefault(name, given.text("default").orElse(""));
             if (value.isEmpty()) {
-                throw new Refused(ExitStatus.NO_SUCH,
+                throw new Refused(CrmExit.NO_SUCH,
                         "ticket '" + given.needed("ticket") + "' has no '" + name + "'");
             }
-            return Step.Says.out(value);
+            return ToolStep.Says.out(value);
         }
         if (given.has("query-xml")) {
-            return new Step.Says(ExitStatus.OK,
+            return new ToolStep.Says(CrmExit.OK,
                     ElementText.indented(TicketCib.element(cluster.state().configuration())), "");
         }
         var lines = tickets.entrySet().stream()
                 .filter(ticket -> given.text("ticket").filter(name -> !name.equals(ticket.getKey()))
                         .isEmpty())
                 .map(ticket -> given.has("raw") ? ticket.getKey() : line(ticket)).toList();
-        return new Step.Says(ExitStatus.OK, MonitorText.text(lines), "");
+        return new ToolStep.Says(CrmExit.OK, MonitorText.text(lines), "");
     }
 
     private String line(Map.Entry<String, SortedMap<String, String>> ticket) {
@@ -81,10 +81,10 @@ final class CrmTicket {
 
     // ----- changing
 
-    private Step change() {
+    private ToolStep change() {
         var ticket = given.needed("ticket");
         if (ticket.length() > 255 || ticket.chars().anyMatch(Character::isWhitespace)) {
-            throw new Refused(ExitStatus.USAGE, "a ticket's name has no blanks and at most 255 characters");
+            throw new Refused(CrmExit.USAGE, "a ticket's name has no blanks and at most 255 characters");
         }
         var edits = new ArrayList<ConfigurationEdit>();
         var gone = given.has("cleanup")
@@ -100,7 +100,7 @@ final class CrmTicket {
         if (!wanted.isEmpty()) {
             edits.add(Tickets.set(ticket, wanted));
         }
-        return new Step.Edits(edits, Step.Says.NOTHING);
+        return new ToolStep.Edits(edits, ToolStep.Says.NOTHING);
     }
 
     private SortedMap<String, String> wanted() {
@@ -108,7 +108,7 @@ final class CrmTicket {
         var names = given.values().getOrDefault("set-attr", List.of());
         var values = given.values().getOrDefault("attr-value", List.of());
         if (names.size() != values.size()) {
-            throw new Refused(ExitStatus.USAGE, "each --set-attr needs an --attr-value");
+            throw new Refused(CrmExit.USAGE, "each --set-attr needs an --attr-value");
         }
         for (int i = 0; i < names.size(); i++) {
             wanted.put(names.get(i), values.get(i));

@@ -43,7 +43,7 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
         try {
             return xml.read(text);
         } catch (Xml.Unreadable e) {
-            throw new Refused(ExitStatus.DATA, where + ": " + e.getMessage());
+            throw new Refused(CrmExit.DATA, where + ": " + e.getMessage());
         }
     }
 
@@ -51,7 +51,7 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
         try {
             return xml.select(root, xpath);
         } catch (Xml.Unreadable e) {
-            throw new Refused(ExitStatus.USAGE, "--xpath: " + e.getMessage());
+            throw new Refused(CrmExit.USAGE, "--xpath: " + e.getMessage());
         }
     }
 
@@ -68,7 +68,7 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
     Cib cib(String path) {
         var root = read(path, text(path));
         if (!root.is("cib")) {
-            throw new Refused(ExitStatus.DATA, path + ": holds <" + root.name() + ">, and no <cib>");
+            throw new Refused(CrmExit.DATA, path + ": holds <" + root.name() + ">, and no <cib>");
         }
         return new Cib(root);
     }
@@ -77,22 +77,22 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
      * Ends a command by writing its changed CIB to the file or the cluster. Only the configuration may
      * change. The cluster maintains the status.
      */
-    Step change(Element before, Element after) {
+    ToolStep change(Element before, Element after) {
         if (after.equals(before)) {
-            return Step.Says.NOTHING;
+            return ToolStep.Says.NOTHING;
         }
         if (!after.child("status").equals(before.child("status"))) {
-            throw new Refused(ExitStatus.NOT_IMPLEMENTED, "the status cannot be changed by hand");
+            throw new Refused(CrmExit.NOT_IMPLEMENTED, "the status cannot be changed by hand");
         }
         if (cibFile().isPresent()) {
             var epoch = LeadingNumber.parse(before.attribute("epoch", "0")).orElse(0L);
-            return new Step.Writes(cibFile().get(), ElementText.indented(
+            return new ToolStep.Writes(cibFile().get(), ElementText.indented(
                     after.with("epoch", Long.toString(epoch + 1)).with("num_updates", "0")),
-                    Step.Says.NOTHING);
+                    ToolStep.Says.NOTHING);
         }
         // Both sides use the same reader, so anything that it drops makes no difference.
-        return new Step.Edits(Difference.between(configuration(before), configuration(after)),
-                Step.Says.NOTHING);
+        return new ToolStep.Edits(Difference.between(configuration(before), configuration(after)),
+                ToolStep.Says.NOTHING);
     }
 
     private static Configuration configuration(Element root) {

@@ -52,7 +52,7 @@ public record LocalCluster(ClusterState state, NodeName self, String dc, Quorum 
     /** The node of that name, ignoring case. */
     NodeName node(String name) {
         return nodes().stream().filter(node -> node.value().equalsIgnoreCase(name)).findFirst()
-                .orElseThrow(() -> new Refused(ExitStatus.NO_SUCH, "there is no node '" + name + "'"
+                .orElseThrow(() -> new Refused(CrmExit.NO_SUCH, "there is no node '" + name + "'"
                         + Suggestion.hint(name, nodes().stream().map(NodeName::value).toList())));
     }
 

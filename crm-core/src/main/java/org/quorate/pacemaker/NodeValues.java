@@ -65,21 +65,21 @@ final class NodeValues {
     }
 
     /** Deleting a fail count cleans up the failures. */
-    static Step delete(LocalCluster cluster, NodeName node, String name) {
+    static ToolStep delete(LocalCluster cluster, NodeName node, String name) {
         var counted = name.startsWith(FAIL_COUNT) ? name.substring(FAIL_COUNT.length()) : "";
         var resource = counted.contains("#") ? counted.substring(0, counted.indexOf('#')) : counted;
         if (ResourceId.isValid(resource)) {
             return forget(Command.What.CLEANUP, List.of(new ResourceId(resource)), List.of(node), cluster,
-                    Step.Says.NOTHING);
+                    ToolStep.Says.NOTHING);
         }
-        return new Step.Attributes(node,
+        return new ToolStep.Attributes(node,
                 new TreeMap<>(Map.of(Attributes.nameIn(stored(cluster, node), name), "")), Duration.ZERO,
-                Step.Says.NOTHING);
+                ToolStep.Says.NOTHING);
     }
 
-    static Step forget(Command.What what, List<ResourceId> resources, List<NodeName> nodes,
-            LocalCluster cluster, Step.Says then) {
-        return new Step.Submits(
+    static ToolStep forget(Command.What what, List<ResourceId> resources, List<NodeName> nodes,
+            LocalCluster cluster, ToolStep.Says then) {
+        return new ToolStep.Submits(
                 key -> new Command.Forget(key, what, resources, nodes, cluster.now()), then);
     }
 }

@@ -5,14 +5,14 @@ final class Refused extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final ExitStatus exit;
+    private final CrmExit exit;
 
-    Refused(ExitStatus exit, String why) {
+    Refused(CrmExit exit, String why) {
         super(why, null, false, false);
         this.exit = exit;
     }
 
-    ExitStatus exit() {
+    CrmExit exit() {
         return exit;
     }
 }

@@ -32,7 +32,7 @@ record Report(Cluster cluster) {
             var names = new ArrayList<String>();
             cluster.resources().forEach(resource -> names.add(resource.id()));
             cluster.primitives().forEach(primitive -> names.add(name(primitive)));
-            throw new Refused(ExitStatus.NO_SUCH,
+            throw new Refused(CrmExit.NO_SUCH,
                     "there is no resource '" + name + "'" + Suggestion.hint(name, names));
         }
         return found;

@@ -28,7 +28,7 @@ final class StonithAdmin {
         this.cluster = cluster;
     }
 
-    static Step run(Given given, LocalCluster cluster) {
+    static ToolStep run(Given given, LocalCluster cluster) {
         var command = new StonithAdmin(given, cluster);
         var what = given.oneOf("list-registered", "fence", "reboot", "last", "history");
         return switch (what) {
@@ -39,21 +39,21 @@ final class StonithAdmin {
     }
 
     /** The cluster option {@code fencing-action} decides between reboot and off. */
-    private Step fence(NodeName target) {
+    private ToolStep fence(NodeName target) {
         var tolerance = duration("tolerance", Duration.ZERO);
         if (fencings(target).stream().anyMatch(done -> done.ending() == Ending.SUCCEEDED
                 && done.at().plus(tolerance).isAfter(cluster.now()))) {
-            return Step.Says.NOTHING;
+            return ToolStep.Says.NOTHING;
         }
         if (!OptionCatalog.isOn(cluster.state().configuration(), "fencing-enabled")) {
-            throw new Refused(ExitStatus.NOT_IMPLEMENTED, "fencing is off (fencing-enabled=false)");
+            throw new Refused(CrmExit.NOT_IMPLEMENTED, "fencing is off (fencing-enabled=false)");
         }
-        return new Step.Fences(target, duration("timeout", USUAL), Step.Says.NOTHING);
+        return new ToolStep.Fences(target, duration("timeout", USUAL), ToolStep.Says.NOTHING);
     }
 
     private Duration duration(String option, Duration otherwise) {
         return given.text(option).map(text -> Durations.parse(text)
-                .filter(time -> time.compareTo(LONGEST) <= 0).orElseThrow(() -> new Refused(ExitStatus.USAGE,
+                .filter(time -> time.compareTo(LONGEST) <= 0).orElseThrow(() -> new Refused(CrmExit.USAGE,
                         "--" + option + " '" + text + "' is not a duration of up to 10 min, such as 5s")))
                 .orElse(otherwise);
     }
@@ -62,15 +62,15 @@ final class StonithAdmin {
         return cluster.state().fencings().stream().filter(done -> done.target().equals(target)).toList();
     }
 
-    private Step history(NodeName target) {
-        return new Step.Says(ExitStatus.OK, MonitorText.text(fencings(target).stream()
+    private ToolStep history(NodeName target) {
+        return new ToolStep.Says(CrmExit.OK, MonitorText.text(fencings(target).stream()
                 .map(done -> target + " was " + (done.ending() == Ending.SUCCEEDED ? "" : "not ")
                         + "fenced by " + done.how() + " at " + done.at())
                 .toList()), "");
     }
 
-    private Step devices() {
-        return new Step.Says(ExitStatus.OK, MonitorText.text(cluster.state().configuration().primitives()
+    private ToolStep devices() {
+        return new ToolStep.Says(CrmExit.OK, MonitorText.text(cluster.state().configuration().primitives()
                 .stream().filter(Primitive::isFenceDevice).map(device -> device.id().value()).toList()), "");
     }
 }

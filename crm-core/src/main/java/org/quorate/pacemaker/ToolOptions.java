@@ -74,14 +74,14 @@ final class ToolOptions {
 
         String needed(String name) {
             return text(name).filter(value -> !value.isEmpty()).orElseThrow(() -> new Refused(
-                    ExitStatus.USAGE, "--" + name + " is missing"));
+                    CrmExit.USAGE, "--" + name + " is missing"));
         }
 
         /** Which of these options was given. The default is the first. */
         String oneOf(String... names) {
             var given = List.of(names).stream().filter(this::has).toList();
             if (given.size() > 1) {
-                throw new Refused(ExitStatus.USAGE, "--" + String.join(" and --", given)
+                throw new Refused(CrmExit.USAGE, "--" + String.join(" and --", given)
                         + " cannot be combined");
             }
             return given.isEmpty() ? names[0] : given.getFirst();
@@ -118,7 +118,7 @@ final class ToolOptions {
         if (equals < 0) {
             add(given, option, valueOf(name, option, next));
         } else if (option.value() == Value.NONE) {
-            throw new Refused(ExitStatus.USAGE, name + " takes no value");
+            throw new Refused(CrmExit.USAGE, name + " takes no value");
         } else {
             add(given, option, word.substring(equals + 1));
         }
@@ -140,7 +140,7 @@ final class ToolOptions {
     private Option option(String name) {
         var option = options.get(name);
         if (option == null) {
-            throw new Refused(ExitStatus.USAGE, "there is no option " + name
+            throw new Refused(CrmExit.USAGE, "there is no option " + name
                     + (name.startsWith("--") ? Suggestion.hint(name, options.keySet()) : ""));
         }
         return option;
@@ -152,7 +152,7 @@ final class ToolOptions {
             case PERHAPS -> next.isEmpty() || next.getFirst().startsWith("-") ? "" : next.removeFirst();
             case GIVEN -> {
                 if (next.isEmpty()) {
-                    throw new Refused(ExitStatus.USAGE, name + " needs a value");
+                    throw new Refused(CrmExit.USAGE, name + " needs a value");
                 }
                 yield next.removeFirst();
             }

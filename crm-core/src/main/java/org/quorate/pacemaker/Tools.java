@@ -14,7 +14,7 @@ public final class Tools {
     @FunctionalInterface
     private interface Work {
 
-        Step step(Given given, Files files);
+        ToolStep step(Given given, Files files);
     }
 
     private record Tool(ToolOptions options, Work work) {}
@@ -33,59 +33,59 @@ public final class Tools {
             entry("crm_ticket", CrmTicket.OPTIONS, ofCluster(CrmTicket::run)),
             entry("crmadmin", CrmAdmin.OPTIONS, ofCluster(CrmAdmin::run)),
             entry("pacemakerd", ToolOptions.common(), (_, _) -> {
-                throw new Refused(ExitStatus.NOT_IMPLEMENTED, "the daemon is quorated; only --version works");
+                throw new Refused(CrmExit.NOT_IMPLEMENTED, "the daemon is quorated; only --version works");
             }), entry("stonith_admin", StonithAdmin.OPTIONS, ofCluster(StonithAdmin::run))));
 
     private static Map.Entry<String, Tool> entry(String name, ToolOptions options, Work work) {
         return Map.entry(name, new Tool(options, work));
     }
 
-    private static Work ofCluster(BiFunction<Given, LocalCluster, Step> work) {
+    private static Work ofCluster(BiFunction<Given, LocalCluster, ToolStep> work) {
         return (given, files) -> work.apply(given, files.cluster());
     }
 
     private Tools() {}
 
     /**
-     * Runs a command. After {@link Step.Reads}, call it again with the file. If its change conflicts with
+     * Runs a command. After {@link ToolStep.Reads}, call it again with the file. If its change conflicts with
      * another, call it again with the newer cluster state.
      */
-    public static Step run(Invocation call, LocalCluster cluster, Xml xml) {
+    public static ToolStep run(Invocation call, LocalCluster cluster, Xml xml) {
         try {
             var tool = TOOLS.get(call.command());
             if (tool == null) {
-                throw new Refused(ExitStatus.NOT_IMPLEMENTED, "there is no such command");
+                throw new Refused(CrmExit.NOT_IMPLEMENTED, "there is no such command");
             }
             var given = tool.options().parse(call.arguments());
             if (given.has("version")) {
-                return Step.Says.out("Pacemaker " + VERSION + "\nas Quorate answers for it");
+                return ToolStep.Says.out("Pacemaker " + VERSION + "\nas Quorate answers for it");
             }
             if (given.has("help")) {
-                return Step.Says.out(call.command() + " for agents knows: " + tool.options().help());
+                return ToolStep.Says.out(call.command() + " for agents knows: " + tool.options().help());
             }
             return onlyInFile(call, tool.work().step(given, new Files(call, cluster, xml)));
         } catch (Files.Wanted wanted) {
-            return new Step.Reads(wanted.path());
+            return new ToolStep.Reads(wanted.path());
         } catch (Refused refused) {
             return failed(call, refused.exit(), String.valueOf(refused.getMessage()));
         }
     }
 
     /** With {@code CIB_file} set, a command must not change the live cluster. */
-    private static Step onlyInFile(Invocation call, Step step) {
+    private static ToolStep onlyInFile(Invocation call, ToolStep step) {
         var changesCluster = switch (step) {
-            case Step.Edits _,Step.Submits _,Step.Attributes _,Step.Fences _ -> true;
-            case Step.Says _,Step.Reads _,Step.Writes _ -> false;
+            case ToolStep.Edits _,ToolStep.Submits _,ToolStep.Attributes _,ToolStep.Fences _ -> true;
+            case ToolStep.Says _,ToolStep.Reads _,ToolStep.Writes _ -> false;
         };
         if (changesCluster && call.variable("CIB_file").isPresent()) {
-            throw new Refused(ExitStatus.NOT_IMPLEMENTED,
+            throw new Refused(CrmExit.NOT_IMPLEMENTED,
                     "this changes the running cluster, and CIB_file says to work on a file");
         }
         return step;
     }
 
     /** The result of a failed command, with a one-line error. */
-    public static Step.Says failed(Invocation call, ExitStatus exit, String why) {
-        return new Step.Says(exit, "", call.command() + ": " + why + "\n");
+    public static ToolStep.Says failed(Invocation call, CrmExit exit, String why) {
+        return new ToolStep.Says(exit, "", call.command() + ": " + why + "\n");
     }
 }

@@ -77,7 +77,7 @@ public record ClusterOptions(Membership membership, Fencing fencing, StartFailur
         }
 
         boolean flag(String name, String alias, boolean byDefault) {
-            return word(name, alias).map(Words::isTrue).orElse(byDefault);
+            return word(name, alias).map(BooleanWords::isTrue).orElse(byDefault);
         }
 
         Duration duration(String name, String alias, Duration byDefault) {

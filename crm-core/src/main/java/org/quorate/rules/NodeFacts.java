@@ -36,6 +36,6 @@ public record NodeFacts(NodeName node, SortedMap<String, String> attributes) imp
 
     /** Whether the attribute is set to a true value. */
     public boolean isOn(String name) {
-        return attribute(name).map(Words::isTrue).orElse(false);
+        return attribute(name).map(BooleanWords::isTrue).orElse(false);
     }
 }

@@ -58,14 +58,16 @@ public record ResourceOptions(Role targetRole, Control control, Score priority, 
                     case "fence" -> Isolation.FENCE;
                     default -> Isolation.BY_AGENT;
                 },
-                word(meta, "critical").map(Words::isTrue).orElse(true));
+                word(meta, "critical").map(BooleanWords::isTrue).orElse(true));
     }
 
     private static Control control(SortedMap<String, String> meta) {
-        if (word(meta, "maintenance").map(Words::isTrue).orElse(false)) {
+        if (word(meta, "maintenance").map(BooleanWords::isTrue).orElse(false)) {
             return Control.MAINTENANCE;
         }
-        return word(meta, "is-managed").map(Words::isTrue).orElse(true) ? Control.MANAGED : Control.UNMANAGED;
+        return word(meta, "is-managed").map(BooleanWords::isTrue).orElse(true)
+                ? Control.MANAGED
+                : Control.UNMANAGED;
     }
 
     /** Reads migration-threshold. As in Pacemaker, 0 means no limit. */

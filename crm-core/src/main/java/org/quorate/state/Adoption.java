@@ -53,11 +53,11 @@ final class Adoption {
         for (var action : state.progress().transition().actions()) {
             if (action.work() instanceof Run run && Claims.isMadeBy(state, run)
                     && !state.progress().hasEnded(action)) {
-                var owner = new Owner(run.node(), run.incarnation(), action.id(),
+                var owner = new PossibleOwner(run.node(), run.incarnation(), action.id(),
                         state.position().index(), TakeoverWaits.takeoverWait(state, run.resource()), 0,
                         Owners.isolationOf(state, run));
                 var known = resources.getOrDefault(run.resource(), ResourceStatus.NONE);
-                resources.put(run.resource(), Claims.isSolePromotion(state, run)
+                resources.put(run.resource(), Claims.isExclusivePromotion(state, run)
                         ? Owners.promoted(known, owner)
                         : Owners.granted(known, owner));
             }

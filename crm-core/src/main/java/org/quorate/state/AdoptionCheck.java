@@ -112,7 +112,7 @@ final class AdoptionCheck {
                     && action.id().transition() == transition.id()) {
                 refuse(action, "starts " + run.resource() + " on " + run.node() + ", which is leaving");
             }
-            if (Claims.isSoleMadeBy(state, run) && !isCarried(action)) {
+            if (Claims.isExclusiveClaim(state, run) && !isCarried(action)) {
                 checkClaim(action, run);
             }
             if (run.task() == Task.MIGRATE_TO && !isCarried(action) && !isTaken(run)) {

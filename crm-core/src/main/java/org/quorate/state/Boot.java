@@ -16,7 +16,7 @@ public record Boot(String machine, String id) {
     }
 
     /** Whether the two are certainly different boots of the same machine. */
-    public boolean isAnotherThan(Boot other) {
+    public boolean differsFrom(Boot other) {
         return isKnown() && other.isKnown() && machine.equals(other.machine) && !id.equals(other.id);
     }
 }

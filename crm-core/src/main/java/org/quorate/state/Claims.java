@@ -15,25 +15,25 @@ public final class Claims {
     /** Whether the action makes its node a possible owner. */
     public static boolean isMadeBy(ClusterState state, Run run) {
         return isMadeBy(Claim.of(state.configuration(), run.resource()), run.task())
-                || isSolePromotion(state, run);
+                || isExclusivePromotion(state, run);
     }
 
     /** Whether it promotes an instance of a globally unique clone that allows only one promotion. */
-    public static boolean isSolePromotion(ClusterState state, Run run) {
-        return run.task() == Task.PROMOTE && hasSolePromotion(state, run.resource());
+    public static boolean isExclusivePromotion(ClusterState state, Run run) {
+        return run.task() == Task.PROMOTE && hasExclusivePromotion(state, run.resource());
     }
 
     /**
      * Whether it is an instance of a globally unique clone that allows only one promotion. Such an instance
      * has one owner from its start. In addition, no other instance may be promoted at the same time.
      */
-    public static boolean hasSolePromotion(ClusterState state, ResourceId resource) {
+    public static boolean hasExclusivePromotion(ClusterState state, ResourceId resource) {
         return resource.isInstance() && isOfPromotion(state, resource.resource());
     }
 
     /** Whether a node on which the resource is promoted is always an owner. */
     static boolean isOwnedWherePromoted(ClusterState state, ResourceId resource) {
-        return isOfPromotion(state, resource) || hasSolePromotion(state, resource);
+        return isOfPromotion(state, resource) || hasExclusivePromotion(state, resource);
     }
 
     private static boolean isMadeBy(Claim claim, Task task) {
@@ -45,12 +45,12 @@ public final class Claims {
     }
 
     /** Whether the action claims an at-most-one resource. */
-    public static boolean isSoleMadeBy(ClusterState state, Run run) {
-        return isMadeBy(state, run) && isSole(state, run.resource());
+    public static boolean isExclusiveClaim(ClusterState state, Run run) {
+        return isMadeBy(state, run) && isExclusive(state, run.resource());
     }
 
     /** Whether the resource may have at most one owner. */
-    public static boolean isSole(ClusterState state, ResourceId resource) {
+    public static boolean isExclusive(ClusterState state, ResourceId resource) {
         return MetaAttributes.exclusivity(state.configuration(), resource) == Exclusivity.AT_MOST_ONE;
     }
 

@@ -22,7 +22,7 @@ public sealed interface Command {
     Instant at();
 
     /** Whether the command soon becomes outdated, so that it must not be retried for long. */
-    default boolean isOfTheMoment() {
+    default boolean isShortLived() {
         return this instanceof NodeLost || this instanceof NodeJoined;
     }
 

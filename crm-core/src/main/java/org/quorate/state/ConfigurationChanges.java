@@ -49,7 +49,7 @@ final class ConfigurationChanges {
         if (!problems.isEmpty()) {
             return Applied.refused(state, problems);
         }
-        var ill = WhileRunning.problems(state, configuration);
+        var ill = UnsafeEdits.problems(state, configuration);
         if (!ill.isEmpty()) {
             return Applied.refused(state, ill);
         }

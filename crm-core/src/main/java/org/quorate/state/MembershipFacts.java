@@ -39,7 +39,7 @@ public final class MembershipFacts {
         var longest = Owners.timings(state.configuration()).takeoverWait();
         for (var status : state.resources().values()) {
             for (var owner : status.owners()) {
-                if (!owner.isEndedByFencingAlone() && owner.takeoverWait().compareTo(longest) > 0) {
+                if (!owner.requiresFencing() && owner.takeoverWait().compareTo(longest) > 0) {
                     longest = owner.takeoverWait();
                 }
             }

@@ -35,9 +35,11 @@ final class MonitorResults {
         var isPromotedByOthers = isUnexpectedlyPromoted(state, known, changed);
         var next = next(known, changed, isPromotedByOthers ? Role.PROMOTED : Results.roleBefore(known));
         var owned = isPromotedByOthers
-                ? Owners.promoted(state, changed.resource(), new Owner(changed.node(), changed.incarnation(),
-                        changed.result().action(), state.position().index(), Owner.FOR_EVER, 0,
-                        node.traits().isolation()))
+                ? Owners.promoted(state, changed.resource(),
+                        new PossibleOwner(changed.node(), changed.incarnation(),
+                                changed.result().action(), state.position().index(), PossibleOwner.FOR_EVER,
+                                0,
+                                node.traits().isolation()))
                 : status;
         return Applied
                 .relevant(keyed(state, changed).with(changed.resource(), owned.with(changed.node(), next)));

@@ -24,8 +24,8 @@ import org.quorate.membership.Incarnation;
  * @param attributes transient attributes, which end with the incarnation
  * @param changedAt the log index of the last change of presence
  * @param longestHold the longest takeover wait in force since this incarnation joined, because it may not
- *     know yet of a shorter one; {@link Owner#FOR_EVER} if it may not know that it must release a resource at
- *     all
+ *     know yet of a shorter one; {@link PossibleOwner#FOR_EVER} if it may not know that it must release a
+ * resource at     all
  */
 public record NodeStatus(Incarnation incarnation, String life, Presence presence, Traits traits,
         SortedMap<String, String> attributes, Instant since, long changedAt, Duration longestHold) {
@@ -96,8 +96,8 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
     public enum Isolation {
         NONE, GUARDIAN, WATCHDOG,
         /**
-         * For an {@link Owner} only: the target of a live migration that has not run migrate_from yet. No
-         * guardian or watchdog covers the resource, and it can arrive even after a reboot.
+         * For an {@link PossibleOwner} only: the target of a live migration that has not run migrate_from
+         * yet. No guardian or watchdog covers the resource, and it can arrive even after a reboot.
          */
         ARRIVING
     }

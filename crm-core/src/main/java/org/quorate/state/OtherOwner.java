@@ -14,7 +14,8 @@ import org.quorate.state.Work.Task;
  * @param since the action that granted the conflicting start or promotion
  * @param isEndedByDemotion whether it may keep the resource, unpromoted
  */
-public record OtherOwner(ResourceId resource, Owner owner, ActionId since, boolean isEndedByDemotion) {
+public record OtherOwner(ResourceId resource, PossibleOwner owner, ActionId since,
+        boolean isEndedByDemotion) {
 
     /**
      * All owners that conflict with a claim. Each instance of a globally unique clone is a separate resource.
@@ -28,7 +29,7 @@ public record OtherOwner(ResourceId resource, Owner owner, ActionId since, boole
                 others.add(new OtherOwner(claim.resource(), owner, owner.grantedBy(), isOfPromotion));
             }
         }
-        if (Claims.isSolePromotion(state, claim)) {
+        if (Claims.isExclusivePromotion(state, claim)) {
             others.addAll(promoted(state, claim.resource()));
         }
         return others;

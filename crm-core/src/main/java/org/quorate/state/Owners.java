@@ -59,8 +59,8 @@ public final class Owners {
     }
 
     /** Adds an owner, or renews the grant of the same incarnation; never shortens its wait. */
-    static ResourceStatus granted(ResourceStatus status, Owner owner) {
-        var owners = new ArrayList<Owner>();
+    static ResourceStatus granted(ResourceStatus status, PossibleOwner owner) {
+        var owners = new ArrayList<PossibleOwner>();
         var grant = owner;
         for (var known : status.owners()) {
             if (known.is(owner.node(), owner.incarnation())) {
@@ -75,14 +75,16 @@ public final class Owners {
     }
 
     /** Records a promotion that the cluster did not schedule. */
-    static ResourceStatus promoted(ClusterState state, ResourceId resource, Owner owner) {
+    static ResourceStatus promoted(ClusterState state, ResourceId resource, PossibleOwner owner) {
         var status = state.resource(resource);
-        return Claims.hasSolePromotion(state, resource) ? promoted(status, owner) : granted(status, owner);
+        return Claims.hasExclusivePromotion(state, resource)
+                ? promoted(status, owner)
+                : granted(status, owner);
     }
 
     /** Records the possible promotion of a globally unique instance. The grant of its start is kept. */
-    static ResourceStatus promoted(ResourceStatus status, Owner promoting) {
-        var promotion = new Owner.Promotion(promoting.grantedBy(), promoting.grantedAt());
+    static ResourceStatus promoted(ResourceStatus status, PossibleOwner promoting) {
+        var promotion = new PossibleOwner.Promotion(promoting.grantedBy(), promoting.grantedAt());
         var owner = status.owners().stream()
                 .filter(known -> known.is(promoting.node(), promoting.incarnation())).findFirst()
                 .map(known -> known
@@ -128,7 +130,7 @@ public final class Owners {
     }
 
     /** After a stop, a later start needs only the takeover wait that was in force at its adoption. */
-    private static Owner anew(ClusterState state, Run run, Owner owner, ActionId by) {
+    private static PossibleOwner anew(ClusterState state, Run run, PossibleOwner owner, ActionId by) {
         return owner.grantedBy().compareTo(by) > 0 && state.position().relevant() <= owner.grantedAt()
                 ? owner.waiting(TakeoverWaits.takeoverWait(state, run.resource()))
                 : owner;
@@ -162,8 +164,8 @@ public final class Owners {
         var status = state.resource(run.resource());
         var adoptedAt = status.owners().stream()
                 .filter(owner -> owner.is(run.node(), run.incarnation()) && owner.grantedBy().equals(claim)
-                        && !owner.isEndedByFencingAlone())
-                .mapToLong(Owner::grantedAt).findFirst().orElse(0);
+                        && !owner.requiresFencing())
+                .mapToLong(PossibleOwner::grantedAt).findFirst().orElse(0);
         return status.withOwners(status.owners().stream().filter(owner -> !owner.isLost()
                 || owner.lostAt() > adoptedAt || owner.is(run.node(), run.incarnation())).toList());
     }
@@ -173,14 +175,14 @@ public final class Owners {
      * whose owners were lost by then. Those nodes remain possible owners of their instances.
      */
     static ClusterState withoutClearedPromotions(ClusterState state, Run run, ActionId claim) {
-        if (!Claims.isSolePromotion(state, run)) {
+        if (!Claims.isExclusivePromotion(state, run)) {
             return state;
         }
         long adoptedAt = state.resource(run.resource()).owners().stream()
-                .filter(owner -> owner.is(run.node(), run.incarnation()) && !owner.isEndedByFencingAlone())
+                .filter(owner -> owner.is(run.node(), run.incarnation()) && !owner.requiresFencing())
                 .flatMap(owner -> owner.promotion().stream())
                 .filter(promotion -> promotion.by().equals(claim))
-                .mapToLong(Owner.Promotion::at).findFirst().orElse(0);
+                .mapToLong(PossibleOwner.Promotion::at).findFirst().orElse(0);
         var after = state;
         for (var other : OtherOwner.promoted(state, run.resource())) {
             if (other.owner().isLost() && other.owner().lostAt() <= adoptedAt) {

@@ -57,7 +57,7 @@ final class Presences {
     /** Ends the previous incarnation. If the machine has rebooted since, its resources have ended too. */
     private static ClusterState over(ClusterState state, NodeStatus known, Command.NodeJoined joined) {
         var after = gone(state, joined.node(), known.incarnation());
-        return joined.traits().boot().isAnotherThan(known.traits().boot())
+        return joined.traits().boot().differsFrom(known.traits().boot())
                 ? Owners.rebooted(after, joined.node())
                 : after;
     }

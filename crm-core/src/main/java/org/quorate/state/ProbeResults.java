@@ -91,7 +91,8 @@ final class ProbeResults {
 
     /** Whether another instance may be promoted, in a globally unique clone with one promotion. */
     private static boolean isAnotherPromoted(ClusterState state, ResourceId instance) {
-        return Claims.hasSolePromotion(state, instance) && !OtherOwner.promoted(state, instance).isEmpty();
+        return Claims.hasExclusivePromotion(state, instance)
+                && !OtherOwner.promoted(state, instance).isEmpty();
     }
 
     private static boolean isPromotable(ClusterState state, ResourceId resource) {

@@ -13,7 +13,7 @@ import org.quorate.membership.NodeName;
  * @param owners possible owners, in the order in which they were granted
  * @param requests at most one of a kind
  */
-public record ResourceStatus(SortedMap<NodeName, ResourceOnNode> nodes, List<Owner> owners,
+public record ResourceStatus(SortedMap<NodeName, ResourceOnNode> nodes, List<PossibleOwner> owners,
         List<Request> requests) {
 
     public static final ResourceStatus NONE = new ResourceStatus(new TreeMap<>(), List.of(), List.of());
@@ -41,7 +41,7 @@ public record ResourceStatus(SortedMap<NodeName, ResourceOnNode> nodes, List<Own
         return new ResourceStatus(changed, owners, requests);
     }
 
-    public ResourceStatus withOwners(List<Owner> changed) {
+    public ResourceStatus withOwners(List<PossibleOwner> changed) {
         return new ResourceStatus(nodes, changed, requests);
     }
 

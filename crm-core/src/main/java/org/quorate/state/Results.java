@@ -255,11 +255,11 @@ final class Results {
     /** Makes this incarnation a possible owner, in place of the node's earlier ones. */
     static ResourceStatus taken(ClusterState state, ResourceStatus status, Run run,
             Command.ActionResult result) {
-        var owner = new Owner(run.node(), run.incarnation(), result.action(),
+        var owner = new PossibleOwner(run.node(), run.incarnation(), result.action(),
                 state.position().index(), TakeoverWaits.holdOf(state, run), 0,
                 Owners.isolationOf(state, run));
         var granted = Owners.granted(Owners.withoutEarlier(status, run.node(), run.incarnation()), owner);
-        return Claims.hasSolePromotion(state, run.resource()) && !isUnpromoted(result.result())
+        return Claims.hasExclusivePromotion(state, run.resource()) && !isUnpromoted(result.result())
                 ? Owners.promoted(granted, owner)
                 : granted;
     }

@@ -22,15 +22,16 @@ public final class Serving {
     }
 
     private static boolean isActive(ClusterState state, ResourceId resource, NodeName node,
-            BiPredicate<ResourceId, Role> isMeant) {
+            BiPredicate<ResourceId, Role> looksLikeAddress) {
         return state.configuration().primitivesOf(resource).stream().allMatch(one -> part(state, one).stream()
                 .anyMatch(instance -> state.resource(instance).on(node)
-                        .activity() instanceof Activity.Active(var role) && isMeant.test(instance, role)));
+                        .activity() instanceof Activity.Active(var role)
+                        && looksLikeAddress.test(instance, role)));
     }
 
     /** In a globally unique clone with one promotion, any instance counts. */
     private static List<ResourceId> part(ClusterState state, ResourceId one) {
-        return Claims.hasSolePromotion(state, one)
+        return Claims.hasExclusivePromotion(state, one)
                 ? state.configuration().primitivesOf(one.resource())
                 : List.of(one);
     }

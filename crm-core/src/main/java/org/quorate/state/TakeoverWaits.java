@@ -21,7 +21,7 @@ final class TakeoverWaits {
     /** The wait is endless if nodes keep their resources without quorum, unless fencing is disabled. */
     static Duration takeoverWait(ClusterState state) {
         return isKept(state) && OptionCatalog.isOn(state.configuration(), "fencing-enabled")
-                ? Owner.FOR_EVER
+                ? PossibleOwner.FOR_EVER
                 : Owners.timings(state.configuration()).takeoverWait();
     }
 
@@ -33,7 +33,7 @@ final class TakeoverWaits {
 
     /** The wait is endless for an at-least-one resource, because neither lease nor guardian ends it. */
     static Duration takeoverWait(ClusterState state, ResourceId resource) {
-        return Claims.isSole(state, resource) ? takeoverWait(state) : Owner.FOR_EVER;
+        return Claims.isExclusive(state, resource) ? takeoverWait(state) : PossibleOwner.FOR_EVER;
     }
 
     /**
@@ -60,14 +60,14 @@ final class TakeoverWaits {
                         .map(owner -> owner.waiting(
                                 longer(owner.takeoverWait(), wait(before, after, id, owner))))
                         .toList()));
-        var hold = addsAtMostOne(before, after) ? Owner.FOR_EVER : takeoverWait(after);
+        var hold = addsAtMostOne(before, after) ? PossibleOwner.FOR_EVER : takeoverWait(after);
         var nodes = new TreeMap<>(after.nodes());
         nodes.replaceAll((_, node) -> node.isMember() ? node.holdingUpTo(hold) : node);
         return after.withResources(changed).withNodes(nodes);
     }
 
     /**
-     * Whether the resource became part of a clone, where a start makes no owner. {@link WhileRunning} refuses
+     * Whether the resource became part of a clone, where a start makes no owner. {@link UnsafeEdits} refuses
      * the reverse change, and a change of the kind of clone, while the resource runs.
      */
     private static boolean isClaimedOtherwise(ClusterState before, ClusterState after, ResourceId id) {
@@ -75,13 +75,14 @@ final class TakeoverWaits {
                 && Claim.of(before.configuration(), id) != Claim.of(after.configuration(), id);
     }
 
-    private static Duration wait(ClusterState before, ClusterState after, ResourceId id, Owner owner) {
+    private static Duration wait(ClusterState before, ClusterState after, ResourceId id,
+            PossibleOwner owner) {
         var wait = takeoverWait(after);
         if (owner.isLost()) {
-            return isKept(before) && wait.equals(Owner.FOR_EVER) ? wait : Duration.ZERO;
+            return isKept(before) && wait.equals(PossibleOwner.FOR_EVER) ? wait : Duration.ZERO;
         }
-        if (Claims.isSole(before, id) != Claims.isSole(after, id)) {
-            return Owner.FOR_EVER;
+        if (Claims.isExclusive(before, id) != Claims.isExclusive(after, id)) {
+            return PossibleOwner.FOR_EVER;
         }
         var node = after.nodes().get(owner.node());
         return node != null && node.presence() == NodeStatus.Presence.RESTARTING
@@ -92,7 +93,7 @@ final class TakeoverWaits {
     /** Whether any resource has become at-most-one. */
     private static boolean addsAtMostOne(ClusterState before, ClusterState after) {
         return after.configuration().instances().stream().map(Resource.Primitive::id)
-                .anyMatch(id -> !Claims.isSole(before, id) && Claims.isSole(after, id));
+                .anyMatch(id -> !Claims.isExclusive(before, id) && Claims.isExclusive(after, id));
     }
 
     /** Extends the waits for all resources of that incarnation by the window. */

@@ -156,7 +156,7 @@ final class VoterChanges {
         var owned = state.resources().entrySet().stream()
                 .filter(entry -> entry.getValue().owners().stream()
                         .anyMatch(owner -> owner.node().equals(name)))
-                .filter(entry -> Claims.isSole(state, entry.getKey()))
+                .filter(entry -> Claims.isExclusive(state, entry.getKey()))
                 .map(entry -> entry.getKey().value()).toList();
         if (!owned.isEmpty()) {
             problems.add(problem("voter " + name, "may still run " + String.join(", ", owned)

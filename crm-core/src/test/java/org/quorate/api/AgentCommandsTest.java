@@ -21,7 +21,7 @@ import org.quorate.state.ActionId;
 import org.quorate.state.Apply;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 
 /** Runs the commands that agents call against a fake daemon on a private socket. */
 class AgentCommandsTest {
@@ -126,8 +126,9 @@ class AgentCommandsTest {
                 + " type=\"Dummy\"><meta_attributes id=\"m\"><nvpair id=\"i\" name=\"isolation\""
                 + " value=\"fence\"/></meta_attributes></primitive>'");
         shell.control.change(state -> state.with(new ResourceId("db"), state.resource(new ResourceId("db"))
-                .withOwners(List.of(new Owner(FakeControl.N2, new Incarnation(1), new ActionId(1, 1), 1,
-                        Duration.ofSeconds(7), 0, isolation)))));
+                .withOwners(
+                        List.of(new PossibleOwner(FakeControl.N2, new Incarnation(1), new ActionId(1, 1), 1,
+                                Duration.ofSeconds(7), 0, isolation)))));
         shell.control.change(state -> Apply.apply(state, state.position().index() + 1,
                 new Command.NodeLost(FakeControl.N2, new Incarnation(1), "silent", Instant.EPOCH)).state());
 

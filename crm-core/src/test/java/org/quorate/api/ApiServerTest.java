@@ -175,7 +175,7 @@ class ApiServerTest {
     @Test
     void refusesABodyThatIsTooLongAndSaysSo() throws IOException {
         try (var client = new RawClient(socket)) {
-            var heard = client.post("/v1/edit", "x".repeat(HttpConnection.LONGEST_BODY + 1));
+            var heard = client.post("/v1/edit", "x".repeat(ServerConnection.LONGEST_BODY + 1));
 
             assertThat(heard.status()).isEqualTo(413);
             assertThat(client.isAtEnd()).isTrue();

@@ -29,7 +29,7 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
-import org.quorate.membership.Urgency;
+import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Vitals;
 import org.quorate.model.AgentName;
 import org.quorate.model.ResourceId;
@@ -142,14 +142,14 @@ final class FakeControl implements ClusterControl {
     }
 
     /** The priority of the heartbeats. */
-    Urgency urgency = Urgency.REAL_TIME;
+    ThreadPriority urgency = ThreadPriority.REAL_TIME;
 
     @Override
     public Punctuality punctuality() {
         var gaps = new TreeMap<>(Map.of(N2, Duration.ofMillis(140)));
         return new Punctuality(
                 new Vitals(urgency, Duration.ofMillis(3), Duration.ofMillis(190), gaps, 1, 2),
-                Urgency.FAVOURED, Duration.ofMillis(5), Duration.ofMillis(370), Timings.DEFAULT);
+                ThreadPriority.FAVOURED, Duration.ofMillis(5), Duration.ofMillis(370), Timings.DEFAULT);
     }
 
     @Override
@@ -240,7 +240,7 @@ final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public List<String> whyNotThere(Command.MoveResource move) {
+    public List<String> moveObstacles(Command.MoveResource move) {
         return obstacles;
     }
 

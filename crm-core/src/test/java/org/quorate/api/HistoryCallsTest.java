@@ -39,7 +39,7 @@ class HistoryCallsTest {
         try {
             reply = routes.answer(new Call(new Caller("ann", Caller.Right.EVERYTHING), HttpRequest.of("GET",
                     "/v1/history/" + call + "?" + query, new byte[0], HttpRequest.After.KEEP)));
-        } catch (Refusal refusal) {
+        } catch (CallRefusal refusal) {
             reply = refusal.reply();
         }
         return reply.status() + " " + reply.body().line().replace("\"", "");

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.quorate.codec.JsonAt;
-import org.quorate.membership.Urgency;
+import org.quorate.membership.ThreadPriority;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
@@ -57,7 +57,7 @@ class QueryCallsTest extends RoutesFixture {
     void statusSaysWhatToDoWhereThereIsNoRealTimePriority() {
         assertThat(json(get("/v1/status")).list("notes", note -> note.text())).isEmpty();
 
-        control.urgency = Urgency.NONE;
+        control.urgency = ThreadPriority.NONE;
 
         assertThat(json(get("/v1/status")).list("notes", note -> note.text()))
                 .containsExactly(

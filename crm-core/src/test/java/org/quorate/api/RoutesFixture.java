@@ -48,7 +48,7 @@ abstract class RoutesFixture {
         try {
             return routes.answer(new Call(new Caller("ann", Right.EVERYTHING),
                     HttpRequest.of(method, target, body.getBytes(UTF_8), HttpRequest.After.KEEP)));
-        } catch (Refusal refusal) {
+        } catch (CallRefusal refusal) {
             return refusal.reply();
         } catch (InterruptedException e) {
             throw new AssertionError(e);

@@ -41,7 +41,7 @@ class SecretCallsTest {
         try {
             return routes.answer(new Call(new Caller("ann", Right.EVERYTHING),
                     HttpRequest.of("POST", path, body.getBytes(UTF_8), HttpRequest.After.KEEP)));
-        } catch (Refusal refusal) {
+        } catch (CallRefusal refusal) {
             return refusal.reply();
         } catch (InterruptedException e) {
             throw new AssertionError(e);

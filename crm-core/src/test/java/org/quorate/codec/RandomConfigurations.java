@@ -16,7 +16,7 @@ import org.quorate.model.Container;
 import org.quorate.model.Expression;
 import org.quorate.model.Extras;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -60,8 +60,9 @@ final class RandomConfigurations {
         return random.nextBoolean() ? Extras.NONE : new Extras(texts(), some(() -> foreign(2)));
     }
 
-    private Foreign foreign(int depth) {
-        return new Foreign(text(), texts(), depth == 0 ? List.of() : some(() -> foreign(depth - 1)), text());
+    private OpaqueElement foreign(int depth) {
+        return new OpaqueElement(text(), texts(), depth == 0 ? List.of() : some(() -> foreign(depth - 1)),
+                text());
     }
 
     List<ConfigurationEdit> edits() {

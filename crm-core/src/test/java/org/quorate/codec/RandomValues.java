@@ -30,7 +30,7 @@ import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Position;
 import org.quorate.state.Progress;
 import org.quorate.state.Reason;
@@ -175,11 +175,11 @@ final class RandomValues {
 
     private ResourceStatus resourceStatus() {
         return new ResourceStatus(map(this::node, this::onNode),
-                some(() -> new Owner(node(), incarnation(), actionId(), random.nextInt(3), duration(),
+                some(() -> new PossibleOwner(node(), incarnation(), actionId(), random.nextInt(3), duration(),
                         random.nextInt(3), one(NodeStatus.Isolation.values()),
                         random.nextBoolean()
                                 ? Optional.empty()
-                                : Optional.of(new Owner.Promotion(actionId(), random.nextInt(3))))),
+                                : Optional.of(new PossibleOwner.Promotion(actionId(), random.nextInt(3))))),
                 some(() -> random.nextBoolean()
                         ? new Request.Move(node(), number(), instant())
                         : random.nextBoolean()

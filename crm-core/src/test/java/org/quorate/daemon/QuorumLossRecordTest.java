@@ -5,7 +5,7 @@ import static org.quorate.state.Story.NOON;
 import static org.quorate.state.Story.n;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.api.Alone;
+import org.quorate.api.NoQuorumView;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
@@ -29,7 +29,7 @@ class QuorumLossRecordTest {
         return story.node("n1").life();
     }
 
-    private static Activity here(Alone alone) {
+    private static Activity here(NoQuorumView alone) {
         return alone.state().resource(DB).on(n("n1")).activity();
     }
 
@@ -61,8 +61,8 @@ class QuorumLossRecordTest {
         var rebooted = QuorumLossRecord.NONE.of(state,
                 new QuorumLossRecord.Self(n("n1"), "next", new Boot("m", "2")));
 
-        assertThat(restarted.itself()).isEqualTo(Alone.Itself.AS_LAST_KNOWN);
-        assertThat(rebooted.itself()).isEqualTo(Alone.Itself.KNOWN);
+        assertThat(restarted.itself()).isEqualTo(NoQuorumView.Itself.AS_LAST_KNOWN);
+        assertThat(rebooted.itself()).isEqualTo(NoQuorumView.Itself.KNOWN);
         assertThat(here(rebooted)).isEqualTo(new Activity.Inactive());
     }
 

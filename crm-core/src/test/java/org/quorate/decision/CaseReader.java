@@ -30,7 +30,7 @@ import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.NodeStatus.Traits;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Reloadable;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Position;
 import org.quorate.state.Progress;
 import org.quorate.state.Progress.Ending;
@@ -54,11 +54,11 @@ final class CaseReader {
     private final SortedMap<ResourceId, ResourceStatus> resources = new TreeMap<>();
     private final List<Action> actions = new ArrayList<>();
     private final TreeMap<ActionId, Ending> endings = new TreeMap<>();
-    private final World world = new World();
+    private final PlaybackWorld world = new PlaybackWorld();
     private long transition = 5;
 
     /** A state, and how its agents behave. */
-    record Case(ClusterState state, World world) {}
+    record Case(ClusterState state, PlaybackWorld world) {}
 
     static Case read(String text) {
         var reader = new CaseReader();
@@ -200,7 +200,7 @@ final class CaseReader {
         var of = incarnation.isEmpty() ? known.incarnation() : new Incarnation(Long.parseLong(incarnation));
         var lostAt = known.isMember() && of.equals(known.incarnation()) ? 0 : 50;
         var owners = new ArrayList<>(status.owners());
-        owners.add(new Owner(node, of, by, 0, WAIT, lostAt, isolation));
+        owners.add(new PossibleOwner(node, of, by, 0, WAIT, lostAt, isolation));
         resources.put(resource, status.withOwners(owners));
     }
 

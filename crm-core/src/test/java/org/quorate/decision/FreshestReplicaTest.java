@@ -134,7 +134,7 @@ class FreshestReplicaTest {
         running("refuse");
         positions(20, 15, 25);
         var move = new Command.MoveResource("m", r("c"), n("n2"), Story.NOON.plusSeconds(60), Story.NOON);
-        assertThat(Explain.whyNotThere(story.state(), Story.NOON, move)).isEmpty();
+        assertThat(Explain.moveObstacles(story.state(), Story.NOON, move)).isEmpty();
         story.apply(move);
         assertThat(promotions()).isEmpty();
         assertThat(story.activity("a", "n1")).isEqualTo(new Activity.Active(Role.PROMOTED));

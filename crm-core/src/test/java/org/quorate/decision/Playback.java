@@ -29,14 +29,14 @@ import org.quorate.transition.Readiness;
 
 /**
  * Lets a cluster run without clocks and networks: schedules after every entry of the log, carries out one
- * ready action at a time, and applies the result. Agents behave as the {@link World} says.
+ * ready action at a time, and applies the result. Agents behave as the {@link PlaybackWorld} says.
  */
 final class Playback {
 
     /** A cluster that is not idle after this many log entries counts as looping. */
     private static final int MAX_STEPS = 2000;
 
-    private final World world;
+    private final PlaybackWorld world;
     private final Instant now;
     private final Consumer<Playback> check;
     private final Comparator<Action> choice;
@@ -44,7 +44,7 @@ final class Playback {
     private Decision decision;
     private Optional<Action> running = Optional.empty();
 
-    Playback(ClusterState state, World world, Instant now, Consumer<Playback> check,
+    Playback(ClusterState state, PlaybackWorld world, Instant now, Consumer<Playback> check,
             Comparator<Action> choice) {
         this.state = state;
         this.world = world;
@@ -58,7 +58,7 @@ final class Playback {
         return state;
     }
 
-    World world() {
+    PlaybackWorld world() {
         return world;
     }
 

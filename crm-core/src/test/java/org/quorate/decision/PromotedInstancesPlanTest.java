@@ -86,7 +86,7 @@ class PromotedInstancesPlanTest {
     @Test
     void aMoveAppliesToThePromotedInstance() {
         var move = new Command.MoveResource("k", r("c"), n("n3"), Story.NOON.plusSeconds(60), Story.NOON);
-        assertThat(Explain.whyNotThere(story.state(), Story.NOON, move)).isEmpty();
+        assertThat(Explain.moveObstacles(story.state(), Story.NOON, move)).isEmpty();
         story.apply(move);
 
         settle();

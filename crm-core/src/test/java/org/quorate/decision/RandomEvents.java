@@ -31,7 +31,7 @@ final class RandomEvents {
     }
 
     /** A random event; empty if it does not fit the state. */
-    Optional<Command> next(ClusterState state, World world, Instant now) {
+    Optional<Command> next(ClusterState state, PlaybackWorld world, Instant now) {
         sequence++;
         return switch (random.nextInt(10)) {
             case 0, 1 -> lost(state, now);
@@ -55,7 +55,7 @@ final class RandomEvents {
     /**
      * A daemon rejoins. Its resources may or may not have survived, and an agent may have been uninstalled.
      */
-    private Optional<Command> joined(ClusterState state, World world, Instant now) {
+    private Optional<Command> joined(ClusterState state, PlaybackWorld world, Instant now) {
         var gone = state.nodes().entrySet().stream().filter(e -> !e.getValue().isMember()).toList();
         if (gone.isEmpty()) {
             return Optional.empty();
@@ -82,7 +82,7 @@ final class RandomEvents {
         });
     }
 
-    private Optional<Command> monitorFailed(ClusterState state, World world, Instant now) {
+    private Optional<Command> monitorFailed(ClusterState state, PlaybackWorld world, Instant now) {
         var choices = new ArrayList<Command>();
         state.resources().forEach((id, status) -> status.nodes().forEach((node, known) -> {
             var monitor = known.operations().keySet().stream()

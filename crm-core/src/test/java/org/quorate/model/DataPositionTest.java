@@ -19,7 +19,7 @@ class DataPositionTest {
             "A:1-5|A:1-9|4",
             "A:1-3:7-9|A:1-10|4", "A:1-9|A:1-5, Z:4|1", "A:1-9|A:1-9:tag:1-2|2"})
     void countsMissingTransactions(String own, String other, long lacks) {
-        assertThat(read(own).orElseThrow().lacksOf(read(other).orElseThrow())).isEqualTo(lacks);
+        assertThat(read(own).orElseThrow().missingFrom(read(other).orElseThrow())).isEqualTo(lacks);
     }
 
     @ParameterizedTest

@@ -80,9 +80,9 @@ class LiveLimitsTest {
 
     @Test
     void warnsOfSectionsWithoutEffect() {
-        var acls = Configuration.EMPTY.withExtras(Extras.NONE.with(Foreign.of("acls")));
+        var acls = Configuration.EMPTY.withExtras(Extras.NONE.with(OpaqueElement.of("acls")));
         var unread = Configuration.EMPTY.withExtras(Extras.NONE.with(
-                Foreign.of("resources").withChildren(List.of(Foreign.of("odd", "id", "x")))));
+                OpaqueElement.of("resources").withChildren(List.of(OpaqueElement.of("odd", "id", "x")))));
 
         assertThat(LiveLimits.warnings(acls)).extracting(Problem::path).containsExactly("xml acls");
         assertThat(paths(acls)).isEmpty();

@@ -256,7 +256,7 @@ class AdoptionTest {
 
         story.apply(story.edit(property("no-quorum-policy", "stop")));
 
-        assertThat(story.resource("db").owners().getFirst().isEndedByFencingAlone()).isTrue();
+        assertThat(story.resource("db").owners().getFirst().requiresFencing()).isTrue();
     }
 
     @Test
@@ -265,7 +265,7 @@ class AdoptionTest {
 
         story.apply(story.edit(property("no-quorum-policy", "ignore")));
 
-        assertThat(story.resource("db").owners().getFirst().isEndedByFencingAlone()).isTrue();
+        assertThat(story.resource("db").owners().getFirst().requiresFencing()).isTrue();
     }
 
     @Test

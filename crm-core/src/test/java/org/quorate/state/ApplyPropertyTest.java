@@ -122,7 +122,7 @@ class ApplyPropertyTest {
     private static int starts(ClusterState state, Transition transition, String where) {
         var found = 0;
         for (var action : transition.actions()) {
-            if (!(action.work() instanceof Work.Run run) || !Claims.isSoleMadeBy(state, run)) {
+            if (!(action.work() instanceof Work.Run run) || !Claims.isExclusiveClaim(state, run)) {
                 continue;
             }
             found++;
@@ -136,7 +136,7 @@ class ApplyPropertyTest {
         return found;
     }
 
-    private static boolean isEndedBefore(Transition transition, Action start, Owner owner) {
+    private static boolean isEndedBefore(Transition transition, Action start, PossibleOwner owner) {
         var open = new ArrayList<>(start.after());
         var seen = new HashSet<ActionId>();
         while (!open.isEmpty()) {

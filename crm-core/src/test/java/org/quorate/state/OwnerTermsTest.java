@@ -27,7 +27,7 @@ class OwnerTermsTest {
 
     private static final Duration USUAL = Duration.ofMillis(515);
 
-    private static Owner owner(Story story) {
+    private static PossibleOwner owner(Story story) {
         return story.resource("db").owners().getFirst();
     }
 
@@ -46,7 +46,7 @@ class OwnerTermsTest {
 
         exclusivity(story, "at-most-one");
 
-        assertThat(owner(story).isEndedByFencingAlone()).isTrue();
+        assertThat(owner(story).requiresFencing()).isTrue();
     }
 
     @Test
@@ -55,7 +55,7 @@ class OwnerTermsTest {
 
         exclusivity(story, "at-least-one");
 
-        assertThat(owner(story).isEndedByFencingAlone()).isTrue();
+        assertThat(owner(story).requiresFencing()).isTrue();
     }
 
     @Test
@@ -94,7 +94,7 @@ class OwnerTermsTest {
         story.ended(1, 0);
 
         assertThat(story.owners("db")).isEqualTo("n1#2");
-        assertThat(owner(story).isEndedByFencingAlone()).isTrue();
+        assertThat(owner(story).requiresFencing()).isTrue();
     }
 
     @Test
@@ -119,7 +119,7 @@ class OwnerTermsTest {
 
         story.ended(1, 0);
 
-        assertThat(owner(story).isEndedByFencingAlone()).isTrue();
+        assertThat(owner(story).requiresFencing()).isTrue();
     }
 
     @Test
@@ -182,7 +182,7 @@ class OwnerTermsTest {
 
         set(story, "fencing-enabled", "true");
 
-        assertThat(owner(story).isEndedByFencingAlone()).isTrue();
+        assertThat(owner(story).requiresFencing()).isTrue();
     }
 
     @Test

@@ -152,7 +152,7 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
     }
 
     /** Whether both timings give the same Raft timeouts. */
-    public boolean suitRaftLike(Timings other) {
+    public boolean hasSameRaftTimeouts(Timings other) {
         return raftElection().equals(other.raftElection())
                 && raftElectionAtMost().equals(other.raftElectionAtMost());
     }

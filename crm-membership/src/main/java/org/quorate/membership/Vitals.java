@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param leasesEnded how often this node's lease has ended since the daemon started
  * @param leaderChanges how often the term or the leader has changed since the daemon started
  */
-public record Vitals(Urgency urgency, Duration lateness, Duration leaseLeft,
+public record Vitals(ThreadPriority urgency, Duration lateness, Duration leaseLeft,
         SortedMap<NodeName, Duration> gaps, long leasesEnded, long leaderChanges) {
 
     public Vitals {

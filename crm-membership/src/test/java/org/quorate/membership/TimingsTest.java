@@ -55,8 +55,9 @@ class TimingsTest {
 
         assertThat(slow.raftElection()).hasSeconds(3);
         assertThat(slow.raftElectionAtMost()).hasSeconds(12);
-        assertThat(slow.suitRaftLike(Timings.DEFAULT)).isFalse();
-        assertThat(Timings.from(Duration.ofSeconds(5)).suitRaftLike(Timings.from(Duration.ofSeconds(60))))
+        assertThat(slow.hasSameRaftTimeouts(Timings.DEFAULT)).isFalse();
+        assertThat(
+                Timings.from(Duration.ofSeconds(5)).hasSameRaftTimeouts(Timings.from(Duration.ofSeconds(60))))
                 .isTrue();
     }
 

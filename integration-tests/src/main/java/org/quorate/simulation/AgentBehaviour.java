@@ -55,11 +55,11 @@ final class AgentBehaviour {
             ExitCode.NOT_INSTALLED, ExitCode.NOT_RUNNING, ExitCode.PROMOTED, ExitCode.DEGRADED};
 
     private final Dice dice;
-    private final Happenings happenings;
+    private final FaultEffectCounts happenings;
     private final Map<Defect, Integer> defects = new EnumMap<>(Defect.class);
     private boolean lied;
 
-    AgentBehaviour(Dice dice, Happenings happenings) {
+    AgentBehaviour(Dice dice, FaultEffectCounts happenings) {
         this.dice = dice;
         this.happenings = happenings;
     }

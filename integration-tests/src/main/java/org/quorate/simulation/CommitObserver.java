@@ -27,19 +27,19 @@ final class CommitObserver {
                     }
                 });
             case Command.ActionResult result -> noteFencing(result, applied);
-            case Command.ConfirmDead _ -> note(Happening.CONFIRMED_DEAD, applied);
-            case Command.NodeLeft _ -> note(Happening.NODE_LEFT, applied);
-            case Command.VotersSettled _ -> note(Happening.VOTERS_SETTLED, applied);
+            case Command.ConfirmDead _ -> note(FaultEffect.CONFIRMED_DEAD, applied);
+            case Command.NodeLeft _ -> note(FaultEffect.NODE_LEFT, applied);
+            case Command.VotersSettled _ -> note(FaultEffect.VOTERS_SETTLED, applied);
             case Command.ChangeVoters change when change.change() instanceof VoterChange.Remove ->
-                note(Happening.VOTER_REMOVED, applied);
+                note(FaultEffect.VOTER_REMOVED, applied);
             case Command.NodeLost lost -> {
-                note(Happening.NODE_LOST, applied);
+                note(FaultEffect.NODE_LOST, applied);
                 world.troubleMaker().moment(Moment.DECLARED_LOST, world.machine(lost.node()));
             }
             case Command.NodeJoined joined ->
                 world.troubleMaker().moment(Moment.JOINED, world.machine(joined.node()));
             case Command.VoterAdmitted _ -> {
-                note(Happening.VOTER_ADMITTED, applied);
+                note(FaultEffect.VOTER_ADMITTED, applied);
                 world.troubleMaker().momentOnActiveMachine(Moment.VOTERS_CHANGED);
             }
             default -> {
@@ -56,7 +56,7 @@ final class CommitObserver {
         }
     }
 
-    private void note(Happening what, Applied applied) {
+    private void note(FaultEffect what, Applied applied) {
         if (applied.outcome() instanceof Outcome.Accepted) {
             world.happened(what);
         }
@@ -70,7 +70,7 @@ final class CommitObserver {
         var target = applied.state().nodes().get(fence.target());
         boolean isOfPresentLife = target != null && target.incarnation().equals(fence.incarnation());
         note(result.result().exit() != 0
-                ? Happening.FENCING_FAILED
-                : isOfPresentLife ? Happening.FENCED : Happening.FENCED_OF_AN_EARLIER_LIFE, applied);
+                ? FaultEffect.FENCING_FAILED
+                : isOfPresentLife ? FaultEffect.FENCED : FaultEffect.FENCED_OF_AN_EARLIER_LIFE, applied);
     }
 }

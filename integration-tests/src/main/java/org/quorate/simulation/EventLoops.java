@@ -25,7 +25,7 @@ final class EventLoops {
     static final long USUALLY_SLOWEST = 200_000;
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final Daemon daemon;
+    private final SimulatedDaemon daemon;
     private final Machine machine;
     private final SimulatedEffects performer;
     private final Queue<Runnable> queue = new ArrayDeque<>();
@@ -43,7 +43,7 @@ final class EventLoops {
     private long slowestDecision;
     private boolean deciding;
 
-    EventLoops(Daemon daemon, LocalState local, DcState dc, SimulatedEffects performer) {
+    EventLoops(SimulatedDaemon daemon, LocalState local, DcState dc, SimulatedEffects performer) {
         this.daemon = daemon;
         this.machine = daemon.machine();
         this.local = local;
@@ -104,7 +104,7 @@ final class EventLoops {
             draining = true;
             long wait = machine.world().dice().between(20_000, slowest);
             if (wait > USUALLY_SLOWEST) {
-                machine.world().happened(Happening.LOOP_SLOW);
+                machine.world().happened(FaultEffect.LOOP_SLOW);
                 daemon.life().in(wait, this::drainAll);
             } else {
                 daemon.life().in(wait, this::drain);
@@ -155,7 +155,7 @@ final class EventLoops {
         if (stopAtStart > 0 && step.effects().stream().anyMatch(this::isStart)) {
             long length = stopAtStart;
             stopAtStart = 0;
-            machine.world().happened(Happening.STOPPED_AT_START);
+            machine.world().happened(FaultEffect.STOPPED_AT_START);
             machine.stopDaemon(length);
         }
         machine.world().stepped(machine, before, local);
@@ -204,7 +204,7 @@ final class EventLoops {
             return;
         }
         deciding = true;
-        machine.world().happened(Happening.DECISION_SLOW);
+        machine.world().happened(FaultEffect.DECISION_SLOW);
         long took = machine.world().dice().between(0, slowestDecision);
         daemon.life().in(took, () -> {
             deciding = false;

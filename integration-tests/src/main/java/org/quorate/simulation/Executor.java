@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.model.ResourceId;
-import org.quorate.simulation.AgentRun.Purpose;
+import org.quorate.simulation.SimulatedAgentRun.Purpose;
 
 /** Runs agents for one life of a daemon: one at a time for a resource, in the order given. */
 final class Executor {
@@ -24,7 +24,7 @@ final class Executor {
         final Purpose purpose;
         final BiConsumer<AgentOutcome, Duration> then;
         @Nullable
-        AgentRun run;
+        SimulatedAgentRun run;
         boolean cancelled;
 
         Job(AgentCall call, Purpose purpose, BiConsumer<AgentOutcome, Duration> then) {
@@ -75,7 +75,7 @@ final class Executor {
                 () -> "run " + job.call.action().word() + " " + job.call.resource());
         Consumer<AgentOutcome> told = outcome -> life.run(
                 () -> ended(job, outcome, job.run == null ? Duration.ZERO : job.run.took()));
-        job.run = AgentRun.begin(machine, job.call, job.purpose, told);
+        job.run = SimulatedAgentRun.begin(machine, job.call, job.purpose, told);
     }
 
     private void ended(Job job, AgentOutcome outcome, Duration took) {

@@ -21,7 +21,7 @@ final class FailuresCountOnce implements Invariant {
 
     private static ExitCode expected(Machine machine, String operation, String resource) {
         return machine.world().hasRoles(new ResourceId(resource))
-                && operation.equals(Cib.MONITOR_OF_PROMOTED) ? ExitCode.PROMOTED : ExitCode.OK;
+                && operation.equals(SimulatedCib.MONITOR_OF_PROMOTED) ? ExitCode.PROMOTED : ExitCode.OK;
     }
 
     @Override

@@ -27,7 +27,7 @@ final class FencedBeforeTakeover implements Invariant {
         var resource = new ResourceId(call.resource());
         var known = holders.computeIfAbsent(resource, _ -> new TreeSet<>());
         if (call.action() == AgentAction.MIGRATE_TO) {
-            known.add(AgentRun.target(call));
+            known.add(SimulatedAgentRun.target(call));
         }
         if (!machine.world().isClaim(call)) {
             return;

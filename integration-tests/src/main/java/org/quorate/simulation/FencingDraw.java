@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.simulation.PowerSwitch.Fault;
+import org.quorate.simulation.SimulatedPowerSwitch.Fault;
 
 /** Adds a random fencing set-up and fencing faults to some scenarios. */
 final class FencingDraw {
@@ -28,8 +28,8 @@ final class FencingDraw {
         this.scenario = scenario;
         this.nodes = scenario.shape().machines().keySet().stream()
                 .filter(node -> node.value().startsWith("n")).toList();
-        this.from = Simulation.BOOT;
-        this.until = Simulation.calmFrom(scenario);
+        this.from = ScenarioRunner.BOOT;
+        this.until = ScenarioRunner.calmFrom(scenario);
     }
 
     Scenario draw() {
@@ -61,7 +61,7 @@ final class FencingDraw {
                     dice.pick(nodes)));
         }
         if (!devices.isEmpty() && dice.chance(30)) {
-            troubles.addAll(new Plots(dice, from, until).plot(Plots.Story.FENCED_LATE,
+            troubles.addAll(new ScriptedTroubles(dice, from, until).plot(ScriptedTroubles.Story.FENCED_LATE,
                     dice.between(from, until)));
         }
         return scenario.with(power)

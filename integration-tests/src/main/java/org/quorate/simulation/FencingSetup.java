@@ -60,7 +60,7 @@ record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguarded,
         for (var device : devices) {
             edits.add(new ConfigurationEdit.PutResource(new Resource.Primitive(device, AGENT,
                     List.of(NvSet.of(new TreeMap<>(Map.of("pcmk_host_list", list)))), List.of(),
-                    Cib.operations())));
+                    SimulatedCib.operations())));
         }
         if (!devices.isEmpty()) {
             edits.add(new ConfigurationEdit.SetValues(Section.PROPERTIES,

@@ -10,12 +10,12 @@ import org.quorate.state.Outcome;
 /** Applies a replica's committed entries and snapshots, and answers the submissions that wait for them. */
 final class LogApplier {
 
-    private final LogPeer replica;
+    private final SimulatedReplica replica;
     private final Disk disk;
     private final Life life;
     private final Dice dice;
-    private final LogPeer.ReplicaHost host;
-    private final Happenings happenings;
+    private final SimulatedReplica.ReplicaHost host;
+    private final FaultEffectCounts happenings;
     private final Map<Call, NodeName> waiting = new HashMap<>();
     private final Map<Call, Outcome> outcomes = new HashMap<>();
     private long opening;
@@ -23,7 +23,7 @@ final class LogApplier {
     private long applied;
     private long lag;
 
-    LogApplier(LogPeer replica, Machine machine, Life life, LogPeer.ReplicaHost host) {
+    LogApplier(SimulatedReplica replica, Machine machine, Life life, SimulatedReplica.ReplicaHost host) {
         this.replica = replica;
         this.disk = machine.disk();
         this.life = life;
@@ -46,7 +46,7 @@ final class LogApplier {
     /** Installs a leader's snapshot if it is ahead of the commit index. */
     void install(Disk.Snapshot snapshot) {
         if (snapshot.index() > committed) {
-            happenings.note(Happening.SNAPSHOT_INSTALLED);
+            happenings.note(FaultEffect.SNAPSHOT_INSTALLED);
             disk.install(snapshot);
             committed = snapshot.index();
             applied = snapshot.index();
@@ -91,7 +91,7 @@ final class LogApplier {
     /** Takes a snapshot of the applied state and purges the entries up to it. */
     void takeSnapshot() {
         if (applied > disk.purged()) {
-            happenings.note(Happening.SNAPSHOT_TAKEN);
+            happenings.note(FaultEffect.SNAPSHOT_TAKEN);
             disk.snapshot(applied, host.state());
         }
     }
@@ -100,7 +100,7 @@ final class LogApplier {
         if (lag == 0) {
             applyCommitted();
         } else {
-            happenings.note(Happening.LOG_LAGGED);
+            happenings.note(FaultEffect.LOG_LAGGED);
             life.in(lag, this::applyCommitted);
         }
     }

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.NodeName;
 import org.quorate.simulation.Entry.Content;
 
-/** The leader's side of a {@link LogPeer}: appends, replicates and commits entries, and changes replicas. */
+/**
+ * The leader's side of a {@link SimulatedReplica}: appends, replicates and commits entries, and changes
+ * replicas.
+ */
 final class LogReplication {
 
     private static final long BEAT = 250_000_000L;
@@ -19,18 +22,18 @@ final class LogReplication {
     /** A new replica that catches up before it counts. */
     private record Newcomer(NodeName name, int number, SortedMap<NodeName, Integer> peers) {}
 
-    private final LogPeer replica;
+    private final SimulatedReplica replica;
     private final NodeName self;
     private final Disk disk;
     private final Life life;
     private final Dice dice;
-    private final LogPeer.ReplicaHost host;
-    private final Happenings happenings;
+    private final SimulatedReplica.ReplicaHost host;
+    private final FaultEffectCounts happenings;
     private final Map<NodeName, Long> matched = new HashMap<>();
     private final Map<NodeName, Long> next = new HashMap<>();
     private @Nullable Newcomer newcomer;
 
-    LogReplication(LogPeer replica, Machine machine, Life life, LogPeer.ReplicaHost host) {
+    LogReplication(SimulatedReplica replica, Machine machine, Life life, SimulatedReplica.ReplicaHost host) {
         this.replica = replica;
         this.self = machine.name();
         this.disk = machine.disk();
@@ -120,7 +123,7 @@ final class LogReplication {
         if (disk.slowestWrite == 0) {
             matched.put(self, written);
         } else {
-            happenings.note(Happening.WRITE_SLOW);
+            happenings.note(FaultEffect.WRITE_SLOW);
             life.in(dice.between(0, disk.slowestWrite), () -> {
                 if (replica.leads() && disk.term == term) {
                     matched.merge(self, written, Math::max);

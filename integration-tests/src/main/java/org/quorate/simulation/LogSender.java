@@ -8,12 +8,12 @@ import org.quorate.state.Command;
 /** Addresses a daemon's log messages and sends them over the simulated network. */
 final class LogSender {
 
-    private final Daemon daemon;
+    private final SimulatedDaemon daemon;
     private final Machine machine;
     private final Map<NodeName, Integer> heard = new HashMap<>();
     private long resultsLate;
 
-    LogSender(Daemon daemon) {
+    LogSender(SimulatedDaemon daemon) {
         this.daemon = daemon;
         this.machine = daemon.machine();
     }
@@ -27,7 +27,7 @@ final class LogSender {
         var world = machine.world();
         var way = new Network.Way(machine.name(), to);
         if (resultsLate > 0 && isResult(message)) {
-            world.happened(Happening.RESULT_LATE);
+            world.happened(FaultEffect.RESULT_LATE);
             world.network().straggler(way, resultsLate, () -> world.machine(to).receive(letter));
         } else {
             world.network().stream(way, () -> world.machine(to).receive(letter));

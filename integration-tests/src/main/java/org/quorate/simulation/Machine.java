@@ -26,11 +26,11 @@ final class Machine {
     private final Disk disk;
     private final Services services;
     private final AgentBehaviour behaviour;
-    private final Guardian guardian;
+    private final SimulatedGuardian guardian;
     private final LongestLease longestLease = new LongestLease();
     private Set<ResourceId> exempt = new TreeSet<>();
     private Configuration exemptBy = Configuration.EMPTY;
-    private @Nullable Daemon daemon;
+    private @Nullable SimulatedDaemon daemon;
     private int lives;
     private int boots = 1;
     private boolean powered = true;
@@ -47,7 +47,7 @@ final class Machine {
         this.disk = new Disk(world.peersAtSetUp());
         this.services = new Services(world::claim);
         this.behaviour = new AgentBehaviour(dice, world.happenings());
-        this.guardian = new Guardian(this);
+        this.guardian = new SimulatedGuardian(this);
     }
 
     World world() {
@@ -78,7 +78,7 @@ final class Machine {
         return behaviour;
     }
 
-    Guardian guardian() {
+    SimulatedGuardian guardian() {
         return guardian;
     }
 
@@ -87,7 +87,7 @@ final class Machine {
     }
 
     @Nullable
-    Daemon daemon() {
+    SimulatedDaemon daemon() {
         return daemon;
     }
 
@@ -107,7 +107,7 @@ final class Machine {
             return;
         }
         if (!disk.canBegin()) {
-            world.happened(Happening.NO_START_WITHOUT_DISK);
+            world.happened(FaultEffect.NO_START_WITHOUT_DISK);
             return;
         }
         if (disk.health == Disk.Health.FULL) {
@@ -120,14 +120,14 @@ final class Machine {
         guardian.inherit();
         var life = new Life(world.agenda(), ++lives);
         world.trace().add(this, () -> "daemon starts, life " + life.number());
-        var next = new Daemon(this, life);
+        var next = new SimulatedDaemon(this, life);
         daemon = next;
         next.begin();
     }
 
     /** Kills the agents that an earlier life left running. Their services keep running. */
     private void killOrphans() {
-        services.runs().forEach(AgentRun::kill);
+        services.runs().forEach(SimulatedAgentRun::kill);
     }
 
     /** Makes this a machine that has never been a voter. */
@@ -156,7 +156,7 @@ final class Machine {
         var living = daemon;
         if (living != null) {
             world.trace().add(this, () -> "daemon dies");
-            world.happened(Happening.DAEMON_KILLED);
+            world.happened(FaultEffect.DAEMON_KILLED);
             living.life().end();
             daemon = null;
         }
@@ -166,7 +166,7 @@ final class Machine {
     void exit(String why) {
         world.trace().add(this, () -> "daemon ends: " + why);
         if (daemon != null) {
-            services.runs().forEach(AgentRun::kill);
+            services.runs().forEach(SimulatedAgentRun::kill);
         }
         killDaemon();
         if (!staysDown) {
@@ -183,7 +183,7 @@ final class Machine {
     /** Simulates a power loss. Only the disk survives. */
     void crash() {
         if (powered) {
-            world.happened(Happening.POWER_LOST);
+            world.happened(FaultEffect.POWER_LOST);
         }
         powered = false;
         boots++;
@@ -231,7 +231,7 @@ final class Machine {
             stoppedUntil = Math.max(stoppedUntil, until);
             return;
         }
-        world.happened(Happening.DAEMON_STOPPED);
+        world.happened(FaultEffect.DAEMON_STOPPED);
         world.trace().add(this, () -> "daemon is stopped for " + nanos / 1_000_000 + " ms");
         stoppedAt = clock.boot();
         stoppedUntil = until;
@@ -239,7 +239,7 @@ final class Machine {
         world.agenda().at(until, () -> resume(living));
     }
 
-    private void resume(Daemon living) {
+    private void resume(SimulatedDaemon living) {
         if (!living.life().isAlive()) {
             return;
         }
@@ -288,10 +288,11 @@ final class Machine {
 
     /** Kills the resource's processes and removes its addresses. An unkillable resource survives this. */
     void kill(ResourceId resource) {
-        services.runs().stream().filter(run -> run.resource().equals(resource)).forEach(AgentRun::kill);
+        services.runs().stream().filter(run -> run.resource().equals(resource))
+                .forEach(SimulatedAgentRun::kill);
         if (services.isActive(resource) && !world.power().isUnkillable(resource)) {
             world.trace().add(this, () -> "killed " + resource);
-            world.happened(Happening.SERVICE_DIED);
+            world.happened(FaultEffect.SERVICE_DIED);
             services.die(resource);
         }
     }

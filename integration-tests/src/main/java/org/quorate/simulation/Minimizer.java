@@ -2,7 +2,7 @@ package org.quorate.simulation;
 
 import java.time.Duration;
 import java.util.function.Function;
-import org.quorate.simulation.Simulation.Result;
+import org.quorate.simulation.ScenarioRunner.Result;
 
 /** Shrinks a failing scenario by removing each trouble that the failure does not need. */
 final class Minimizer {
@@ -36,7 +36,7 @@ final class Minimizer {
     private Result shorter(Result best) {
         var scenario = best.scenario();
         long last = scenario.troubles().stream().mapToLong(Trouble::at).max().orElse(0);
-        long chaos = Math.max(0, Math.max(last, 0) + 1_000_000_000L - Simulation.BOOT);
+        long chaos = Math.max(0, Math.max(last, 0) + 1_000_000_000L - ScenarioRunner.BOOT);
         if (chaos >= scenario.chaos().toNanos()) {
             return best;
         }

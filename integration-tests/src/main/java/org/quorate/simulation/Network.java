@@ -48,7 +48,7 @@ final class Network {
 
     private final Agenda agenda;
     private final Dice dice;
-    private final Happenings happenings;
+    private final FaultEffectCounts happenings;
     private final Map<Way, Integer> datagramCuts = new HashMap<>();
     private final Map<Way, Integer> streamCuts = new HashMap<>();
     private final Map<Way, Long> lastArrival = new HashMap<>();
@@ -56,7 +56,7 @@ final class Network {
     private Weather weather = Weather.FAIR;
     private Set<NodeName> known = new TreeSet<>();
 
-    Network(Agenda agenda, Dice dice, Happenings happenings) {
+    Network(Agenda agenda, Dice dice, FaultEffectCounts happenings) {
         this.agenda = agenda;
         this.happenings = happenings;
         this.dice = dice;
@@ -93,16 +93,16 @@ final class Network {
     /** Delivers a datagram once, twice or not at all. */
     void datagram(Way way, Runnable arrival) {
         if (isCut(Kind.DATAGRAM, way)) {
-            happenings.note(Happening.DATAGRAM_CUT);
+            happenings.note(FaultEffect.DATAGRAM_CUT);
             return;
         }
         if (dice.chance(weather.lossPercent())) {
-            happenings.note(Happening.DATAGRAM_LOST);
+            happenings.note(FaultEffect.DATAGRAM_LOST);
             return;
         }
         arriveByDatagram(way, arrival);
         if (dice.chance(weather.doublePercent())) {
-            happenings.note(Happening.DATAGRAM_DOUBLED);
+            happenings.note(FaultEffect.DATAGRAM_DOUBLED);
             arriveByDatagram(way, arrival);
         }
     }
@@ -115,7 +115,7 @@ final class Network {
         }
         Long before = lastDatagram.put(way, at);
         if (before != null && at < before) {
-            happenings.note(Happening.DATAGRAM_OVERTAKEN);
+            happenings.note(FaultEffect.DATAGRAM_OVERTAKEN);
         }
         agenda.at(at, () -> {
             if (!isCut(Kind.DATAGRAM, way)) {
@@ -127,12 +127,12 @@ final class Network {
     /** Delivers a message in order, unless the path is cut. Packet loss adds delay. */
     void stream(Way way, Runnable arrival) {
         if (isCut(Kind.STREAM, way)) {
-            happenings.note(Happening.STREAM_CUT);
+            happenings.note(FaultEffect.STREAM_CUT);
             return;
         }
         long delay = delay();
         if (dice.chance(weather.lossPercent())) {
-            happenings.note(Happening.STREAM_HELD_UP);
+            happenings.note(FaultEffect.STREAM_HELD_UP);
             delay = delay * RESENT_AFTER_LOSS + dice.millis(20, 200);
         }
         long at = Math.max(agenda.now() + delay, lastArrival.getOrDefault(way, 0L));

@@ -30,7 +30,7 @@ final class Operator {
     private static final NodeName FIRST = new NodeName("n1");
     private static final Origin ORIGIN = new Origin("root", "n1", "simulation");
     private static final long LIMIT = 3_000_000_000L;
-    private static final ResourceId DB = Cib.DB;
+    private static final ResourceId DB = SimulatedCib.DB;
 
     private final World world;
     private long keys;

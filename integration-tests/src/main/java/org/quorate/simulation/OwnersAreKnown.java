@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import java.util.stream.Stream;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 
 /**
  * A machine on which an at-most-one resource is active or promoted is a possible owner in the committed
@@ -32,7 +32,7 @@ final class OwnersAreKnown implements Invariant {
     }
 
     /** For a unique clone, the possible owners of the promoted instance's promotion. */
-    private static Stream<Owner> owners(World world, Machine machine, ResourceId resource) {
+    private static Stream<PossibleOwner> owners(World world, Machine machine, ResourceId resource) {
         var instance = machine.services().promoted().stream()
                 .filter(promoted -> promoted.isInstance() && promoted.resource().equals(resource))
                 .findFirst();

@@ -18,7 +18,8 @@ import org.quorate.model.ConfigurationEdit;
  * @param rest the time that the cluster has to recover
  * @param power the fencing set-up
  */
-record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, Duration chaos, Duration rest,
+record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeName, Long> ppm,
+        Duration chaos, Duration rest,
         List<Trouble> troubles, FencingSetup power) {
 
     /** Clocks drift by at most 1 %, the bound that the takeover margin is designed for. */
@@ -33,11 +34,11 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
         troubles = List.copyOf(troubles);
     }
 
-    static Scenario draw(long seed, Shape shape) {
+    static Scenario draw(long seed, ClusterShape shape) {
         return draw(seed, shape, DRIFT_BOUND);
     }
 
-    static Scenario draw(long seed, Shape shape, long drift) {
+    static Scenario draw(long seed, ClusterShape shape, long drift) {
         var scenario = withQuickDecisions(seed, shape, drift);
         var dice = Dice.of(~seed * 47 + shape.machines().size());
         if (!dice.chance(SLOW_DECISIONS_PERCENT)) {
@@ -50,29 +51,29 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
     }
 
     /** Like {@link #draw}, but without slow decisions of the DC. */
-    private static Scenario withQuickDecisions(long seed, Shape shape, long drift) {
+    private static Scenario withQuickDecisions(long seed, ClusterShape shape, long drift) {
         var scenario = withoutMigration(seed, shape, drift);
         var dice = Dice.of(~seed * 43 + shape.machines().size());
-        if (Cib.PROMOTABLES.contains(scenario.cib())) {
-            return dice.chance(INSTANCES_PERCENT) ? scenario.with(Cib.INSTANCES) : scenario;
+        if (SimulatedCib.PROMOTABLES.contains(scenario.cib())) {
+            return dice.chance(INSTANCES_PERCENT) ? scenario.with(SimulatedCib.INSTANCES) : scenario;
         }
-        return Cib.PLAIN.contains(scenario.cib()) && dice.chance(MIGRATING_PERCENT)
-                ? scenario.with(Cib.MIGRATING)
+        return SimulatedCib.PLAIN.contains(scenario.cib()) && dice.chance(MIGRATING_PERCENT)
+                ? scenario.with(SimulatedCib.MIGRATING)
                 : scenario;
     }
 
     /** Like {@link #draw}, but without live migration. */
-    static Scenario withoutMigration(long seed, Shape shape, long drift) {
+    static Scenario withoutMigration(long seed, ClusterShape shape, long drift) {
         var scenario = withoutFencing(seed, shape, drift);
         var dice = Dice.of(~seed * 41 + shape.machines().size());
         var promoting = dice.chance(PROMOTABLES_PERCENT)
-                ? scenario.with(dice.pick(Cib.PROMOTABLES))
+                ? scenario.with(dice.pick(SimulatedCib.PROMOTABLES))
                 : scenario;
         return new FencingDraw(Dice.of(~seed * 37 + shape.machines().size()), promoting).draw();
     }
 
     /** Like {@link #draw}, but nothing needs fencing, and nothing is promoted. */
-    static Scenario withoutFencing(long seed, Shape shape, long drift) {
+    static Scenario withoutFencing(long seed, ClusterShape shape, long drift) {
         var scenario = withFixedVoters(seed, shape, drift);
         var later = new TroubleDraw(Dice.of(~seed * 31 + shape.machines().size()), shape,
                 Duration.ofSeconds(3), scenario.chaos());
@@ -80,13 +81,13 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
     }
 
     /** Like {@link #draw}, but without voter changes and snapshots. */
-    static Scenario withFixedVoters(long seed, Shape shape, long drift) {
+    static Scenario withFixedVoters(long seed, ClusterShape shape, long drift) {
         var dice = Dice.of(seed * 31 + shape.word().length() * 7L + shape.machines().size());
         var ppm = new TreeMap<NodeName, Long>();
         shape.machines().keySet()
                 .forEach(node -> ppm.put(node,
                         dice.chance(70) ? extreme(dice, drift) : dice.between(-drift, drift)));
-        var cib = dice.pick(Cib.PLAIN);
+        var cib = dice.pick(SimulatedCib.PLAIN);
         var chaos = Duration.ofSeconds(dice.between(4, 14));
         var troubles = new TroubleDraw(dice.split(), shape, Duration.ofSeconds(3), chaos).draw();
         return new Scenario(dice.seed(), shape, cib, ppm, chaos, Duration.ofSeconds(20), troubles,
@@ -101,20 +102,20 @@ record Scenario(long seed, Shape shape, Cib cib, SortedMap<NodeName, Long> ppm, 
     }
 
     /** A scenario whose only troubles are one story, with details drawn from the seed. */
-    static Scenario directed(long seed, Shape shape, Plots.Story story) {
+    static Scenario directed(long seed, ClusterShape shape, ScriptedTroubles.Story story) {
         return directed(seed, shape, story, DRIFT_BOUND);
     }
 
-    static Scenario directed(long seed, Shape shape, Plots.Story story, long drift) {
+    static Scenario directed(long seed, ClusterShape shape, ScriptedTroubles.Story story, long drift) {
         var drawn = withoutFencing(seed, shape, drift).lasting(Duration.ofSeconds(8))
                 .with(story.power());
         var from = Duration.ofSeconds(3);
-        var plots = new Plots(Dice.of(seed * 31 + story.name().length()), from.toNanos(),
+        var plots = new ScriptedTroubles(Dice.of(seed * 31 + story.name().length()), from.toNanos(),
                 from.plus(drawn.chaos()).toNanos());
         return drawn.with(plots.plot(story, from.plusMillis(500).toNanos()));
     }
 
-    Scenario with(Cib other) {
+    Scenario with(SimulatedCib other) {
         return new Scenario(seed, shape, other, ppm, chaos, rest, troubles, power);
     }
 

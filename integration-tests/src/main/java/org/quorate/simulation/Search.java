@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import org.quorate.simulation.Simulation.Result;
+import org.quorate.simulation.ScenarioRunner.Result;
 
 /** Runs seeds on all cores, and prints the trace of each that violates an invariant. */
 public final class Search {
@@ -14,22 +14,22 @@ public final class Search {
     private static final int MOST_FAILURES = 20;
     private static final long PROGRESS_MS = 10_000;
 
-    private final Options options;
+    private final SearchOptions options;
     private final Supplier<Seams> seams;
     private final PrintStream out;
     private final AtomicLong next;
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong steps = new AtomicLong();
-    private final Happenings happenings = new Happenings();
+    private final FaultEffectCounts happenings = new FaultEffectCounts();
     private final ConcurrentSkipListMap<Long, Result> failures = new ConcurrentSkipListMap<>();
     private final long begun = System.nanoTime();
 
-    Search(Options options, PrintStream out) {
+    Search(SearchOptions options, PrintStream out) {
         this(options, out, Seams::new);
     }
 
     /** @param seams supplies the hooks of each run, where a test can plant a bug */
-    Search(Options options, PrintStream out, Supplier<Seams> seams) {
+    Search(SearchOptions options, PrintStream out, Supplier<Seams> seams) {
         this.options = options;
         this.seams = seams;
         this.out = out;
@@ -39,11 +39,11 @@ public final class Search {
     /** Exits with 0 if all seeds pass, 1 if one fails, and 2 on a usage error. */
     public static void main(String... arguments) throws InterruptedException {
         try {
-            var options = Options.parse(arguments);
+            var options = SearchOptions.parse(arguments);
             var search = new Search(options, System.out);
             System.exit(options.replay() ? search.replay() : search.run());
         } catch (IllegalArgumentException e) {
-            System.out.println(e.getMessage() + "\nusage: " + Options.USAGE);
+            System.out.println(e.getMessage() + "\nusage: " + SearchOptions.USAGE);
             System.exit(2);
         }
     }
@@ -56,7 +56,7 @@ public final class Search {
     }
 
     /** The faults that took effect, over all runs. */
-    Happenings happenings() {
+    FaultEffectCounts happenings() {
         return happenings;
     }
 
@@ -90,7 +90,7 @@ public final class Search {
     }
 
     private Result run(Scenario scenario, Trace.Reader reader) {
-        return Simulation.run(scenario, seams.get(), reader);
+        return ScenarioRunner.run(scenario, seams.get(), reader);
     }
 
     private boolean isWanted(long seed) {

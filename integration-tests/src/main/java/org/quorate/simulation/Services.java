@@ -27,7 +27,7 @@ final class Services {
     private final SortedMap<ResourceId, Truth> active = new TreeMap<>();
     private final SortedSet<ResourceId> promoted = new TreeSet<>();
     private final SortedMap<ResourceId, Truth> owned = new TreeMap<>();
-    private final List<AgentRun> runs = new ArrayList<>();
+    private final List<SimulatedAgentRun> runs = new ArrayList<>();
     private final SortedMap<ResourceId, Long> died = new TreeMap<>();
     private long changes;
 
@@ -145,21 +145,21 @@ final class Services {
         });
     }
 
-    void add(AgentRun run) {
+    void add(SimulatedAgentRun run) {
         runs.add(run);
     }
 
-    void remove(AgentRun run) {
+    void remove(SimulatedAgentRun run) {
         runs.remove(run);
     }
 
-    List<AgentRun> runs() {
+    List<SimulatedAgentRun> runs() {
         return List.copyOf(runs);
     }
 
     /** Ends all services and agents on a power loss. */
     void clear() {
-        runs().forEach(AgentRun::kill);
+        runs().forEach(SimulatedAgentRun::kill);
         List.copyOf(active.keySet()).forEach(this::die);
     }
 }

@@ -8,7 +8,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.dc.DcEvent;
 import org.quorate.membership.lease.HeartbeatEvent;
-import org.quorate.node.AskingToJoin;
+import org.quorate.node.JoinConditions;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEffect.GuardUntil;
 import org.quorate.node.NodeEvent;
@@ -24,18 +24,18 @@ final class SimulatedEffects {
     private static final long BRIEF_LIMIT = 3_000_000_000L;
     private static final long LOOK_EVERY = 10_000_000L;
 
-    private final Daemon daemon;
+    private final SimulatedDaemon daemon;
     private final Machine machine;
     private final Executor executor;
-    private final PromotionScores scores;
+    private final SimulatedPromotionScores scores;
     private final Map<Long, ActionId> questions = new HashMap<>();
     private GuardUntil guard = new GuardUntil(GuardUntil.NOTHING);
 
-    SimulatedEffects(Daemon daemon) {
+    SimulatedEffects(SimulatedDaemon daemon) {
         this.daemon = daemon;
         this.machine = daemon.machine();
         this.executor = new Executor(machine, daemon.life());
-        this.scores = new PromotionScores(daemon);
+        this.scores = new SimulatedPromotionScores(daemon);
     }
 
     void propose(long number, Command command) {
@@ -54,7 +54,7 @@ final class SimulatedEffects {
                         new AgentOutcome.CouldNotRun("stood still"), Duration.ZERO));
             case NodeEffect.RunAction(var action, var call) -> {
                 machine.world().begins(machine, action, call);
-                executor.run(action, call, AgentRun.Purpose.ORDERED,
+                executor.run(action, call, SimulatedAgentRun.Purpose.ORDERED,
                         (outcome, took) -> {
                             machine.world().ended(machine, call, outcome);
                             scores.ended(call, outcome);
@@ -71,10 +71,10 @@ final class SimulatedEffects {
                 });
             case NodeEffect.CancelMonitor(var ticket) -> executor.unwatch(ticket);
             case NodeEffect.Submit submit when submit.command() instanceof Command.NodeJoined ->
-                submitWhenAllowed(submit, machine.clock().boot() + AskingToJoin.LIMIT.toNanos());
+                submitWhenAllowed(submit, machine.clock().boot() + JoinConditions.LIMIT.toNanos());
             case NodeEffect.Submit submit -> submit(submit);
             case NodeEffect.Ask(var action, var question) -> {
-                machine.world().happened(Happening.TAKEOVER_WAITED);
+                machine.world().happened(FaultEffect.TAKEOVER_WAITED);
                 questions.put(question.id(), action);
                 daemon.heartbeats().post(
                         new HeartbeatEvent.Asked(machine.world().seams().asked(daemon, question)));
@@ -109,12 +109,12 @@ final class SimulatedEffects {
     /** Mirrors the daemon's {@code JoinGate}. */
     private void submitWhenAllowed(NodeEffect.Submit submit, long until) {
         var view = daemon.heartbeats().state().view(machine.clock().boot());
-        if (AskingToJoin.isAllowed(machine.name(), daemon.standings().voters(), view)) {
+        if (JoinConditions.isAllowed(machine.name(), daemon.standings().voters(), view)) {
             submit(submit);
         } else if (machine.clock().boot() < until) {
             daemon.life().in(LOOK_EVERY, () -> submitWhenAllowed(submit, until));
         } else {
-            machine.world().happened(Happening.NOT_ADMITTED);
+            machine.world().happened(FaultEffect.NOT_ADMITTED);
             daemon.loops().offer(new NodeEvent.NotAnswered(submit,
                     "it hears no majority of voters, or is behind the log"));
         }
@@ -138,12 +138,12 @@ final class SimulatedEffects {
     void takeoverCleared(long question) {
         var action = questions.remove(question);
         if (action != null) {
-            machine.world().happened(Happening.TAKEOVER_CLEARED);
+            machine.world().happened(FaultEffect.TAKEOVER_CLEARED);
             daemon.loops().offer(new NodeEvent.TakeoverCleared(action, question));
         }
     }
 
     private static long limit(Command command) {
-        return command.isOfTheMoment() ? BRIEF_LIMIT : LIMIT;
+        return command.isShortLived() ? BRIEF_LIMIT : LIMIT;
     }
 }

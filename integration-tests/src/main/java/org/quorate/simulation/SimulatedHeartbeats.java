@@ -22,7 +22,7 @@ final class SimulatedHeartbeats {
 
     private record Known(int life, long received) {}
 
-    private final Daemon daemon;
+    private final SimulatedDaemon daemon;
     private final Machine machine;
     private final HeartbeatCore core;
     private final Consumer<MembershipEvent> listener;
@@ -32,7 +32,7 @@ final class SimulatedHeartbeats {
     private long sequence;
     private long deafUntil;
 
-    SimulatedHeartbeats(Daemon daemon, Standings known, Consumer<MembershipEvent> listener) {
+    SimulatedHeartbeats(SimulatedDaemon daemon, Standings known, Consumer<MembershipEvent> listener) {
         this.daemon = daemon;
         this.machine = daemon.machine();
         this.listener = listener;

@@ -77,7 +77,8 @@ sealed interface Trouble {
     record Leave(long at, NodeName node) implements Trouble {}
 
     /** A fence device misbehaves. */
-    record BadSwitch(long at, long length, ResourceId device, PowerSwitch.Fault fault) implements Trouble {}
+    record BadSwitch(long at, long length, ResourceId device,
+            SimulatedPowerSwitch.Fault fault) implements Trouble {}
 
     /**
      * A machine is unplugged. After {@code length} an operator confirms it dead. After the same time again it

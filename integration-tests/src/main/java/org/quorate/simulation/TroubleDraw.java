@@ -29,7 +29,7 @@ final class TroubleDraw {
     private final long from;
     private final long until;
 
-    TroubleDraw(Dice dice, Shape shape, Duration from, Duration length) {
+    TroubleDraw(Dice dice, ClusterShape shape, Duration from, Duration length) {
         this.dice = dice;
         this.nodes = List.copyOf(shape.machines().keySet());
         this.dataNodes = nodes.stream().filter(node -> node.value().startsWith("n")).toList();
@@ -42,7 +42,7 @@ final class TroubleDraw {
         var troubles = new ArrayList<Trouble>();
         int count = 1 + dice.below(8);
         if (dice.chance(60)) {
-            troubles.addAll(new Plots(dice, from, until).draw());
+            troubles.addAll(new ScriptedTroubles(dice, from, until).draw());
         }
         boolean agents = dice.chance(30);
         boolean operator = dice.chance(60);
@@ -61,7 +61,8 @@ final class TroubleDraw {
         }
         if (dice.chance(4)) {
             troubles.addAll(
-                    new Plots(dice, from, until).plot(Plots.Story.RESULT_OF_A_FORMER_LIFE, when()));
+                    new ScriptedTroubles(dice, from, until)
+                            .plot(ScriptedTroubles.Story.RESULT_OF_A_FORMER_LIFE, when()));
         }
         return sorted(troubles);
     }
@@ -90,7 +91,8 @@ final class TroubleDraw {
             }
         }
         if (dice.chance(15)) {
-            troubles.addAll(new Plots(dice, from, until).plot(dice.pick(Plots.LATER), when()));
+            troubles.addAll(
+                    new ScriptedTroubles(dice, from, until).plot(dice.pick(ScriptedTroubles.LATER), when()));
         }
         return sorted(troubles);
     }

@@ -104,7 +104,7 @@ final class TroubleMaker {
 
     private void servicesDie(Services services) {
         for (var resource : List.copyOf(services.active().keySet())) {
-            world.happened(Happening.SERVICE_DIED);
+            world.happened(FaultEffect.SERVICE_DIED);
             services.die(resource);
         }
     }
@@ -120,7 +120,7 @@ final class TroubleMaker {
     }
 
     private void setWallClock(Machine machine, long by) {
-        world.happened(Happening.WALL_CLOCK_SET);
+        world.happened(FaultEffect.WALL_CLOCK_SET);
         machine.clock().setWallBy(by);
     }
 
@@ -222,7 +222,7 @@ final class TroubleMaker {
         return ways;
     }
 
-    private static Optional<Daemon> daemon(Machine machine) {
+    private static Optional<SimulatedDaemon> daemon(Machine machine) {
         return Optional.ofNullable(machine.daemon());
     }
 
@@ -265,8 +265,8 @@ final class TroubleMaker {
     private void fullDisk(Machine machine, long length) {
         if (machine.disk().health == Disk.Health.WELL) {
             machine.disk().health = Disk.Health.FULL;
-            world.happened(Happening.DISK_FULL);
-            daemon(machine).ifPresent(Daemon::logFailed);
+            world.happened(FaultEffect.DISK_FULL);
+            daemon(machine).ifPresent(SimulatedDaemon::logFailed);
             later(length, () -> {
                 if (machine.disk().health == Disk.Health.FULL) {
                     machine.disk().health = Disk.Health.WELL;

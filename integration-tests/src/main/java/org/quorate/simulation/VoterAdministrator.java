@@ -119,7 +119,8 @@ final class VoterAdministrator {
                 if (listed) {
                     tasks.remove(node);
                 } else if (tasks.values().stream().noneMatch(other -> other.wish() == Wish.RETURNS)) {
-                    ask(node, new VoterChange.Add(node, Kind.NODE, VoterKeeper.place(node), links(node)));
+                    ask(node, new VoterChange.Add(node, Kind.NODE, SimulatedVoterKeeper.place(node),
+                            links(node)));
                 }
             }
             case RETURNS -> {
@@ -130,7 +131,7 @@ final class VoterAdministrator {
                     hurry(node, machine);
                     ask(node, new VoterChange.Replace(node, "", List.of()));
                 } else {
-                    ask(node, new VoterChange.Add(node, machine.kind(), VoterKeeper.place(node),
+                    ask(node, new VoterChange.Add(node, machine.kind(), SimulatedVoterKeeper.place(node),
                             links(node)));
                 }
             }
@@ -244,7 +245,7 @@ final class VoterAdministrator {
     private List<Voter> atSetUp() {
         var voters = new ArrayList<Voter>();
         world.voters().forEach(name -> voters.add(new Voter(name, world.machine(name).kind(), 1,
-                VoterKeeper.place(name), links(name))));
+                SimulatedVoterKeeper.place(name), links(name))));
         return voters;
     }
 }

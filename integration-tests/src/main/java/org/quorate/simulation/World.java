@@ -34,17 +34,17 @@ final class World {
     private final List<Machine> machineList;
     private final VoterAdministrator voterAdmin = new VoterAdministrator(this);
     private final CommittedLog log;
-    private final Cib cib;
+    private final SimulatedCib cib;
     private final FencingSetup power;
-    private final PowerSwitch powerSwitch;
-    private final Happenings happenings = new Happenings();
+    private final SimulatedPowerSwitch powerSwitch;
+    private final FaultEffectCounts happenings = new FaultEffectCounts();
 
     World(Scenario scenario, Seams seams, List<Invariant> invariants, Trace.Reader reader) {
         this.seams = seams;
         this.invariants = invariants;
         cib = scenario.cib();
         power = scenario.power();
-        powerSwitch = new PowerSwitch(this, Dice.of(scenario.seed() * 31));
+        powerSwitch = new SimulatedPowerSwitch(this, Dice.of(scenario.seed() * 31));
         stepInvariants = invariants.stream().filter(Invariant::checksAfterStep).toList();
         trace = new Trace(agenda, reader);
         var all = Dice.of(scenario.seed());
@@ -57,7 +57,7 @@ final class World {
         addSpares(scenario);
         machineList = List.copyOf(machines.values());
         log = new CommittedLog(this, invariants);
-        troubleMaker = new TroubleMaker(this, Simulation.calmFrom(scenario));
+        troubleMaker = new TroubleMaker(this, ScenarioRunner.calmFrom(scenario));
     }
 
     /** Adds machines that may become voters later. A separate random stream keeps all else unchanged. */
@@ -84,7 +84,7 @@ final class World {
         return power;
     }
 
-    PowerSwitch powerSwitch() {
+    SimulatedPowerSwitch powerSwitch() {
         return powerSwitch;
     }
 
@@ -93,7 +93,7 @@ final class World {
         happenings.note(what);
     }
 
-    Happenings happenings() {
+    FaultEffectCounts happenings() {
         return happenings;
     }
 

@@ -137,7 +137,7 @@ final class Calm implements AutoCloseable {
         var found = new ArrayList<String>();
         for (var node : test.lab().nodes()) {
             if (!test.cluster().isUp(node)) {
-                found.add(node.name() + ": its daemon has ended; " + lastWords(node));
+                found.add(node.name() + ": its daemon has ended; " + logTail(node));
                 test.cluster().startDaemon(node);
             }
             // A daemon that does not answer is asked again later. Its counters are cumulative.
@@ -154,10 +154,10 @@ final class Calm implements AutoCloseable {
     }
 
     /** The last log lines of the daemon and of the guardian, which may have killed it. */
-    private String lastWords(LabNode node) throws IOException {
+    private String logTail(LabNode node) throws IOException {
         var log = node.seenFromHere(Path.of("/run/quorate/guardian.log"));
         var lines = Files.exists(log) ? Files.readAllLines(log) : List.<String>of();
-        return "it said: " + test.cluster().lastWords(node, LAST_LINES).replace('\n', '|')
+        return "it said: " + test.cluster().logTail(node, LAST_LINES).replace('\n', '|')
                 + "; its guardian: "
                 + String.join("|", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
     }

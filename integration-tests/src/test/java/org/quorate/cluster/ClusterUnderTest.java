@@ -16,7 +16,7 @@ import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.demo.LabCluster;
 import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.demo.WebVip;
-import org.quorate.crmsh.lab.Isolation;
+import org.quorate.crmsh.lab.NamespaceSupport;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabPlan;
@@ -70,7 +70,8 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     private static ClusterUnderTest setUp(Path home, LabPlan plan, List<String> arbiters) throws IOException {
-        assertThat(Lab.detect()).as("what this machine allows").isInstanceOf(Isolation.Namespaces.class);
+        assertThat(Lab.detect()).as("what this machine allows")
+                .isInstanceOf(NamespaceSupport.Namespaces.class);
         var lab = Lab.open(plan);
         try {
             return new ClusterUnderTest(LabCluster.setUp(lab,
@@ -277,15 +278,15 @@ public final class ClusterUnderTest implements AutoCloseable {
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(
                     "waited " + longest.toSeconds() + " s in vain until " + what + "\n" + view()
-                            + lastWords(),
+                            + logTail(),
                     e);
         }
     }
 
-    private String lastWords() {
+    private String logTail() {
         var words = new StringBuilder();
         for (var node : lab().nodes()) {
-            words.append("\n--- ").append(node.name()).append('\n').append(cluster.lastWords(node, 15));
+            words.append("\n--- ").append(node.name()).append('\n').append(cluster.logTail(node, 15));
         }
         return words.toString();
     }

@@ -48,7 +48,7 @@ class OneNodeIT {
         test.crm(node, "configure", "property", "failure-detection=13s");
         test.crm(node, "-w", "resource", "stop", "other");
 
-        assertThat(starts("calm")).as(test.cluster().lastWords(node, 60)).isEqualTo(1);
+        assertThat(starts("calm")).as(test.cluster().logTail(node, 60)).isEqualTo(1);
         assertThat(test.view().places()).containsKey("calm");
     }
 

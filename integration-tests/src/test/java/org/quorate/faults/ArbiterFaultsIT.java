@@ -6,6 +6,6 @@ import java.util.List;
 class ArbiterFaultsIT extends ClusterUnderFaults {
 
     ArbiterFaultsIT() {
-        super(List.of("n1", "n2"), List.of("arbiter"), Scenario.WITH_ARBITER);
+        super(List.of("n1", "n2"), List.of("arbiter"), FaultScenario.WITH_ARBITER);
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.faults.Scenario.Victim;
+import org.quorate.faults.FaultScenario.Victim;
 import org.quorate.inventory.Listed;
 
 /** Runs the chosen scenarios in sequence on one cluster. */
@@ -39,8 +39,8 @@ abstract class ClusterUnderFaults {
         Tally.OF_ALL.write();
     }
 
-    Stream<Scenario> scenarios() {
-        var chosen = Scenario.chosen(victims);
+    Stream<FaultScenario> scenarios() {
+        var chosen = FaultScenario.chosen(victims);
         Tally.OF_ALL.expect(chosen.size());
         return chosen.stream();
     }
@@ -49,7 +49,7 @@ abstract class ClusterUnderFaults {
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("scenarios")
     @Timeout(value = 4, unit = TimeUnit.MINUTES)
-    void neverTwoAndNothingLost(Scenario scenario) throws Exception {
+    void neverTwoAndNothingLost(FaultScenario scenario) throws Exception {
         var watch = Tally.OF_ALL.begin(scenario);
         try {
             watch.ended(run.run(scenario));

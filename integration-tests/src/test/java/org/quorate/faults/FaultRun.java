@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.ApiClient;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.membership.Timings;
@@ -48,7 +48,7 @@ final class FaultRun implements AutoCloseable {
             }
             var first = test.lab().nodes().getFirst();
             test.crm(first, Canary.definition(first));
-            test.awaitView("the canary runs", ClusterUnderTest.RECOVERY, FaultRun::isWell);
+            test.awaitView("the canary runs", ClusterUnderTest.RECOVERY, FaultRun::isHealthy);
             return new FaultRun(test);
         } catch (IOException | AssertionError e) {
             test.close();
@@ -56,12 +56,12 @@ final class FaultRun implements AutoCloseable {
         }
     }
 
-    private static boolean isWell(View view) {
+    private static boolean isHealthy(View view) {
         return view.isSettled() && !view.dc().isEmpty() && view.places().containsKey(Canary.NAME);
     }
 
     /** Runs a scenario and returns the canary's outage; empty if it kept running. */
-    Optional<Duration> run(Scenario scenario) throws Exception {
+    Optional<Duration> run(FaultScenario scenario) throws Exception {
         restore();
         for (var node : test.lab().nodes()) {
             Canary.forget(node);
@@ -87,7 +87,7 @@ final class FaultRun implements AutoCloseable {
         restore();
         var runs = runs();
         assertThat(Running.overlaps(runs)).as("two at a time in %s", scenario).isEmpty();
-        if (scenario.isStoppedDaemonOf(Scenario.Victim.ACTIVE)) {
+        if (scenario.isStoppedDaemonOf(FaultScenario.Victim.ACTIVE)) {
             checkPausedDaemon(victims.getFirst(), runs, TimeUnit.NANOSECONDS.toMicros(struck));
         }
         checkWrites(writer);
@@ -112,7 +112,7 @@ final class FaultRun implements AutoCloseable {
         assertThat(runs).as("it went on elsewhere").anyMatch(run -> !run.node().equals(victim.name()));
     }
 
-    private void begin(Scenario scenario, LabNode victim) {
+    private void begin(FaultScenario scenario, LabNode victim) {
         try {
             scenario.procedure().begin(test, victim);
         } catch (IOException e) {
@@ -129,7 +129,7 @@ final class FaultRun implements AutoCloseable {
         if (!test.view().places().containsKey(Canary.NAME)) {
             test.crm(test.lab().nodes().getFirst(), "resource", "start", Canary.NAME);
         }
-        test.awaitView("the canary runs again", ClusterUnderTest.RECOVERY, FaultRun::isWell);
+        test.awaitView("the canary runs again", ClusterUnderTest.RECOVERY, FaultRun::isHealthy);
     }
 
     /** Whether the node's own state, which may lag behind, shows a settled cluster with all members. */
@@ -140,7 +140,7 @@ final class FaultRun implements AutoCloseable {
                 .isPresent();
     }
 
-    private List<LabNode> victims(Scenario.Victim kind) {
+    private List<LabNode> victims(FaultScenario.Victim kind) {
         var active = test.active(Canary.NAME);
         return switch (kind) {
             case ACTIVE -> List.of(active);
@@ -196,7 +196,7 @@ final class FaultRun implements AutoCloseable {
         try (var api = new ApiClient(test.cluster().socket(test.lab().nodes().getFirst()))) {
             assertThat(api.post("/v1/edit", Json.object().put("key", "clean" + System.nanoTime())
                     .put("message", "a test cleans up").put("client", "writer")
-                    .put("edits", new Json.Arr(edits)).done(), CLEAN_UP)).isInstanceOf(Reply.Done.class);
+                    .put("edits", new Json.Arr(edits)).done(), CLEAN_UP)).isInstanceOf(CallResult.Done.class);
         }
     }
 

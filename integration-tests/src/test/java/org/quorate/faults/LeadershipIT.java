@@ -73,7 +73,7 @@ class LeadershipIT {
             assertThat(test.webServerPid(server)).isEqualTo(pid);
             assertThat(poller.since(since)).as("requests during %s of %s", way, leader.name()).isNotEmpty()
                     .allMatch(Poller.Answer::ok);
-            Progress.say(
+            ProgressPrinter.say(
                     String.format(Locale.ROOT, "leadership: %d/%d %s: %s to %s in %d ms", change + 1, CHANGES,
                             way, leader.name(), test.view().dc(), took.toMillis()));
         }
@@ -161,6 +161,6 @@ class LeadershipIT {
                     Tally.percentile(sorted, 100)));
         });
         Files.writeString(FILE, text);
-        Progress.say(text.toString());
+        ProgressPrinter.say(text.toString());
     }
 }

@@ -30,18 +30,18 @@ final class Tally {
         expected += scenarios;
     }
 
-    Watch begin(Scenario scenario) {
+    Watch begin(FaultScenario scenario) {
         return new Watch(scenario);
     }
 
     /** One scenario that is under way. */
     final class Watch {
 
-        private final Scenario scenario;
+        private final FaultScenario scenario;
         private final long since = System.nanoTime();
         private Row row;
 
-        private Watch(Scenario scenario) {
+        private Watch(FaultScenario scenario) {
             this.scenario = scenario;
             row = new Row(name(scenario), false, Optional.empty());
         }
@@ -53,13 +53,14 @@ final class Tally {
 
         void close() {
             rows.add(row);
-            Progress.say(String.format(Locale.ROOT, "faults: %d/%d %s: %s in %.1f s%s", rows.size(), expected,
+            ProgressPrinter.say(String.format(Locale.ROOT, "faults: %d/%d %s: %s in %.1f s%s", rows.size(),
+                    expected,
                     scenario, row.ok() ? "ok" : "VIOLATED", seconds(since),
                     row.silence().map(time -> ", canary silent for " + time.toMillis() + " ms").orElse("")));
         }
     }
 
-    private static String name(Scenario scenario) {
+    private static String name(FaultScenario scenario) {
         return scenario.fault().toString().replaceAll("\\[\\]$", "")
                 + (scenario.victim().name().contains("_AND_") ? ", two nodes" : "");
     }

@@ -6,6 +6,6 @@ import java.util.List;
 class ThreeNodeFaultsIT extends ClusterUnderFaults {
 
     ThreeNodeFaultsIT() {
-        super(List.of("n1", "n2", "n3"), List.of(), Scenario.OF_THREE);
+        super(List.of("n1", "n2", "n3"), List.of(), FaultScenario.OF_THREE);
     }
 }

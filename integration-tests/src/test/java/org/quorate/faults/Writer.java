@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.ApiClient;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.demo.LabCluster;
 import org.quorate.crmsh.lab.LabNode;
 
@@ -58,7 +58,7 @@ final class Writer implements AutoCloseable {
         var body = Json.object().put("key", name).put("message", "a test writes").put("client", "writer")
                 .put("edits", new Json.Arr(List.of(edit))).done();
         try (var api = new ApiClient(cluster.socket(node))) {
-            if (!(api.post("/v1/edit", body, LIMIT) instanceof Reply.Done)) {
+            if (!(api.post("/v1/edit", body, LIMIT) instanceof CallResult.Done)) {
                 return false;
             }
             acknowledged.add(name);

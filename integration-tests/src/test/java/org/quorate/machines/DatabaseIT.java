@@ -74,7 +74,7 @@ class DatabaseIT {
     void nothingIsLost() throws IOException {
         test.mend();
         test.await("both disks are alike", ClusterUnderTest.RECOVERY,
-                () -> MysqlDrbd.isAlike((MachineNode) test.active("database")));
+                () -> MysqlDrbd.isInSync((MachineNode) test.active("database")));
         awaitRows(SOME);
         assertThat(MysqlDrbd.missingUpTo(test.lab(), writer.good())).as("acknowledged rows that are lost")
                 .isEmpty();

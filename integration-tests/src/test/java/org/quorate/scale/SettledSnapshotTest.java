@@ -22,7 +22,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
@@ -80,12 +80,13 @@ class SettledSnapshotTest {
     private ResourceStatus status(Resource.Primitive primitive, SortedMap<NodeName, NodeStatus> nodes,
             SortedMap<String, Shown> running) {
         var known = new TreeMap<NodeName, ResourceOnNode>();
-        var owners = new ArrayList<Owner>();
+        var owners = new ArrayList<PossibleOwner>();
         nodes.forEach((name, node) -> {
             var role = running.get(name.value());
             known.put(name, role == null ? inactive() : active(primitive, role));
             if (role != null) {
-                owners.add(new Owner(name, node.incarnation(), new ActionId(1, actions), 7, TAKEOVER_WAIT, 0,
+                owners.add(new PossibleOwner(name, node.incarnation(), new ActionId(1, actions), 7,
+                        TAKEOVER_WAIT, 0,
                         NodeStatus.Isolation.WATCHDOG));
             }
         });

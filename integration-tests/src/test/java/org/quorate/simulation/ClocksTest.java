@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.quorate.simulation.Plots.Story;
+import org.quorate.simulation.ScriptedTroubles.Story;
 
 /** A takeover waits 3 % extra. That covers clocks that drift by 1 %, but not by 5 %. */
 class ClocksTest {
@@ -17,9 +17,10 @@ class ClocksTest {
     /** The owner is lost with a fresh lease, its daemon restarts, and its agents hang. */
     private static List<Violation> broken(long drift) {
         return LongStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed -> Scenario.directed(seed, seed % 2 == 0 ? Shape.THREE : Shape.TWO_AND_ARBITER,
+                .mapToObj(seed -> Scenario.directed(seed,
+                        seed % 2 == 0 ? ClusterShape.THREE : ClusterShape.TWO_AND_ARBITER,
                         Story.LOST_AND_RESTARTED, drift))
-                .map(scenario -> Simulation.run(scenario, Trace.Reader.NOBODY).violation())
+                .map(scenario -> ScenarioRunner.run(scenario, Trace.Reader.NOBODY).violation())
                 .flatMap(Optional::stream).toList();
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.inventory.Listed;
 import org.quorate.membership.NodeName;
 import org.quorate.simulation.AgentBehaviour.Defect;
-import org.quorate.simulation.Plots.Story;
+import org.quorate.simulation.ScriptedTroubles.Story;
 
 /**
  * Tests the simulator: it must detect each removed rule within a given number of seeds. Bugs that need one
@@ -30,7 +30,7 @@ class PlantedBugsTest {
     record Planted(String bug, Supplier<Seams> seams, int seeds) {
 
         boolean isFoundBy(Scenario scenario) {
-            return Simulation.run(scenario, seams.get(), Trace.Reader.NOBODY).violation().isPresent();
+            return ScenarioRunner.run(scenario, seams.get(), Trace.Reader.NOBODY).violation().isPresent();
         }
 
         @Override
@@ -83,7 +83,7 @@ class PlantedBugsTest {
     void aPlantedBugOfPromotionIsFound(Planted planted) {
         long seed = 1;
         while (seed <= planted.seeds() && !planted.isFoundBy(Scenario
-                .withoutFencing(seed, shape(seed), Scenario.DRIFT_BOUND).with(Cib.PROMOTABLE))) {
+                .withoutFencing(seed, shape(seed), Scenario.DRIFT_BOUND).with(SimulatedCib.PROMOTABLE))) {
             seed++;
         }
 
@@ -105,13 +105,14 @@ class PlantedBugsTest {
 
         assertThat(seed).as("%s within %d seeds", planted, planted.seeds())
                 .isLessThanOrEqualTo(planted.seeds());
-        assertThat(Simulation.run(instances(seed), Trace.Reader.NOBODY).violation())
+        assertThat(ScenarioRunner.run(instances(seed), Trace.Reader.NOBODY).violation())
                 .as("without the bug, seed %d", seed).isEmpty();
     }
 
     /** The lost instance can start nowhere else, so the other is promoted without waiting for that start. */
     private static Scenario instances(long seed) {
-        return Scenario.directed(seed, Shape.TWO_AND_ARBITER, Story.LOST_AND_CUT).with(Cib.INSTANCES);
+        return Scenario.directed(seed, ClusterShape.TWO_AND_ARBITER, Story.LOST_AND_CUT)
+                .with(SimulatedCib.INSTANCES);
     }
 
     /** Bugs that show only with misbehaving agents, while the promoted role is moved. */
@@ -131,7 +132,7 @@ class PlantedBugsTest {
     void aPlantedBugOfPromotionIsFoundByBadAgents(Planted planted, Defect defect) {
         long seed = 1;
         while (seed <= planted.seeds() && !planted.isFoundBy(withBadAgents(seed, defect))) {
-            assertThat(Simulation.run(withBadAgents(seed, defect), Trace.Reader.NOBODY).violation())
+            assertThat(ScenarioRunner.run(withBadAgents(seed, defect), Trace.Reader.NOBODY).violation())
                     .as("without the bug, seed %d", seed).isEmpty();
             seed++;
         }
@@ -148,7 +149,8 @@ class PlantedBugsTest {
                 Arguments.of(new Planted("fencing ends later claims",
                         PlantedInClaims.FencingEndsLaterClaims::new, 40),
                         (LongFunction<Scenario>) seed -> Scenario
-                                .directed(seed, shape(seed), Story.FENCED_LATE).with(Cib.PROMOTABLE)));
+                                .directed(seed, shape(seed), Story.FENCED_LATE)
+                                .with(SimulatedCib.PROMOTABLE)));
     }
 
     @Listed("planted bug")
@@ -162,18 +164,18 @@ class PlantedBugsTest {
 
         assertThat(seed).as("%s within %d seeds", planted, planted.seeds())
                 .isLessThanOrEqualTo(planted.seeds());
-        assertThat(Simulation.run(scenarios.apply(seed), Trace.Reader.NOBODY).violation())
+        assertThat(ScenarioRunner.run(scenarios.apply(seed), Trace.Reader.NOBODY).violation())
                 .as("without the bug, seed %d", seed).isEmpty();
     }
 
     private static Scenario withoutADevice(long seed) {
-        return Scenario.withoutFencing(seed, shape(seed), Scenario.DRIFT_BOUND).with(Cib.PROMOTABLE)
-                .with(new FencingSetup(List.of(), new TreeSet<>(), new TreeSet<>(List.of(Cib.DB))));
+        return Scenario.withoutFencing(seed, shape(seed), Scenario.DRIFT_BOUND).with(SimulatedCib.PROMOTABLE)
+                .with(new FencingSetup(List.of(), new TreeSet<>(), new TreeSet<>(List.of(SimulatedCib.DB))));
     }
 
     static Scenario withBadAgents(long seed, Defect defect) {
         var troubles = new ArrayList<Trouble>();
-        long at = Simulation.BOOT;
+        long at = ScenarioRunner.BOOT;
         for (var node : List.of(new NodeName("n1"), new NodeName("n2"))) {
             troubles.add(new Trouble.BadAgents(at, 5_000_000_000L, node, defect));
         }
@@ -181,7 +183,7 @@ class PlantedBugsTest {
             troubles.add(new Trouble.Operation(at + i * 900_000_000L, Operator.Act.MOVE,
                     new NodeName(i % 2 == 0 ? "n1" : "n2")));
         }
-        return Scenario.withoutFencing(seed, shape(seed), Scenario.DRIFT_BOUND).with(Cib.PROMOTABLE)
+        return Scenario.withoutFencing(seed, shape(seed), Scenario.DRIFT_BOUND).with(SimulatedCib.PROMOTABLE)
                 .with(troubles).lasting(Duration.ofSeconds(6));
     }
 
@@ -225,13 +227,13 @@ class PlantedBugsTest {
     @EnumSource(Story.class)
     void withAllRulesEveryStoryEndsWell(Story story) {
         for (long seed = 1; seed <= 40; seed++) {
-            var result = Simulation.run(Scenario.directed(seed, shape(seed), story), Trace.Reader.NOBODY);
+            var result = ScenarioRunner.run(Scenario.directed(seed, shape(seed), story), Trace.Reader.NOBODY);
 
             assertThat(result.violation()).as("%s, seed %d", story, seed).isEmpty();
         }
     }
 
-    private static Shape shape(long seed) {
-        return seed % 2 == 0 ? Shape.THREE : Shape.TWO_AND_ARBITER;
+    private static ClusterShape shape(long seed) {
+        return seed % 2 == 0 ? ClusterShape.THREE : ClusterShape.TWO_AND_ARBITER;
     }
 }

@@ -17,7 +17,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
@@ -31,7 +31,7 @@ final class PlantedInClaims {
     abstract static class Forgetful extends Seams {
 
         /** The owners that this entry drops; empty for none. */
-        abstract Optional<Predicate<Owner>> forgotten(ClusterState before, Command command);
+        abstract Optional<Predicate<PossibleOwner>> forgotten(ClusterState before, Command command);
 
         @Override
         public Applied apply(ClusterState before, long index, Command command) {
@@ -45,7 +45,7 @@ final class PlantedInClaims {
         }
     }
 
-    static ClusterState without(ClusterState state, Predicate<Owner> forgotten) {
+    static ClusterState without(ClusterState state, Predicate<PossibleOwner> forgotten) {
         var resources = new TreeMap<>(state.resources());
         resources.replaceAll((_, status) -> status
                 .withOwners(status.owners().stream().filter(forgotten.negate()).toList()));
@@ -59,7 +59,7 @@ final class PlantedInClaims {
                 : Optional.empty();
     }
 
-    private static Predicate<Owner> on(NodeName node) {
+    private static Predicate<PossibleOwner> on(NodeName node) {
         return owner -> owner.node().equals(node);
     }
 
@@ -67,7 +67,7 @@ final class PlantedInClaims {
     static final class AdoptedPromotionOwnsNothing extends Forgetful {
 
         @Override
-        Optional<Predicate<Owner>> forgotten(ClusterState before, Command command) {
+        Optional<Predicate<PossibleOwner>> forgotten(ClusterState before, Command command) {
             return command instanceof Command.AdoptTransition(var transition, var _)
                     ? Optional.of(owner -> owner.grantedBy().transition() == transition.id()
                             && transition.action(owner.grantedBy())
@@ -82,7 +82,7 @@ final class PlantedInClaims {
     static final class FailedPromotionOwnsNothing extends Forgetful {
 
         @Override
-        Optional<Predicate<Owner>> forgotten(ClusterState before, Command command) {
+        Optional<Predicate<PossibleOwner>> forgotten(ClusterState before, Command command) {
             return ran(before, command).filter(run -> run.task() == Task.PROMOTE
                     && ((Command.ActionResult) command).result().exit() != 0).map(run -> on(run.node()));
         }
@@ -92,7 +92,7 @@ final class PlantedInClaims {
     static final class JoiningEndsClaims extends Forgetful {
 
         @Override
-        Optional<Predicate<Owner>> forgotten(ClusterState before, Command command) {
+        Optional<Predicate<PossibleOwner>> forgotten(ClusterState before, Command command) {
             return command instanceof Command.NodeJoined joined
                     ? Optional.of(on(joined.node()))
                     : Optional.empty();
@@ -103,7 +103,7 @@ final class PlantedInClaims {
     static final class MonitorEndsClaims extends Forgetful {
 
         @Override
-        Optional<Predicate<Owner>> forgotten(ClusterState before, Command command) {
+        Optional<Predicate<PossibleOwner>> forgotten(ClusterState before, Command command) {
             return command instanceof Command.MonitorChanged changed && changed.result().exit() == 0
                     ? Optional.of(on(changed.node()))
                     : Optional.empty();
@@ -114,7 +114,7 @@ final class PlantedInClaims {
     static class LateResultEndsLaterClaims extends Forgetful {
 
         @Override
-        Optional<Predicate<Owner>> forgotten(ClusterState before, Command command) {
+        Optional<Predicate<PossibleOwner>> forgotten(ClusterState before, Command command) {
             return ran(before, command)
                     .filter(run -> endsClaims(run, ((Command.ActionResult) command).result().exit()))
                     .map(run -> on(run.node()));
@@ -133,7 +133,7 @@ final class PlantedInClaims {
     static final class FencingEndsLaterClaims extends Forgetful {
 
         @Override
-        Optional<Predicate<Owner>> forgotten(ClusterState before, Command command) {
+        Optional<Predicate<PossibleOwner>> forgotten(ClusterState before, Command command) {
             return command instanceof Command.ActionResult result && result.result().exit() == 0
                     ? before.progress().transition().action(result.action()).map(Action::work)
                             .filter(Work.Fence.class::isInstance)
@@ -174,7 +174,7 @@ final class PlantedInClaims {
     static final class LossEndsClaims extends Forgetful {
 
         @Override
-        Optional<Predicate<Owner>> forgotten(ClusterState before, Command command) {
+        Optional<Predicate<PossibleOwner>> forgotten(ClusterState before, Command command) {
             return command instanceof Command.NodeLost lost
                     ? Optional.of(on(lost.node()))
                     : Optional.empty();
@@ -219,8 +219,8 @@ final class PlantedInClaims {
             return state.withResources(resources);
         }
 
-        private static Owner unpromoted(Owner owner) {
-            return new Owner(owner.node(), owner.incarnation(), owner.grantedBy(), owner.grantedAt(),
+        private static PossibleOwner unpromoted(PossibleOwner owner) {
+            return new PossibleOwner(owner.node(), owner.incarnation(), owner.grantedBy(), owner.grantedAt(),
                     owner.takeoverWait(), owner.lostAt(), owner.isolation());
         }
     }

@@ -8,20 +8,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReplayTest {
 
     @ParameterizedTest
-    @EnumSource(Shape.class)
-    void theSameSeedGivesTheSameTraceByteForByte(Shape shape) {
-        var once = Simulation.run(Scenario.draw(7, shape), Trace.Reader.SOMEBODY);
-        var again = Simulation.run(Scenario.draw(7, shape), Trace.Reader.SOMEBODY);
+    @EnumSource(ClusterShape.class)
+    void theSameSeedGivesTheSameTraceByteForByte(ClusterShape shape) {
+        var once = ScenarioRunner.run(Scenario.draw(7, shape), Trace.Reader.SOMEBODY);
+        var again = ScenarioRunner.run(Scenario.draw(7, shape), Trace.Reader.SOMEBODY);
 
         assertThat(once.trace()).hasSizeGreaterThan(100);
         assertThat(String.join("\n", once.trace())).isEqualTo(String.join("\n", again.trace()));
     }
 
     @ParameterizedTest
-    @EnumSource(Shape.class)
-    void tracingDoesNotChangeTheRun(Shape shape) {
-        var read = Simulation.run(Scenario.draw(8, shape), Trace.Reader.SOMEBODY);
-        var unread = Simulation.run(Scenario.draw(8, shape), Trace.Reader.NOBODY);
+    @EnumSource(ClusterShape.class)
+    void tracingDoesNotChangeTheRun(ClusterShape shape) {
+        var read = ScenarioRunner.run(Scenario.draw(8, shape), Trace.Reader.SOMEBODY);
+        var unread = ScenarioRunner.run(Scenario.draw(8, shape), Trace.Reader.NOBODY);
 
         assertThat(unread.steps()).isEqualTo(read.steps());
         assertThat(unread.broken()).isEqualTo(read.broken());

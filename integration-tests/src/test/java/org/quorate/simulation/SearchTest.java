@@ -19,10 +19,12 @@ class SearchTest {
     /** A scenario with enough troubles that some of them cannot matter. */
     private static long failingSeed() {
         return LongStream.rangeClosed(1, MOST_SEEDS).filter(seed -> {
-            var scenario = Scenario.draw(seed, Shape.THREE);
-            return scenario.troubles().size() >= 5 && Cib.PLAIN.contains(scenario.cib()) && Simulation
-                    .run(scenario, new PlantedInState.InFlightForgotten(), Trace.Reader.NOBODY).violation()
-                    .isPresent();
+            var scenario = Scenario.draw(seed, ClusterShape.THREE);
+            return scenario.troubles().size() >= 5 && SimulatedCib.PLAIN.contains(scenario.cib())
+                    && ScenarioRunner
+                            .run(scenario, new PlantedInState.InFlightForgotten(), Trace.Reader.NOBODY)
+                            .violation()
+                            .isPresent();
         }).findFirst().orElseThrow();
     }
 
@@ -36,7 +38,7 @@ class SearchTest {
     void aFailingSeedIsMinimizedAndReported() throws InterruptedException {
         long seed = failingSeed();
         var out = new ByteArrayOutputStream();
-        var search = new Search(Options.parse("--seeds", "1", "--from", "" + seed, "--nodes", "3"),
+        var search = new Search(SearchOptions.parse("--seeds", "1", "--from", "" + seed, "--nodes", "3"),
                 new PrintStream(out, true, StandardCharsets.UTF_8), PlantedInState.InFlightForgotten::new);
 
         var lines = linesOf(search, out);

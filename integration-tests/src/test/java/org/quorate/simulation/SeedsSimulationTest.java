@@ -26,7 +26,7 @@ class SeedsSimulationTest {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void twoThousandSeedsPassAndEachFaultTakesEffect() throws InterruptedException {
         var out = new ByteArrayOutputStream();
-        var search = new Search(Options.parse("--seeds", "2000", "--from", "1"),
+        var search = new Search(SearchOptions.parse("--seeds", "2000", "--from", "1"),
                 new PrintStream(out, true, StandardCharsets.UTF_8));
 
         int status = search.run();
@@ -37,9 +37,9 @@ class SeedsSimulationTest {
     }
 
     private static Stream<Enum<?>> faults() {
-        return Stream.of(Happening.values(), AgentBehaviour.Defect.values(), Operator.Act.values(),
+        return Stream.of(FaultEffect.values(), AgentBehaviour.Defect.values(), Operator.Act.values(),
                 Trouble.Moment.values(), Trouble.Reaction.values(), Trouble.Target.values(),
-                PowerSwitch.Fault.values()).flatMap(Arrays::stream);
+                SimulatedPowerSwitch.Fault.values()).flatMap(Arrays::stream);
     }
 
     /** Seeds that found a bug, in scenarios with fixed voters. The comment above a seed describes its bug. */
@@ -70,10 +70,10 @@ class SeedsSimulationTest {
             // Test bug: expiry was judged by another clock than the DC's.
             "912, 3"})
     void whatASeedOnceFoundStaysMended(long seed, String shape) {
-        var scenario = Scenario.withFixedVoters(seed, Shape.of(shape).orElseThrow(),
+        var scenario = Scenario.withFixedVoters(seed, ClusterShape.of(shape).orElseThrow(),
                 Scenario.DRIFT_BOUND);
 
-        assertThat(Simulation.run(scenario, Trace.Reader.NOBODY).broken()).as("seed %d", seed).isEmpty();
+        assertThat(ScenarioRunner.run(scenario, Trace.Reader.NOBODY).broken()).as("seed %d", seed).isEmpty();
     }
 
     /** Seeds that found a bug, in scenarios with voter changes and snapshots. */
@@ -90,7 +90,7 @@ class SeedsSimulationTest {
             // log stalled.
             "6500369, 3"})
     void whatASeedWithOtherVotersOnceFoundStaysMended(long seed, String shape) {
-        var result = Simulation.run(Scenario.withoutFencing(seed, Shape.of(shape).orElseThrow(),
+        var result = ScenarioRunner.run(Scenario.withoutFencing(seed, ClusterShape.of(shape).orElseThrow(),
                 Scenario.DRIFT_BOUND), Trace.Reader.NOBODY);
 
         assertThat(result.broken()).as("seed %d", seed).isEmpty();
@@ -138,7 +138,7 @@ class SeedsSimulationTest {
             // Simulator bug: every retry of a command was typed on a machine that was off.
             "30000035, 5"})
     void whatASeedWithFencingOnceFoundStaysMended(long seed, String shape) {
-        var result = Simulation.run(Scenario.withoutMigration(seed, Shape.of(shape).orElseThrow(),
+        var result = ScenarioRunner.run(Scenario.withoutMigration(seed, ClusterShape.of(shape).orElseThrow(),
                 Scenario.DRIFT_BOUND), Trace.Reader.NOBODY);
 
         assertThat(result.broken()).as("seed %d", seed).isEmpty();
@@ -155,7 +155,8 @@ class SeedsSimulationTest {
             // were counted as three.
             "930004472, 3"})
     void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape) {
-        var result = Simulation.run(Scenario.draw(seed, Shape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),
+        var result = ScenarioRunner.run(
+                Scenario.draw(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),
                 Trace.Reader.NOBODY);
 
         assertThat(result.broken()).as("seed %d", seed).isEmpty();
@@ -167,7 +168,7 @@ class SeedsSimulationTest {
         var defects = EnumSet.noneOf(AgentBehaviour.Defect.class);
         var acts = EnumSet.noneOf(Operator.Act.class);
         for (long seed = 1; seed <= 2000; seed++) {
-            for (var trouble : Scenario.draw(seed, Shape.THREE).troubles()) {
+            for (var trouble : Scenario.draw(seed, ClusterShape.THREE).troubles()) {
                 kinds.add(trouble.getClass());
                 if (trouble instanceof Trouble.BadAgents bad) {
                     defects.add(bad.defect());

@@ -42,7 +42,7 @@ final class TidyRules {
     private static final Pattern STACK_TRACE = Pattern.compile("\\.printStack" + "Trace\\(");
     private static final Pattern SPEAKS_TO_PEOPLE = Pattern
             .compile(".*/quorate/(crmsh/terminal/\\w+|daemon/Quorated"
-                    + "|build/(Runner|TestRun|Verify)|faults/Progress"
+                    + "|build/(Runner|TestRun|Verify)|faults/ProgressPrinter"
                     + "|simulation/(Search|exhaustive/Exhaustive))\\.java");
 
     private final String path;

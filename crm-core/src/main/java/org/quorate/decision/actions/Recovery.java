@@ -70,7 +70,7 @@ public final class Recovery {
         var left = new ArrayList<Draft>();
         for (var resource : situation.resources().values()) {
             var history = resource.history();
-            if (history.activeNodes().isEmpty() || !Claims.isSole(situation.state(), resource.id())
+            if (history.activeNodes().isEmpty() || !Claims.isExclusive(situation.state(), resource.id())
                     || resource.options().control() != Control.MANAGED) {
                 continue;
             }

@@ -13,7 +13,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Request;
 
 /**
@@ -99,10 +99,10 @@ public final class ImplicitLocations {
             return Optional.empty();
         }
         return resource.history().status().owners().stream().filter(owner -> isThere(situation, owner))
-                .max(Comparator.comparing(Owner::grantedBy)).map(Owner::node);
+                .max(Comparator.comparing(PossibleOwner::grantedBy)).map(PossibleOwner::node);
     }
 
-    private static boolean isThere(Situation situation, Owner owner) {
+    private static boolean isThere(Situation situation, PossibleOwner owner) {
         return situation.node(owner.node())
                 .filter(node -> node.isMember() && node.incarnation().equals(owner.incarnation()))
                 .isPresent();

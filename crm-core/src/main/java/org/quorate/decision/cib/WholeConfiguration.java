@@ -63,7 +63,7 @@ final class WholeConfiguration {
     }
 
     private Configuration configuration() {
-        var configured = Validation.withoutCircles(situation.configuration());
+        var configured = Validation.withoutCycles(situation.configuration());
         return configured.withNodes(List.of())
                 .withResources(configured.resources().stream().map(this::resource).toList())
                 .withConstraints(withoutWeaker(configured.constraints()).stream()

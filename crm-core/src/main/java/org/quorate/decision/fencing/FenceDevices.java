@@ -37,11 +37,11 @@ final class FenceDevices {
      * has any, else the single devices in order of definition. A device without a host list is asked when it
      * is used.
      */
-    List<Means> against(NodeName target) {
+    List<FenceMethod> against(NodeName target) {
         var levels = Topology.against(configuration, target);
         var all = levels.isEmpty()
                 ? configuration.primitives().stream().filter(Primitive::isFenceDevice)
-                        .map(device -> Means.of(device.id())).toList()
+                        .map(device -> FenceMethod.of(device.id())).toList()
                 : levels;
         return all.stream()
                 .filter(means -> means.devices().stream().allMatch(device -> canFence(device, target)))

@@ -26,7 +26,7 @@ public final class FenceOrders {
         var by = facts(state, fence.by());
         var named = devices.against(fence.target()).stream()
                 .filter(means -> means.name().equals(fence.device())).findFirst()
-                .map(Means::devices).orElse(java.util.List.of(fence.device()));
+                .map(FenceMethod::devices).orElse(java.util.List.of(fence.device()));
         var found = new ArrayList<FenceDevice>();
         for (var id : named) {
             var primitive = configuration.primitive(id).filter(Primitive::isFenceDevice);

@@ -13,7 +13,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.OptionCatalog;
 import org.quorate.rules.ResourceOptions.Control;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 import org.quorate.decision.situation.Availability;
 import org.quorate.decision.situation.NodeView;
 import org.quorate.decision.situation.Observed;
@@ -24,7 +24,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.Claims;
 import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus.Presence;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
 import org.quorate.state.Reason;
 import org.quorate.state.Work.FenceKind;
@@ -95,8 +95,8 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
     /** A removed instance may still be promoted on a lost node, and would block the promotion of another. */
     private static void addUnconfigured(Situation situation, SortedMap<NodeName, Reason> needs) {
         situation.state().resources().forEach((id, status) -> {
-            if (!situation.resources().containsKey(id) && Claims.hasSolePromotion(situation.state(), id)
-                    && Claims.isSole(situation.state(), id.resource())) {
+            if (!situation.resources().containsKey(id) && Claims.hasExclusivePromotion(situation.state(), id)
+                    && Claims.isExclusive(situation.state(), id.resource())) {
                 status.owners().stream()
                         .filter(owner -> owner.promotion().isPresent() && isOnLostNode(situation, owner))
                         .forEach(owner -> needs.putIfAbsent(owner.node(), Reason.of(Reason.Kind.NODE_LOST,
@@ -109,7 +109,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
      * Also true for a lost owner whose node has left since. The last incarnation may not have probed the
      * resource.
      */
-    static boolean isOnLostNode(Situation situation, Owner owner) {
+    static boolean isOnLostNode(Situation situation, PossibleOwner owner) {
         return situation.node(owner.node()).filter(n -> n.availability() == Availability.LOST
                 || (owner.isLost() && n.availability() == Availability.LEFT)).isPresent();
     }
@@ -120,7 +120,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
     private static void addRequested(Situation situation, SortedMap<NodeName, Reason> needs) {
         situation.state().nodes().forEach((node, status) -> {
             var isThere = status.isMember() || status.presence() == Presence.LOST;
-            if (isThere && Words.isTrue(status.attributes().getOrDefault("terminate", ""))) {
+            if (isThere && BooleanWords.isTrue(status.attributes().getOrDefault("terminate", ""))) {
                 needs.putIfAbsent(node,
                         Reason.of(Reason.Kind.FENCING, "node", node.value(), "why", "it was asked for"));
             }
@@ -151,7 +151,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
     }
 
     /** One attempt: the devices, and the node that runs them. */
-    private record Way(Means means, NodeName by) {}
+    private record Way(FenceMethod means, NodeName by) {}
 
     /** Attempts cycle through the devices or levels, and for each through the nodes that may use it. */
     private static FenceVerdict verdict(Situation situation, NodeName target, Set<NodeName> needed) {
@@ -176,7 +176,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         return new FenceVerdict.Possible(way.means().name(), way.by(), failed);
     }
 
-    private static List<Way> ways(Situation situation, FenceDevices devices, List<Means> means,
+    private static List<Way> ways(Situation situation, FenceDevices devices, List<FenceMethod> means,
             List<NodeView> runners) {
         var ways = new ArrayList<Way>();
         for (int round = 0; round < runners.size(); round++) {
@@ -195,7 +195,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
     }
 
     /** Whether the devices are started on the node, which shows that it can reach them. */
-    private static boolean runsDevices(Situation situation, Means means, NodeName node) {
+    private static boolean runsDevices(Situation situation, FenceMethod means, NodeName node) {
         return means.devices().stream().allMatch(device -> situation.state().resource(device).on(node)
                 .activity() instanceof Activity.Active);
     }

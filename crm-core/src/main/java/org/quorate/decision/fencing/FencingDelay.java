@@ -63,8 +63,8 @@ final class FencingDelay {
                                 (_, sum) -> sum + priority + (role == Role.PROMOTED ? 1 : 0));
                     }
                 });
-                resource.owners().stream().filter(org.quorate.state.Owner::isLost)
-                        .map(org.quorate.state.Owner::node).distinct()
+                resource.owners().stream().filter(org.quorate.state.PossibleOwner::isLost)
+                        .map(org.quorate.state.PossibleOwner::node).distinct()
                         .forEach(node -> priorities.computeIfPresent(node, (_, sum) -> sum + priority));
             }
         }

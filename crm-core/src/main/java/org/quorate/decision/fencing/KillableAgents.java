@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import org.quorate.model.AgentName;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.rules.ResourceOptions;
-import org.quorate.rules.Words;
-import org.quorate.state.Owner;
+import org.quorate.rules.BooleanWords;
+import org.quorate.state.PossibleOwner;
 
 /**
  * The agents whose service certainly ends when the guardian kills its processes and removes its addresses.
@@ -49,8 +49,8 @@ public final class KillableAgents {
      * Whether a lost node has ended the resource by itself when the takeover wait is over. The isolation of
      * the owning incarnation counts, not that of a later one.
      */
-    public static boolean isEndedAlone(Owner owner, Primitive resource, ResourceOptions options) {
-        return !owner.isEndedByFencingAlone() && switch (owner.isolation()) {
+    public static boolean isSelfIsolated(PossibleOwner owner, Primitive resource, ResourceOptions options) {
+        return !owner.requiresFencing() && switch (owner.isolation()) {
             case WATCHDOG -> true;
             case GUARDIAN -> isKillable(resource, options);
             case NONE, ARRIVING -> false;
@@ -59,7 +59,7 @@ public final class KillableAgents {
 
     private static boolean isStartedBySystemd(Primitive resource) {
         return resource.params().stream()
-                .anyMatch(set -> Words.isTrue(set.values().getOrDefault(BY_SYSTEMD, "")));
+                .anyMatch(set -> BooleanWords.isTrue(set.values().getOrDefault(BY_SYSTEMD, "")));
     }
 
     static Optional<Why> why(AgentName agent) {

@@ -13,7 +13,7 @@ import org.quorate.decision.situation.NodeView;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
 import org.quorate.state.OtherOwner;
-import org.quorate.state.Owner;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Reason;
 import org.quorate.state.Work.Run;
 
@@ -104,7 +104,8 @@ public sealed interface Takeover {
     /** What the lost owners require: nodes to fence first, or reasons to deny the claim. */
     record Answers(SortedSet<NodeName> fences, List<Reason> reasons) {}
 
-    private static void askLost(Situation situation, FencePlan plan, ResourceView resource, Owner owner,
+    private static void askLost(Situation situation, FencePlan plan, ResourceView resource,
+            PossibleOwner owner,
             Answers answers) {
         var isHarmless = isHarmless(situation, resource, owner);
         var verdict = plan.verdict(owner.node())
@@ -116,7 +117,7 @@ public sealed interface Takeover {
                 }
             }
             case FenceVerdict.Impossible(var why) -> {
-                if (!isHarmless && (why != FenceVerdict.Why.DISABLED || owner.isEndedByFencingAlone())) {
+                if (!isHarmless && (why != FenceVerdict.Why.DISABLED || owner.requiresFencing())) {
                     answers.reasons().add(Reason.of(Reason.Kind.FENCING, "node", owner.node().value(),
                             "resource", resource.id().value(), "why", why.words(), "isolation",
                             owner.isolation().name().toLowerCase(Locale.ROOT)));
@@ -125,8 +126,8 @@ public sealed interface Takeover {
         }
     }
 
-    private static boolean isHarmless(Situation situation, ResourceView resource, Owner owner) {
+    private static boolean isHarmless(Situation situation, ResourceView resource, PossibleOwner owner) {
         return !situation.options().fencing().keepsWithoutQuorum()
-                && KillableAgents.isEndedAlone(owner, resource.primitive(), resource.options());
+                && KillableAgents.isSelfIsolated(owner, resource.primitive(), resource.options());
     }
 }

@@ -21,7 +21,7 @@ final class Topology {
      * The levels for a node, the lowest first; empty if it has none. Only the levels of one target are used.
      * A target that names the node wins over patterns and attributes.
      */
-    static List<Means> against(Configuration configuration, NodeName node) {
+    static List<FenceMethod> against(Configuration configuration, NodeName node) {
         var levels = configuration.fencing();
         var target = levels.stream().map(FencingLevel::target)
                 .filter(one -> one instanceof Target.OfNode(var name) && name.equalsIgnoreCase(node.value()))
@@ -35,7 +35,7 @@ final class Topology {
             }
         }
         return byIndex.entrySet().stream()
-                .map(level -> Means.ofLevel(level.getKey(), List.copyOf(level.getValue()))).toList();
+                .map(level -> FenceMethod.ofLevel(level.getKey(), List.copyOf(level.getValue()))).toList();
     }
 
     private static boolean isFor(Configuration configuration, Target target, NodeName node) {

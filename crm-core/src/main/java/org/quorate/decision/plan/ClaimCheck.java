@@ -37,7 +37,7 @@ final class ClaimCheck {
 
     private final Situation situation;
     private final FencePlan fencing;
-    private final Ties places;
+    private final LinkedResources places;
     private final Map<ResourceId, List<Draft>> drafts = new HashMap<>();
     private final Map<Draft, List<NodeName>> fences = new HashMap<>();
     private final List<Draft> extras = new ArrayList<>();
@@ -58,7 +58,7 @@ final class ClaimCheck {
     }
 
     private ClaimCheck(Situation situation, FencePlan fencing, List<Draft> all) {
-        places = Ties.ofPlaces(situation.configuration());
+        places = LinkedResources.ofPlaces(situation.configuration());
         this.situation = situation;
         this.fencing = fencing;
         for (var draft : all) {
@@ -96,7 +96,7 @@ final class ClaimCheck {
     private void check(Draft draft, Run run, ResourceView resource) {
         var soon = new ArrayList<Reason>();
         unsettled(run).ifPresent(soon::add);
-        if (Claims.isSole(situation.state(), run.resource())) {
+        if (Claims.isExclusive(situation.state(), run.resource())) {
             claimedElsewhere(run).ifPresent(soon::add);
         }
         if (!soon.isEmpty()) {
@@ -137,8 +137,8 @@ final class ClaimCheck {
     private boolean conflictsWith(Run run, Run claim) {
         return run.resource().equals(claim.resource())
                 ? !run.node().equals(claim.node())
-                : Claims.isSolePromotion(situation.state(), run)
-                        && Claims.isSolePromotion(situation.state(), claim)
+                : Claims.isExclusivePromotion(situation.state(), run)
+                        && Claims.isExclusivePromotion(situation.state(), claim)
                         && run.resource().resource().equals(claim.resource().resource());
     }
 
@@ -210,7 +210,7 @@ final class ClaimCheck {
      * Whether the resource runs healthy somewhere. For a promotion, whether a healthy instance is promoted.
      */
     static boolean isHealthy(Situation situation, Run claim) {
-        var claimed = Claims.isSolePromotion(situation.state(), claim)
+        var claimed = Claims.isExclusivePromotion(situation.state(), claim)
                 ? situation.configuration().primitivesOf(claim.resource().resource())
                 : List.of(claim.resource());
         return claimed.stream().flatMap(id -> situation.resource(id).stream())
@@ -219,12 +219,12 @@ final class ClaimCheck {
 
     private static boolean isHealthy(ResourceView resource, Run claim) {
         return resource.history().on().values().stream().anyMatch(observed -> observed.isActive()
-                && !resource.isToRecover(observed)
+                && !resource.needsRecovery(observed)
                 && (claim.task() != Task.PROMOTE || observed.role().filter(role -> role == Role.PROMOTED)
                         .isPresent()));
     }
 
     static boolean isFailing(ResourceView resource) {
-        return resource.history().on().values().stream().anyMatch(resource::isToRecover);
+        return resource.history().on().values().stream().anyMatch(resource::needsRecovery);
     }
 }

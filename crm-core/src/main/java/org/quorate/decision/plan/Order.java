@@ -28,12 +28,12 @@ final class Order {
     private record Place(Object resource, NodeName node) {}
 
     private final Situation situation;
-    private final Ties ties;
+    private final LinkedResources ties;
     private final List<Draft> all;
     private final Steps steps;
     private final List<Edge> edges = new ArrayList<>();
 
-    private Order(Situation situation, Ties ties, List<Draft> all, Steps steps) {
+    private Order(Situation situation, LinkedResources ties, List<Draft> all, Steps steps) {
         this.situation = situation;
         this.ties = ties;
         this.all = all;
@@ -41,7 +41,7 @@ final class Order {
     }
 
     /** @param fences the nodes that must be fenced before a draft */
-    static List<Edge> of(Situation situation, Ties ties, List<Draft> all, Steps steps,
+    static List<Edge> of(Situation situation, LinkedResources ties, List<Draft> all, Steps steps,
             Map<Draft, List<NodeName>> fences) {
         var order = new Order(situation, ties, all, steps);
         order.edges.addAll(steps.edges());
@@ -135,7 +135,7 @@ final class Order {
     private void addClaims(Drafts drafts, Map<Draft, List<NodeName>> fences) {
         for (var draft : all) {
             if (draft.isCarried() || !(draft.work() instanceof Run claim)
-                    || !Claims.isSoleMadeBy(situation.state(), claim)) {
+                    || !Claims.isExclusiveClaim(situation.state(), claim)) {
                 continue;
             }
             drafts.of(claim.resource()).stream().filter(other -> other.work() instanceof Run run

@@ -48,7 +48,7 @@ public final class Planner {
     private final ClusterState state;
     private final Instant now;
     private final List<Action> inFlight;
-    private final Ties ties;
+    private final LinkedResources ties;
     private final Set<ActionId> counted = new TreeSet<>();
     private final Set<Draft> looks = new LinkedHashSet<>();
     private Restraints restraints;
@@ -58,7 +58,7 @@ public final class Planner {
         this.now = now;
         inFlight = Readiness.inFlight(state);
         restraints = Restraints.NONE.staying(starting());
-        ties = Ties.of(state.configuration());
+        ties = LinkedResources.of(state.configuration());
     }
 
     /** The starts in flight. They keep their nodes even if another node now scores a little higher. */
@@ -116,7 +116,7 @@ public final class Planner {
 
     private Planned plan() {
         var denied = new ArrayList<Denied>();
-        var freshest = new Freshest(this::look, restraints);
+        var freshest = new FreshestReplica(this::look, restraints);
         for (int round = 1; round < ROUNDS; round++) {
             var look = freshest.look();
             if (!countMoreAsDone(look) && !restrain(look, denied) && !awaitStops(look, denied)
@@ -124,7 +124,7 @@ public final class Planner {
                     && !cancelUnstableMoves(look)) {
                 return planned(freshest, denied, List.of());
             }
-            freshest = new Freshest(this::look, restraints);
+            freshest = new FreshestReplica(this::look, restraints);
         }
         return planned(freshest, denied, freshest.look().claims().denials());
     }
@@ -184,7 +184,7 @@ public final class Planner {
         var before = restraints;
         for (var denial : look.claims().denials()) {
             var id = denial.claim().resource();
-            var banned = Claims.isSolePromotion(state, denial.claim()) ? id.resource() : id;
+            var banned = Claims.isExclusivePromotion(state, denial.claim()) ? id.resource() : id;
             denied.add(new Denied(id, denial.reasons(), denial.term() == Term.SOON));
             boolean isTiedToFailure = ties.of(id).stream()
                     .flatMap(tied -> look.situation().resource(tied).stream())
@@ -220,7 +220,7 @@ public final class Planner {
     /** Freezes the resources that another resource still depends on. */
     private boolean freezeDependencies(Round look) {
         var before = restraints;
-        restraints = restraints.freezing(Supports.takenAway(look.situation(), look.steps().drafts()));
+        restraints = restraints.freezing(PrematureStops.takenAway(look.situation(), look.steps().drafts()));
         return !restraints.equals(before);
     }
 
@@ -235,13 +235,14 @@ public final class Planner {
 
     /** Cancels the moves that would not last. */
     private boolean cancelUnstableMoves(Round look) {
-        var unstable = Moves.unstable(look.situation(), look.cluster(), look.steps().drafts(), restraints);
+        var unstable = UnstableMoves.unstable(look.situation(), look.cluster(), look.steps().drafts(),
+                restraints);
         var before = restraints;
         restraints = restraints.staying(unstable);
         return !restraints.equals(before);
     }
 
-    private Planned planned(Freshest freshest, List<Denied> denied, List<Denial> left) {
+    private Planned planned(FreshestReplica freshest, List<Denied> denied, List<Denial> left) {
         var look = freshest.look();
         denied.addAll(freshest.denials());
         var drafts = new ArrayList<Draft>();

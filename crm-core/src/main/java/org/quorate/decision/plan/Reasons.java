@@ -112,7 +112,7 @@ final class Reasons {
     /** The failure that the resource is recovering from, with the exit code and the agent's message. */
     static Optional<Reason> failure(ResourceView resource) {
         for (var entry : resource.history().on().entrySet()) {
-            if (resource.isToRecover(entry.getValue())) {
+            if (resource.needsRecovery(entry.getValue())) {
                 var key = failed(entry.getValue());
                 var record = entry.getValue().known().operations().get(key);
                 return Optional.of(record == null

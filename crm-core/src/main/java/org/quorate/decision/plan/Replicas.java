@@ -86,7 +86,7 @@ final class Replicas {
         }
         var own = positions.getOrDefault(node, DataPosition.NOTHING);
         return positions.entrySet().stream().map(other -> {
-            long lacks = own.lacksOf(other.getValue());
+            long lacks = own.missingFrom(other.getValue());
             return gap(node, lacks, Map.of("lacks", Long.toString(lacks), "holder", other.getKey().value()));
         }).filter(gap -> gap.transactions() > 0).max(Comparator.comparingLong(Gap::transactions));
     }

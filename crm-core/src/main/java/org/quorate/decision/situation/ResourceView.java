@@ -33,7 +33,7 @@ public record ResourceView(Primitive primitive, ResourceOptions options, History
     }
 
     /** Whether the resource has failed on the node and must be stopped to recover. */
-    public boolean isToRecover(Observed observed) {
+    public boolean needsRecovery(Observed observed) {
         return switch (observed.activity()) {
             case Activity.Failing(_, var key) -> onFail(key) != FailureResponse.IGNORE;
             case Activity.StopFailed _ -> true;

@@ -23,7 +23,7 @@ public record IsolationPlan(SortedSet<ResourceId> held, List<List<AgentCall>> ch
      *
      * @param callFor builds the call for an operation; empty if the agent cannot be called
      */
-    public static IsolationPlan of(Holdings holdings, IsolationScope scope,
+    public static IsolationPlan of(HeldResources holdings, IsolationScope scope,
             BiFunction<ResourceId, Task, Optional<AgentCall>> callFor) {
         var held = holdings.in(scope);
         var chains = new ArrayList<List<AgentCall>>();

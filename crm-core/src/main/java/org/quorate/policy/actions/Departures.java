@@ -3,7 +3,7 @@ package org.quorate.policy.actions;
 import java.util.Optional;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Prohibition;
+import org.quorate.policy.cluster.BanReason;
 import org.quorate.state.Reason;
 
 /** Finds why a primitive cannot stay on a node. The result is empty if another node merely scores higher. */
@@ -14,7 +14,7 @@ final class Departures {
     static Optional<Reason> of(Primitive primitive, Node from) {
         return unusable(from).map(kind -> Reason.of(kind, "node", from.name()))
                 .or(() -> Optional.ofNullable(primitive.allowed().get(from))
-                        .flatMap(weight -> Prohibition.of(primitive, weight)));
+                        .flatMap(weight -> BanReason.of(primitive, weight)));
     }
 
     private static Optional<Reason.Kind> unusable(Node node) {

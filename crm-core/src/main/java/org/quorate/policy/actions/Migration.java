@@ -47,8 +47,8 @@ final class Migration {
 
     private static void describe(GraphAction action, Node source, Node target) {
         action.set(GraphAction.Flag.MIGRATABLE);
-        action.tell("migrate_source", source.name());
-        action.tell("migrate_target", target.name());
+        action.setMeta("migrate_source", source.name());
+        action.setMeta("migrate_target", target.name());
     }
 
     private static void order(Cluster cluster, ScheduledResource resource, boolean isUnderWay) {

@@ -103,7 +103,7 @@ final class MonitorActions {
             monitor.clear(GraphAction.Flag.RUNNABLE);
         }
         if (resource.placement().nextRole() == Role.PROMOTED) {
-            monitor.tell(EXPECTED_EXIT, RUNNING_PROMOTED);
+            monitor.setMeta(EXPECTED_EXIT, RUNNING_PROMOTED);
         }
         if (resource.is(ScheduledResource.Flag.MANAGED)) {
             orderBehindRoleChanges(monitor);
@@ -188,7 +188,7 @@ final class MonitorActions {
         if (!runs) {
             monitor.require(Reason.of(Reason.Kind.WATCH, "resource", resource.id()));
         }
-        monitor.tell(EXPECTED_EXIT, NOT_RUNNING);
+        monitor.setMeta(EXPECTED_EXIT, NOT_RUNNING);
         if (resource.is(ScheduledResource.Flag.MANAGED)) {
             cluster.actions().find(resource.key(Task.MONITOR), node)
                     .ifPresent(probe -> cluster.actions().order(probe, monitor,

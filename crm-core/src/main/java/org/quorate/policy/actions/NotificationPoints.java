@@ -120,8 +120,8 @@ record NotificationPoints(String task, @Nullable GraphAction pre, @Nullable Grap
         if (!around.is(GraphAction.Flag.OPTIONAL)) {
             around.reason().ifPresentOrElse(point::require, () -> point.clear(GraphAction.Flag.OPTIONAL));
         }
-        point.tell(TYPE, type);
-        point.tell(OPERATION, around.task());
+        point.setMeta(TYPE, type);
+        point.setMeta(OPERATION, around.task());
         return point;
     }
 }

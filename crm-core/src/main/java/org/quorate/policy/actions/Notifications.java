@@ -77,7 +77,7 @@ public final class Notifications {
             if (variables.tells(points.task())) {
                 require(points);
             }
-            new Notifications(cluster, points, variables).tell(instances);
+            new Notifications(cluster, points, variables).addNotifications(instances);
         }
     }
 
@@ -130,10 +130,10 @@ public final class Notifications {
                 stop.node().map(Node::name).orElse(""));
         var instances = resource.top().primitives();
         instances.forEach(instance -> explain(instance, variables));
-        new Notifications(cluster, points, variables).tell(instances);
+        new Notifications(cluster, points, variables).addNotifications(instances);
     }
 
-    private void tell(List<Primitive> instances) {
+    private void addNotifications(List<Primitive> instances) {
         for (var instance : instances) {
             switch (points.task()) {
                 case Task.STOP -> notifyStopOrDemote(instance);
@@ -156,7 +156,7 @@ public final class Notifications {
     private static void explain(Primitive instance, NotifyVariables variables) {
         for (var action : instance.schedule().actions()) {
             if (isChange(action) && !action.is(GraphAction.Flag.OPTIONAL) && action.node().isPresent()) {
-                action.tell(variables.values());
+                action.setMeta(variables.values());
             }
         }
     }
@@ -171,7 +171,7 @@ public final class Notifications {
             if (stop.filter(action -> isImplied(action, node)).isPresent()) {
                 continue;
             }
-            tell(instance, node, points.pre(), points.preDone());
+            addNotify(instance, node, points.pre(), points.preDone());
             if (points.task().equals(Task.DEMOTE) || stop.isEmpty()
                     || stop.get().is(GraphAction.Flag.OPTIONAL)) {
                 addPostNotification(instance, node);
@@ -192,7 +192,7 @@ public final class Notifications {
         var isStarting = points.task().equals(Task.START)
                 && start.filter(action -> !action.is(GraphAction.Flag.OPTIONAL)).isPresent();
         if (!isStarting) {
-            tell(instance, node, points.pre(), points.preDone());
+            addNotify(instance, node, points.pre(), points.preDone());
         }
         addPostNotification(instance, node);
     }
@@ -215,7 +215,7 @@ public final class Notifications {
     }
 
     private void addPostNotification(Primitive instance, Node node) {
-        tell(instance, node, points.post(), points.postDone());
+        addNotify(instance, node, points.post(), points.postDone());
         for (var action : instance.schedule().actions()) {
             if (action.intervalMs() > 0 && !action.task().equals(Task.CANCEL)) {
                 cluster.actions().order(points.postDone(), action, EnumSet.of(Relation.ORDERED));
@@ -224,7 +224,7 @@ public final class Notifications {
     }
 
     /** Creates one notify action. A real stop and a stop implied by fencing share it. */
-    private void tell(Primitive instance, Node node, @Nullable GraphAction point,
+    private void addNotify(Primitive instance, Node node, @Nullable GraphAction point,
             @Nullable GraphAction done) {
         if (point == null || done == null || !node.is(Node.Flag.ONLINE)
                 || !point.is(GraphAction.Flag.RUNNABLE)) {
@@ -238,9 +238,9 @@ public final class Notifications {
         }
         ResourceActions.judge(cluster, notify, instance);
         if (notify.meta().isEmpty()) {
-            notify.tell(meta);
+            notify.setMeta(meta);
         } else {
-            notify.tell(variables.values());
+            notify.setMeta(variables.values());
         }
         cluster.actions().order(point, notify, EnumSet.of(Relation.ORDERED));
         cluster.actions().order(notify, done, EnumSet.of(Relation.ORDERED));

@@ -229,9 +229,9 @@ public final class Probes {
 
     private static void expect(Primitive resource, GraphAction probe, Node node) {
         if (!resource.status().isActiveOn(node)) {
-            probe.tell(EXPECT_STOPPED);
+            probe.setMeta(EXPECT_STOPPED);
         } else if (resource.status().role() == Role.PROMOTED) {
-            probe.tell(EXPECT_PROMOTED);
+            probe.setMeta(EXPECT_PROMOTED);
         }
     }
 

@@ -20,7 +20,7 @@ public final class UnfencingActions {
     public static GraphAction of(Cluster cluster, Node node) {
         var key = Task.FENCE + "-" + node.name() + "-on";
         var unfence = cluster.actions().named(null, Task.FENCE, 0, node, key);
-        unfence.tellFirst(FenceActions.KIND, "on");
+        unfence.setMetaIfAbsent(FenceActions.KIND, "on");
         return unfence;
     }
 

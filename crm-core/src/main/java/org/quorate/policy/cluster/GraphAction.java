@@ -203,19 +203,19 @@ public final class GraphAction {
     }
 
     /** Sets a meta attribute unless it is set already. */
-    public void tellFirst(String name, String value) {
+    public void setMetaIfAbsent(String name, String value) {
         if (!meta.containsKey(name)) {
-            tell(name, value);
+            setMeta(name, value);
         }
     }
 
     /** Sets a meta attribute. */
-    public void tell(String name, String value) {
+    public void setMeta(String name, String value) {
         meta = meta.with(name, value);
     }
 
     /** Sets several meta attributes. Probes are numerous, so those with equal values share one map. */
-    public void tell(Map<String, String> values) {
+    public void setMeta(Map<String, String> values) {
         meta = meta.isEmpty() ? TextMap.copyOf(values) : meta.withAll(values);
     }
 

@@ -24,7 +24,7 @@ final class PriorityFencingDelay {
     static void set(Cluster cluster, Node node, GraphAction fence) {
         var delay = Durations.parse(cluster.options().value(OPTION)).orElse(Duration.ZERO);
         if (delay.isPositive() && fence.meta().containsKey(FenceActions.LOST)) {
-            fence.tell(OPTION, (isDelayed(cluster, node) ? delay : Duration.ZERO).toMillis() + "ms");
+            fence.setMeta(OPTION, (isDelayed(cluster, node) ? delay : Duration.ZERO).toMillis() + "ms");
         }
     }
 

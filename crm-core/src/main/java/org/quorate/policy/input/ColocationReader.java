@@ -11,7 +11,7 @@ import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.input.ConstraintSets.End;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 
 /** Reads colocation constraints, of two resources or of sets. */
 record ColocationReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
@@ -110,7 +110,7 @@ record ColocationReader(Cluster cluster, ResourceNames names, ConstraintSets set
         if (score.equals(Score.ZERO) || dependent.resource() == primary.resource()) {
             return;
         }
-        var hasInfluence = constraint.attribute("influence").map(Words::isTrue)
+        var hasInfluence = constraint.attribute("influence").map(BooleanWords::isTrue)
                 .orElse(dependent.resource().is(Flag.CRITICAL));
         var colocation = new Colocation(constraint.id(), dependent.resource(), primary.resource(), score,
                 dependent.role(), primary.role(), constraint.attribute("node-attribute", BY_NODE),

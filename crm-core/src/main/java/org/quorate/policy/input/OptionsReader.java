@@ -6,7 +6,7 @@ import org.quorate.cib.Cib;
 import org.quorate.model.OptionCatalog;
 import org.quorate.policy.cluster.Options;
 import org.quorate.policy.cluster.Options.NoQuorum;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 
 /** Reads the cluster options. */
 final class OptionsReader {
@@ -35,7 +35,7 @@ final class OptionsReader {
     }
 
     static boolean hasQuorum(Cib cib) {
-        return Words.isTrue(cib.root().attribute("have-quorum", ""));
+        return BooleanWords.isTrue(cib.root().attribute("have-quorum", ""));
     }
 
     static NoQuorum noQuorum(Cib cib, Options options) {
@@ -50,7 +50,7 @@ final class OptionsReader {
 
     /** Nodes are fenced for lack of quorum only if the CIB has have-quorum or no-quorum-panic set. */
     private static NoQuorum fenceWithoutQuorum(Cib cib, Options options) {
-        var hadQuorum = hasQuorum(cib) || Words.isTrue(cib.root().attribute("no-quorum-panic", ""));
+        var hadQuorum = hasQuorum(cib) || BooleanWords.isTrue(cib.root().attribute("no-quorum-panic", ""));
         return options.isFencingEnabled() && hadQuorum ? NoQuorum.FENCE : NoQuorum.STOP;
     }
 }

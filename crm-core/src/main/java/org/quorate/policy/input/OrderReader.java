@@ -14,7 +14,7 @@ import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.input.ConstraintSets.End;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 
 /** Reads order constraints, of two resources or of sets. */
 record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
@@ -68,7 +68,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
     }
 
     private static Symmetry symmetry(Element element, Kind kind, boolean otherwise) {
-        var isWanted = element.attribute("symmetrical").map(Words::isTrue).orElse(otherwise);
+        var isWanted = element.attribute("symmetrical").map(BooleanWords::isTrue).orElse(otherwise);
         return isWanted && kind != Kind.SERIALIZE ? Symmetry.FORWARD : Symmetry.NONE;
     }
 
@@ -158,7 +158,9 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         if (clone.limits().min() > 0) {
             return clone.limits().min();
         }
-        return constraint.attribute("require-all").filter(word -> !Words.isTrue(word)).isPresent() ? 1 : 0;
+        return constraint.attribute("require-all").filter(word -> !BooleanWords.isTrue(word)).isPresent()
+                ? 1
+                : 0;
     }
 
     private GraphAction point(String name, int enough) {
@@ -245,7 +247,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
     }
 
     private static boolean needsOnlyOne(Element set) {
-        return set.attribute("require-all").filter(word -> !Words.isTrue(word)).isPresent();
+        return set.attribute("require-all").filter(word -> !BooleanWords.isTrue(word)).isPresent();
     }
 
     /** @param later the later set, whose inverse actions come first */

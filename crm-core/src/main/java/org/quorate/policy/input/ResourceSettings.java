@@ -10,7 +10,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.ScheduledResource.MultipleActive;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 
 /** Derives the flags and numbers of a resource from its meta-attributes. */
 record ResourceSettings(Cluster cluster) {
@@ -18,7 +18,7 @@ record ResourceSettings(Cluster cluster) {
     void apply(ScheduledResource resource) {
         manage(resource);
         set(resource, Flag.NOTIFY, isOn(resource, "notify"));
-        set(resource, Flag.CRITICAL, resource.meta("critical").map(Words::isTrue).orElse(true));
+        set(resource, Flag.CRITICAL, resource.meta("critical").map(BooleanWords::isTrue).orElse(true));
         set(resource, Flag.UNIQUE, isUnique(resource));
         set(resource, Flag.ALLOW_MIGRATE, isOn(resource, "allow-migrate"));
         if (resource instanceof Primitive primitive) {
@@ -47,7 +47,7 @@ record ResourceSettings(Cluster cluster) {
     }
 
     private static boolean isOn(ScheduledResource resource, String name) {
-        return resource.meta(name).filter(Words::isTrue).isPresent();
+        return resource.meta(name).filter(BooleanWords::isTrue).isPresent();
     }
 
     private static Optional<Score> score(ScheduledResource resource, String name) {
@@ -56,7 +56,7 @@ record ResourceSettings(Cluster cluster) {
 
     private void manage(ScheduledResource resource) {
         var isManaged = resource.meta("is-managed").filter(word -> !word.equalsIgnoreCase("default"))
-                .map(Words::isTrue).orElse(true);
+                .map(BooleanWords::isTrue).orElse(true);
         var inMaintenance = cluster.options().isMaintenance() || isOn(resource, "maintenance");
         set(resource, Flag.MANAGED, isManaged && !inMaintenance);
         set(resource, Flag.MAINTENANCE, inMaintenance);
@@ -67,7 +67,7 @@ record ResourceSettings(Cluster cluster) {
         if (!isInClone(resource)) {
             return true;
         }
-        return resource.meta("globally-unique").map(Words::isTrue)
+        return resource.meta("globally-unique").map(BooleanWords::isTrue)
                 .orElseGet(
                         () -> score(resource, "clone-node-max").filter(max -> max.value() > 1).isPresent());
     }
@@ -81,7 +81,7 @@ record ResourceSettings(Cluster cluster) {
         if (GuestNodes.isRemoteConnection(primitive.xml())) {
             primitive.set(Flag.REMOTE_CONNECTION);
             set(primitive, Flag.ALLOW_MIGRATE,
-                    primitive.meta("allow-migrate").map(Words::isTrue).orElse(true));
+                    primitive.meta("allow-migrate").map(BooleanWords::isTrue).orElse(true));
         }
     }
 

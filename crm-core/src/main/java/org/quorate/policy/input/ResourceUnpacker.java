@@ -15,7 +15,7 @@ import org.quorate.policy.cluster.OperationSpec;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 
 /** Reads one resource with its children, including clone instances and bundle replicas. */
 public final class ResourceUnpacker {
@@ -103,7 +103,7 @@ public final class ResourceUnpacker {
                 xml.attribute("interval").flatMap(Durations::parse).map(interval -> interval.toMillis())
                         .orElse(0L),
                 Role.parse(role).map(Role::word).orElse(role),
-                xml.attribute("enabled").map(Words::isTrue).orElse(true), xml);
+                xml.attribute("enabled").map(BooleanWords::isTrue).orElse(true), xml);
     }
 
     /** Adds the resource to its parent and applies its meta-attributes. */
@@ -116,8 +116,8 @@ public final class ResourceUnpacker {
     private Group group(Element xml, Place place) {
         var group = new Group(xml.id() + place.suffix(), xml.id(), xml);
         settle(group, place, metaAttributes.of(xml, place.parent()));
-        group.loosen(group.meta("ordered").map(Words::isTrue).orElse(true),
-                group.meta("collocated").map(Words::isTrue).orElse(true));
+        group.loosen(group.meta("ordered").map(BooleanWords::isTrue).orElse(true),
+                group.meta("collocated").map(BooleanWords::isTrue).orElse(true));
         xml.children("primitive").forEach(member -> read(member, place.inside(group)));
         return group;
     }
@@ -150,7 +150,7 @@ public final class ResourceUnpacker {
     }
 
     private boolean isUnique(Element xml, SortedMap<String, String> meta) {
-        var isWanted = Optional.ofNullable(meta.get("globally-unique")).map(Words::isTrue)
+        var isWanted = Optional.ofNullable(meta.get("globally-unique")).map(BooleanWords::isTrue)
                 .orElseGet(() -> count(meta, "clone-node-max", 1) > 1);
         if (!isWanted || canBeUnique(xml)) {
             return isWanted;
@@ -182,7 +182,7 @@ public final class ResourceUnpacker {
     }
 
     private static boolean isOn(SortedMap<String, String> meta, String name) {
-        return Words.isTrue(meta.getOrDefault(name, ""));
+        return BooleanWords.isTrue(meta.getOrDefault(name, ""));
     }
 
     /** The number at the start of the value; 0 if the value does not start with a number. */

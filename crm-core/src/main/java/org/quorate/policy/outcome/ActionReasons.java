@@ -15,7 +15,7 @@ import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Prohibition;
+import org.quorate.policy.cluster.BanReason;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
@@ -87,7 +87,7 @@ final class ActionReasons {
     private static Optional<Reason> forbidden(GraphAction action) {
         return action.resource().filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .flatMap(primitive -> action.node().map(node -> primitive.allowed().get(node))
-                        .flatMap(weight -> Prohibition.of(primitive, weight)));
+                        .flatMap(weight -> BanReason.of(primitive, weight)));
     }
 
     private static Optional<Reason> reason(Reason.Kind kind, String resource, String node) {

@@ -173,7 +173,7 @@ final class Changes {
 
         private void addStop(@Nullable Node node, @Nullable GraphAction cause) {
             if (node != null) {
-                changes.add(new Change("Stop", Names.shown(resource), place(node, before), NOWHERE,
+                changes.add(new Change("Stop", DisplayNames.shown(resource), place(node, before), NOWHERE,
                         cause != null && !cause.is(Flag.RUNNABLE), reason(cause)));
             }
         }
@@ -183,7 +183,8 @@ final class Changes {
                     ? new Place("", hasRoles() ? before.word() : "")
                     : place(current, before);
             changes.add(
-                    new Change(verb, Names.shown(resource), from, next == null ? NOWHERE : place(next, after),
+                    new Change(verb, DisplayNames.shown(resource), from,
+                            next == null ? NOWHERE : place(next, after),
                             action != null && !action.is(Flag.RUNNABLE), reason(cause)));
         }
 

@@ -45,8 +45,8 @@ final class Naming {
             return;
         }
         last = resource;
-        shown = resource == null ? "" : Names.shown(resource);
-        number = resource == null ? null : Names.number(resource).orElse(null);
+        shown = resource == null ? "" : DisplayNames.shown(resource);
+        number = resource == null ? null : DisplayNames.number(resource).orElse(null);
         told = null;
     }
 }

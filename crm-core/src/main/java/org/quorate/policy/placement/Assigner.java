@@ -11,7 +11,7 @@ import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
-import org.quorate.policy.placement.Ledger.OnFailure;
+import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
 
 /**

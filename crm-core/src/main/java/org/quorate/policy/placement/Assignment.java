@@ -11,7 +11,7 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
-import org.quorate.policy.placement.Ledger.OnFailure;
+import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
 
 /**
@@ -79,7 +79,8 @@ public final class Assignment {
         }
 
         private int atCurrent(ScheduledResource resource) {
-            return Where.current(resource).map(node -> scores(resource).of(node, NONE)).orElse(NONE);
+            return ResourceLocator.current(resource).map(node -> scores(resource).of(node, NONE))
+                    .orElse(NONE);
         }
 
         private NodeScores scores(ScheduledResource resource) {

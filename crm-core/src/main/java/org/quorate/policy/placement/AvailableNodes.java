@@ -32,6 +32,7 @@ final class AvailableNodes {
                 ? node.connection().flatMap(ScheduledResource::container)
                 : null;
         return isUsable(node)
-                && (container == null || container.isEmpty() || !Where.next(container.get()).isEmpty());
+                && (container == null || container.isEmpty()
+                        || !ResourceLocator.next(container.get()).isEmpty());
     }
 }

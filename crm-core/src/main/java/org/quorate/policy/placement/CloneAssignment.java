@@ -7,7 +7,7 @@ import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.placement.ColocatedPreferences.Option;
 import org.quorate.policy.placement.ColocationLists.End;
-import org.quorate.policy.placement.Ledger.OnFailure;
+import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
 
 /** Assigns a clone: first the primaries of its colocations, then its instances, then their roles. */
 final class CloneAssignment {

@@ -52,10 +52,10 @@ final class ColocatedPreferences {
         var dependent = colocation.dependent();
         var isReplicaConnection = dependent.is(Flag.REMOTE_CONNECTION)
                 && dependent.parent().filter(Bundle.class::isInstance).isPresent();
-        if (isReplicaConnection && !primary.status().isFailed() && Where.now(primary).size() == 1) {
+        if (isReplicaConnection && !primary.status().isFailed() && ResourceLocator.now(primary).size() == 1) {
             return false;
         }
-        return colocation.hasInfluence() || !Where.isActive(primary);
+        return colocation.hasInfluence() || !ResourceLocator.isActive(primary);
     }
 
     /** Runs the work while the recursion skips this resource, whose scores are being changed. */
@@ -144,8 +144,8 @@ final class ColocatedPreferences {
          * host.
          */
         boolean isByName() {
-            return via.nodeAttribute().equals("#uname") && !Where.looksAtHost(source)
-                    && !Where.looksAtHost(target);
+            return via.nodeAttribute().equals("#uname") && !ResourceLocator.usesHostAttributes(source)
+                    && !ResourceLocator.usesHostAttributes(target);
         }
     }
 
@@ -211,12 +211,13 @@ final class ColocatedPreferences {
         var byValue = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
         for (var node : source.allowed().keySet()) {
             if (AvailableNodes.isUsable(node)) {
-                byValue.merge(Where.attribute(node, attribute, source).orElse(UNSET), score(pairing, node),
+                byValue.merge(ResourceLocator.attribute(node, attribute, source).orElse(UNSET),
+                        score(pairing, node),
                         Math::max);
             }
         }
         return node -> byValue.getOrDefault(
-                Where.attribute(node, attribute, pairing.target()).orElse(UNSET),
+                ResourceLocator.attribute(node, attribute, pairing.target()).orElse(UNSET),
                 Score.MINUS_INFINITY.value());
     }
 

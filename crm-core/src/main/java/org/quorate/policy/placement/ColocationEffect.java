@@ -49,7 +49,7 @@ enum ColocationEffect {
     }
 
     private static boolean holds(@Nullable Role role, ScheduledResource resource) {
-        return role == null || role == Role.STARTED || role == Where.nextRole(resource);
+        return role == null || role == Role.STARTED || role == ResourceLocator.nextRole(resource);
     }
 
     /** The resource whose role counts. For a bundle container it is the inner resource. */

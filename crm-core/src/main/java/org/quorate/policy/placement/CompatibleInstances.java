@@ -21,7 +21,7 @@ final class CompatibleInstances {
      * instance.
      */
     Optional<ScheduledResource> find(ScheduledResource resource, ScheduledResource instances) {
-        var node = Where.nextNode(resource);
+        var node = ResourceLocator.nextNode(resource);
         if (node.isPresent()) {
             return on(seen(node.get(), instances), instances);
         }
@@ -32,13 +32,13 @@ final class CompatibleInstances {
 
     /** For a bundle, a resource in another container counts as being on that container's host. */
     private static Node seen(Node node, ScheduledResource instances) {
-        return instances instanceof Bundle ? Where.host(node).orElse(node) : node;
+        return instances instanceof Bundle ? ResourceLocator.host(node).orElse(node) : node;
     }
 
     private static Optional<ScheduledResource> on(Node node, ScheduledResource instances) {
         return instances(instances).stream().map(ScheduledResource.class::cast)
                 .filter(instance -> !isBlocked(instance)
-                        && Where.nextNode(instance).filter(there -> there == node).isPresent())
+                        && ResourceLocator.nextNode(instance).filter(there -> there == node).isPresent())
                 .findFirst();
     }
 

@@ -9,7 +9,7 @@ import org.quorate.policy.cluster.Location;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Weight.Discovery;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 
 /**
  * Node health: the sum of a node's {@code #health...} attributes is a location for every resource (Pacemaker
@@ -55,7 +55,7 @@ public final class Health {
     }
 
     private static void locate(Cluster cluster, ScheduledResource resource, Map<Node, Score> health) {
-        var allowsUnhealthy = resource.meta("allow-unhealthy-nodes").filter(Words::isTrue).isPresent();
+        var allowsUnhealthy = resource.meta("allow-unhealthy-nodes").filter(BooleanWords::isTrue).isPresent();
         var scores = new LinkedHashMap<>(health);
         scores.values().removeIf(score -> allowsUnhealthy && score.value() < 0);
         var location = new Location(ID, resource, null, Discovery.ALWAYS, scores);

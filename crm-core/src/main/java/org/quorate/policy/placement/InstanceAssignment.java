@@ -11,7 +11,7 @@ import org.quorate.policy.cluster.NodeWeights;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.policy.placement.Ledger.OnFailure;
+import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
 import org.quorate.state.Reason;
 
 /**
@@ -68,7 +68,7 @@ final class InstanceAssignment {
         if (instance.placement().isAssigned() || instance.status().isFailed()) {
             return Optional.empty();
         }
-        return Where.current(instance)
+        return ResourceLocator.current(instance)
                 .filter(node -> AvailableNodes.isUsable(node) && node.score().value() >= 0)
                 .filter(node -> !isFull(instance, node, optimum));
     }
@@ -106,7 +106,7 @@ final class InstanceAssignment {
                 unassign(instance);
                 break;
             }
-            Ledger.release(instance);
+            AssignmentRecorder.release(instance);
             unassign(instance);
             reserved++;
         }

@@ -25,8 +25,8 @@ final class InstanceOrder implements Comparator<ScheduledResource> {
 
     @Override
     public int compare(ScheduledResource left, ScheduledResource right) {
-        var leftNodes = Where.now(left).size();
-        var rightNodes = Where.now(right).size();
+        var leftNodes = ResourceLocator.now(left).size();
+        var rightNodes = ResourceLocator.now(right).size();
         if (leftNodes > 0 && rightNodes > 0 && leftNodes != rightNodes) {
             return Integer.compare(leftNodes, rightNodes);
         }
@@ -38,7 +38,7 @@ final class InstanceOrder implements Comparator<ScheduledResource> {
     }
 
     private static boolean isMisplaced(ScheduledResource instance) {
-        return Where.current(instance).filter(node -> !isAllowed(instance, node)).isPresent();
+        return ResourceLocator.current(instance).filter(node -> !isAllowed(instance, node)).isPresent();
     }
 
     private static boolean isAllowed(ScheduledResource instance, Node node) {
@@ -46,8 +46,8 @@ final class InstanceOrder implements Comparator<ScheduledResource> {
     }
 
     private int compareNodes(ScheduledResource left, ScheduledResource right) {
-        var leftNode = Where.current(left).filter(node -> isAllowed(left, node));
-        var rightNode = Where.current(right).filter(node -> isAllowed(right, node));
+        var leftNode = ResourceLocator.current(left).filter(node -> isAllowed(left, node));
+        var rightNode = ResourceLocator.current(right).filter(node -> isAllowed(right, node));
         if (leftNode.isEmpty() || rightNode.isEmpty()) {
             return leftNode.isEmpty() && rightNode.isEmpty()
                     ? compareNumbers(left, right)

@@ -16,7 +16,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.policy.placement.Ledger.OnFailure;
+import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
 import org.quorate.state.Reason;
 
 /**
@@ -94,13 +94,15 @@ final class PrimaryInfluence {
         if (node.isEmpty() && score.value() < 0) {
             return;
         }
-        var value = node.flatMap(there -> Where.attribute(there, colocation.nodeAttribute(), primary));
+        var value = node
+                .flatMap(there -> ResourceLocator.attribute(there, colocation.nodeAttribute(), primary));
         var work = NodeScores.of(dependent.allowed());
         for (var i = 0; i < work.size(); i++) {
             var before = new Score(work.score(i));
             if (node.isEmpty()) {
                 work.score(i, before.plus(score.negated()).value());
-            } else if (isSame(Where.attribute(work.node(i), colocation.nodeAttribute(), dependent), value)) {
+            } else if (isSame(ResourceLocator.attribute(work.node(i), colocation.nodeAttribute(), dependent),
+                    value)) {
                 work.score(i, score.isInfinite() ? before.value() : before.plus(score).value());
             } else if (score.isInfinite()) {
                 work.score(i, Score.MINUS_INFINITY.value());
@@ -122,9 +124,11 @@ final class PrimaryInfluence {
             forbidWithout(dependent, primary, colocation);
             return;
         }
-        var there = Where.attribute(primary.placement().assignedTo().get(), colocation.nodeAttribute(),
+        var there = ResourceLocator.attribute(primary.placement().assignedTo().get(),
+                colocation.nodeAttribute(),
                 primary);
-        var here = Where.attribute(dependent.placement().assignedTo().get(), colocation.nodeAttribute(),
+        var here = ResourceLocator.attribute(dependent.placement().assignedTo().get(),
+                colocation.nodeAttribute(),
                 dependent);
         var actor = ColocationEffect.actor(dependent);
         if (!isSame(there, here)) {
@@ -134,7 +138,7 @@ final class PrimaryInfluence {
             return;
         }
         var wanted = colocation.primaryRole();
-        if (wanted != null && wanted != Where.nextRole(ColocationEffect.actor(primary))) {
+        if (wanted != null && wanted != ResourceLocator.nextRole(ColocationEffect.actor(primary))) {
             return;
         }
         var more = colocation.dependentRole() == Role.UNPROMOTED
@@ -177,12 +181,12 @@ final class PrimaryInfluence {
             if (instance.isPresent()) {
                 apply(dependent, instance.get(), colocation);
             } else if (colocation.score().isInfinite()) {
-                Ledger.force(dependent, null, OnFailure.STOP);
+                AssignmentRecorder.force(dependent, null, OnFailure.STOP);
             }
         } else if (colocation.score().isInfinite()) {
             var nodes = new LinkedHashMap<Node, Score>();
             clone.children().stream().filter(instance -> !CompatibleInstances.isBlocked(instance))
-                    .forEach(instance -> Where.nextNode(instance)
+                    .forEach(instance -> ResourceLocator.nextNode(instance)
                             .ifPresent(node -> nodes.put(node, Score.ZERO)));
             restrictTo(dependent, clone, colocation, nodes);
         } else {
@@ -196,7 +200,7 @@ final class PrimaryInfluence {
             case Clone clone -> clone.isInterleaved() && colocation.primary() instanceof Clone primary
                     && primary.limits().nodeMax() == clone.limits().nodeMax();
             case Bundle bundle ->
-                bundle.meta("interleave").filter(org.quorate.rules.Words::isTrue).isPresent();
+                bundle.meta("interleave").filter(org.quorate.rules.BooleanWords::isTrue).isPresent();
             case Primitive _,Group _ -> false;
         };
     }
@@ -205,8 +209,8 @@ final class PrimaryInfluence {
     private void withRole(ScheduledResource dependent, Clone clone, Colocation colocation) {
         var nodes = new LinkedHashMap<Node, Score>();
         for (var instance : clone.children()) {
-            var node = Where.nextNode(instance);
-            if (node.isPresent() && Where.nextRole(instance) == colocation.primaryRole()) {
+            var node = ResourceLocator.nextNode(instance);
+            if (node.isPresent() && ResourceLocator.nextRole(instance) == colocation.primaryRole()) {
                 attract(dependent, clone, node.get(), colocation);
                 nodes.put(node.get(), instanceScore(instance, node.get()));
             }
@@ -233,9 +237,10 @@ final class PrimaryInfluence {
         if (colocation.score().isInfinite()) {
             return;
         }
-        var value = Where.attribute(there, colocation.nodeAttribute(), primary);
+        var value = ResourceLocator.attribute(there, colocation.nodeAttribute(), primary);
         for (var weight : dependent.allowed().values()) {
-            if (isSame(Where.attribute(weight.node(), colocation.nodeAttribute(), dependent), value)) {
+            if (isSame(ResourceLocator.attribute(weight.node(), colocation.nodeAttribute(), dependent),
+                    value)) {
                 weight.add(colocation.score(), reason(colocation, primary));
             }
         }
@@ -245,10 +250,10 @@ final class PrimaryInfluence {
         var here = dependent.placement().assignedTo().orElse(null);
         var isBeside = here != null && clone.children().stream()
                 .filter(instance -> !CompatibleInstances.isBlocked(instance)
-                        && Where.nextRole(instance) == colocation.primaryRole())
-                .map(Where::nextNode).flatMap(Optional::stream)
-                .anyMatch(node -> isSame(Where.attribute(node, colocation.nodeAttribute(), clone),
-                        Where.attribute(here, colocation.nodeAttribute(), dependent)));
+                        && ResourceLocator.nextRole(instance) == colocation.primaryRole())
+                .map(ResourceLocator::nextNode).flatMap(Optional::stream)
+                .anyMatch(node -> isSame(ResourceLocator.attribute(node, colocation.nodeAttribute(), clone),
+                        ResourceLocator.attribute(here, colocation.nodeAttribute(), dependent)));
         if (isBeside) {
             raise(dependent, colocation.score());
         } else if (colocation.score().isInfinite()) {
@@ -265,7 +270,7 @@ final class PrimaryInfluence {
             if (container.isPresent()) {
                 apply(dependent, container.get(), colocation);
             } else if (colocation.score().isInfinite()) {
-                Ledger.force(dependent, null, OnFailure.STOP);
+                AssignmentRecorder.force(dependent, null, OnFailure.STOP);
             }
             return;
         }
@@ -277,7 +282,7 @@ final class PrimaryInfluence {
         for (var replica : bundle.replicas()) {
             var inner = replica.inner();
             var isInRole = colocation.primaryRole() != Role.PROMOTED
-                    || (inner != null && Where.nextRole(inner) == Role.PROMOTED);
+                    || (inner != null && ResourceLocator.nextRole(inner) == Role.PROMOTED);
             if (isInRole && !CompatibleInstances.isBlocked(replica.container())) {
                 replica.container().placement().assignedTo().ifPresent(node -> nodes.put(node, Score.ZERO));
             }
@@ -291,7 +296,7 @@ final class PrimaryInfluence {
             Map<Node, Score> nodes) {
         var reason = reason(colocation, primary);
         for (var weight : dependent.allowed().values()) {
-            var value = Where.attribute(weight.node(), colocation.nodeAttribute(), dependent);
+            var value = ResourceLocator.attribute(weight.node(), colocation.nodeAttribute(), dependent);
             same(nodes.keySet(), primary, colocation, value).ifPresentOrElse(node -> {
                 var score = nodes.getOrDefault(node, Score.ZERO);
                 if (score.value() != 0) {
@@ -305,7 +310,8 @@ final class PrimaryInfluence {
             Colocation colocation,
             Optional<String> value) {
         return nodes.stream()
-                .filter(node -> isSame(Where.attribute(node, colocation.nodeAttribute(), primary), value))
+                .filter(node -> isSame(ResourceLocator.attribute(node, colocation.nodeAttribute(), primary),
+                        value))
                 .findFirst();
     }
 }

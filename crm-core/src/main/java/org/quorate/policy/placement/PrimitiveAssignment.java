@@ -16,7 +16,7 @@ import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.policy.placement.ColocatedPreferences.Option;
 import org.quorate.policy.placement.ColocationLists.End;
-import org.quorate.policy.placement.Ledger.OnFailure;
+import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
@@ -116,9 +116,9 @@ final class PrimitiveAssignment {
         }
         if (!primitive.is(Flag.MANAGED)) {
             primitive.placement().nextRole(primitive.status().role());
-            Ledger.force(primitive, Where.current(primitive).orElse(null), onFailure);
+            AssignmentRecorder.force(primitive, ResourceLocator.current(primitive).orElse(null), onFailure);
         } else if (assigner.cluster().options().isOn("stop-all-resources")) {
-            Ledger.force(primitive, null, onFailure);
+            AssignmentRecorder.force(primitive, null, onFailure);
         } else {
             assignBest(primitive, preferred, onFailure);
         }
@@ -129,10 +129,11 @@ final class PrimitiveAssignment {
                 ? Optional.<Node>empty()
                 : capacity.banShort(primitive);
         var wanted = preferred != null ? preferred : roomiest.orElse(null);
-        var current = Where.current(primitive);
+        var current = ResourceLocator.current(primitive);
         var best = assigner.nodeOrder().best(primitive.allowed().values(), current)
                 .map(first -> best(primitive, first, wanted, current));
-        Ledger.force(primitive, best.filter(PrimitiveAssignment::canRun).map(Weight::node).orElse(null),
+        AssignmentRecorder.force(primitive,
+                best.filter(PrimitiveAssignment::canRun).map(Weight::node).orElse(null),
                 onFailure);
     }
 

@@ -57,11 +57,11 @@ final class Promotion {
     }
 
     private void rank(Clone clone, ScheduledResource instance) {
-        var node = Where.nextNode(instance);
-        if (Where.role(instance) == Role.STARTED) {
+        var node = ResourceLocator.nextNode(instance);
+        if (ResourceLocator.role(instance) == Role.STARTED) {
             wasUnpromoted(instance);
         }
-        var next = Where.nextRole(instance);
+        var next = ResourceLocator.nextRole(instance);
         switch (next == null ? Role.STARTED : next) {
             case STARTED -> assigner.rank(instance, promotionScore(instance, node));
             case STOPPED, UNPROMOTED -> assigner.rank(instance, NEVER);
@@ -126,7 +126,7 @@ final class Promotion {
         if (byScore != 0) {
             return byScore;
         }
-        var byRole = Where.role(other).compareTo(Where.role(one));
+        var byRole = ResourceLocator.role(other).compareTo(ResourceLocator.role(one));
         return byRole != 0 ? byRole : otherwise.compare(one, other);
     }
 
@@ -136,7 +136,7 @@ final class Promotion {
 
     private void addToNode(Clone clone, ScheduledResource instance) {
         if (score(instance) >= 0) {
-            Where.nextNode(instance).flatMap(clone::weight)
+            ResourceLocator.nextNode(instance).flatMap(clone::weight)
                     .ifPresent(weight -> weight.add(new Score(score(instance)),
                             Reason.of(Reason.Kind.PROMOTION_SCORE, "node", weight.node().name())));
         }
@@ -170,7 +170,7 @@ final class Promotion {
     }
 
     private void takeFromNode(Clone clone, ScheduledResource instance) {
-        var node = Where.nextNode(instance);
+        var node = ResourceLocator.nextNode(instance);
         if (!instance.is(Flag.MANAGED) && instance.placement().nextRole() == Role.PROMOTED) {
             order.put(instance, ALWAYS);
         } else if (node.isPresent() && score(instance) >= 0) {
@@ -183,7 +183,7 @@ final class Promotion {
         var isWanted = score(instance) >= 0
                 && (promoted < clone.limits().promotedMax() || !clone.is(Flag.MANAGED));
         var cluster = assigner.cluster();
-        var isFrozen = Where.role(instance) != Role.PROMOTED && !cluster.hasQuorum()
+        var isFrozen = ResourceLocator.role(instance) != Role.PROMOTED && !cluster.hasQuorum()
                 && cluster.noQuorum() == NoQuorum.FREEZE;
         return isWanted && !isFrozen ? site(clone, instance) : Optional.empty();
     }
@@ -193,11 +193,14 @@ final class Promotion {
             return Optional.empty();
         }
         var isManaged = resource.is(Flag.MANAGED);
-        var canBe = isManaged ? assigner.rank(resource) >= 0 : Where.role(resource) == Role.PROMOTED;
+        var canBe = isManaged
+                ? assigner.rank(resource) >= 0
+                : ResourceLocator.role(resource) == Role.PROMOTED;
         if (!canBe) {
             return Optional.empty();
         }
-        return Where.nextNode(resource).filter(node -> !isManaged || AvailableNodes.isUsableWithGuest(node))
+        return ResourceLocator.nextNode(resource)
+                .filter(node -> !isManaged || AvailableNodes.isUsableWithGuest(node))
                 .flatMap(clone::weight)
                 .filter(weight -> !isManaged || weight.count() < clone.limits().promotedNodeMax());
     }
@@ -210,7 +213,8 @@ final class Promotion {
     }
 
     private static void keepUnpromoted(ScheduledResource resource) {
-        resource.placement().nextRole(Where.next(resource).isEmpty() ? Role.STOPPED : Role.UNPROMOTED);
+        resource.placement()
+                .nextRole(ResourceLocator.next(resource).isEmpty() ? Role.STOPPED : Role.UNPROMOTED);
         resource.children().forEach(Promotion::keepUnpromoted);
     }
 }

@@ -101,7 +101,7 @@ final class PromotionScores {
         }
 
         private Optional<String> value(Node node, String key) {
-            var container = node.kind() == Node.Kind.GUEST && looksAtHost()
+            var container = node.kind() == Node.Kind.GUEST && usesHostAttributes()
                     ? node.connection().flatMap(ScheduledResource::container)
                     : Optional.<ScheduledResource>empty();
             if (container.isEmpty()) {
@@ -113,7 +113,7 @@ final class PromotionScores {
             return host.flatMap(there -> there.attribute(key));
         }
 
-        private boolean looksAtHost() {
+        private boolean usesHostAttributes() {
             return primitive.meta("container-attribute-target").filter("host"::equals).isPresent();
         }
 

@@ -46,7 +46,7 @@ final class TicketLoss {
     }
 
     private void apply(Primitive primitive, TicketConstraint constraint) {
-        if (!constraint.ticket().isGranted() && Where.isActive(primitive)) {
+        if (!constraint.ticket().isGranted() && ResourceLocator.isActive(primitive)) {
             giveUp(primitive, constraint);
         } else if (constraint.role() != Role.PROMOTED || constraint.lossPolicy() == LossPolicy.STOP) {
             ban(primitive, constraint);

@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Options;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.Prohibition;
+import org.quorate.policy.cluster.BanReason;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
@@ -61,7 +61,7 @@ public final class WhyNot {
         }
         var reasons = new LinkedHashSet<Reason>();
         primitive.allowed().values()
-                .forEach(weight -> Prohibition.of(primitive, weight).ifPresent(reasons::add));
+                .forEach(weight -> BanReason.of(primitive, weight).ifPresent(reasons::add));
         if (reasons.isEmpty()) {
             start.flatMap(GraphAction::reason).filter(reason -> reason.kind() != Reason.Kind.NOT_RUNNING)
                     .or(() -> waitsFor(primitive)).ifPresent(reasons::add);

@@ -98,7 +98,7 @@ final class Histories {
     }
 
     private void read(Map<Node, Element> states) {
-        var families = new Families(finder, states.size());
+        var families = new HistoryOrder(finder, states.size());
         var inGuests = new ArrayList<Element>();
         states.forEach((node, state) -> {
             if (node.isRemoteOrGuest()) {
@@ -122,7 +122,7 @@ final class Histories {
                 .orElse(List.of());
     }
 
-    private void read(Families.NodeHistory history) {
+    private void read(HistoryOrder.NodeHistory history) {
         var recorded = history.recorded();
         var resource = finder.find(history).orElse(null);
         if (resource == null && !recorded.entries().isEmpty()) {

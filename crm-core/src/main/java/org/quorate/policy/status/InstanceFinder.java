@@ -44,7 +44,7 @@ final class InstanceFinder {
     }
 
     /** Empty for a removed resource, unless an earlier history has already added it. */
-    Optional<Primitive> find(Families.NodeHistory history) {
+    Optional<Primitive> find(HistoryOrder.NodeHistory history) {
         var name = history.name();
         var node = history.node();
         var found = history.about() == null ? configured(name).orElse(null) : history.about();

@@ -7,7 +7,7 @@ import org.quorate.policy.cluster.Node.Flag;
 import org.quorate.policy.input.NvSets;
 import org.quorate.policy.input.ResourceFacts;
 import org.quorate.policy.input.Utilization;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 
 /** Overlays the permanent attributes of a node with its transient ones. */
 record NodeAttributes(NvSets sets) {
@@ -37,7 +37,7 @@ record NodeAttributes(NvSets sets) {
 
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     static boolean isOn(Optional<String> value) {
-        return value.filter(Words::isTrue).isPresent();
+        return value.filter(BooleanWords::isTrue).isPresent();
     }
 
     static boolean isShutdownRequested(Node node) {

@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.Options.NoQuorum;
 import org.quorate.policy.faults.FenceActions;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.policy.input.NvSets;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 import org.quorate.state.Reason;
 
 /**
@@ -173,7 +173,7 @@ final class NodeStates {
             judgeUnexpected(node, presence);
         } else if (presence.member <= 0) {
             fence(node, "it is no longer part of the cluster");
-            FenceActions.of(cluster, node).tell(FenceActions.LOST, "true");
+            FenceActions.of(cluster, node).setMeta(FenceActions.LOST, "true");
         } else if (presence.process <= 0) {
             fence(node, "its controller is gone");
         } else {
@@ -208,6 +208,6 @@ final class NodeStates {
 
     private static boolean isTerminationWanted(Node node) {
         var word = node.attribute("terminate").orElse("");
-        return Words.isTrue(word) || number(word).filter(at -> at > 0).isPresent();
+        return BooleanWords.isTrue(word) || number(word).filter(at -> at > 0).isPresent();
     }
 }

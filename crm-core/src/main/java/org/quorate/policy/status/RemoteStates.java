@@ -40,7 +40,7 @@ final class RemoteStates {
             node.set(Flag.MAINTENANCE);
         }
         var isHidden = node.attribute("resource-discovery-enabled")
-                .filter(value -> !org.quorate.rules.Words.isTrue(value)).isPresent();
+                .filter(value -> !org.quorate.rules.BooleanWords.isTrue(value)).isPresent();
         if (isHidden && (node.kind() == Node.Kind.GUEST || cluster.options().isFencingEnabled())) {
             node.set(Flag.NO_DISCOVERY);
         }

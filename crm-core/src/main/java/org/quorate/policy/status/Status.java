@@ -7,7 +7,7 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Ticket;
 import org.quorate.policy.operation.OperationSettings;
-import org.quorate.rules.Words;
+import org.quorate.rules.BooleanWords;
 
 /** Reads the status section into the working set. */
 public final class Status {
@@ -44,8 +44,8 @@ public final class Status {
         for (var tickets : cluster.cib().status().children("tickets")) {
             for (var state : tickets.children("ticket_state")) {
                 cluster.tickets().put(state.id(),
-                        new Ticket(state.id(), Words.isTrue(state.attribute("granted", "")),
-                                Words.isTrue(state.attribute("standby", ""))));
+                        new Ticket(state.id(), BooleanWords.isTrue(state.attribute("granted", "")),
+                                BooleanWords.isTrue(state.attribute("standby", ""))));
             }
         }
     }

@@ -9,7 +9,7 @@ import org.quorate.membership.HostPort;
  * @param links its heartbeat addresses: 1 to 4, one per link, in the same order on every peer
  * @param raft its address for log traffic
  */
-public record PeerSettings(List<HostPort> links, HostPort raft, Role role) {
+public record PeerSettings(List<HostPort> links, HostPort raft, MemberRole role) {
 
     public static final int MOST_LINKS = 4;
 

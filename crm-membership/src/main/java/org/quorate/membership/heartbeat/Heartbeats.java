@@ -46,7 +46,7 @@ public final class Heartbeats implements AutoCloseable {
     private final HeartbeatCore core;
     private final ReplicaProgress progress;
     private final SecureTransport transport;
-    private final Links links;
+    private final LinkSockets links;
     private final PeerResolver resolver;
     private final Mailbox mailbox = new Mailbox();
     private final VitalsRecorder recorder;
@@ -62,7 +62,7 @@ public final class Heartbeats implements AutoCloseable {
     private long wakeAt;
     private long polledAt;
 
-    private Heartbeats(HeartbeatSettings settings, Standings known, Ports ports, Links links) {
+    private Heartbeats(HeartbeatSettings settings, Standings known, Ports ports, LinkSockets links) {
         this.settings = settings;
         this.clock = ports.clock();
         this.log = ports.log();
@@ -87,7 +87,7 @@ public final class Heartbeats implements AutoCloseable {
     /** Binds the links and starts the thread. */
     public static Heartbeats start(HeartbeatSettings settings, Standings known, Ports ports)
             throws IOException, LogStartFailed {
-        var heartbeats = new Heartbeats(settings, known, ports, Links.open(settings.listen()));
+        var heartbeats = new Heartbeats(settings, known, ports, LinkSockets.open(settings.listen()));
         var places = heartbeats.resolver.cached(settings.peers());
         heartbeats.transport.setPeers(places);
         heartbeats.thread.start();

@@ -14,14 +14,14 @@ import org.quorate.membership.NodeName;
 final class Peers {
 
     /** One other node: its address on each link, and its session. */
-    record Peer(NodeName name, List<InetSocketAddress> addresses, Session session) {}
+    record Peer(NodeName name, List<InetSocketAddress> addresses, ReplayGuard session) {}
 
     private final NodeName self;
     private final int links;
-    private final Supplier<Session> newSession;
+    private final Supplier<ReplayGuard> newSession;
     private SortedMap<NodeName, Peer> peers = new TreeMap<>();
 
-    Peers(NodeName self, int links, Supplier<Session> newSession) {
+    Peers(NodeName self, int links, Supplier<ReplayGuard> newSession) {
         this.self = self;
         this.links = links;
         this.newSession = newSession;

@@ -8,7 +8,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.quorate.membership.Urgency;
+import org.quorate.membership.ThreadPriority;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +55,7 @@ public final class RealTime {
     private RealTime() {}
 
     /** Requests real-time priority for the calling thread and returns the priority granted. */
-    public static Urgency askForThisThread(Level level) {
+    public static ThreadPriority askForThisThread(Level level) {
         return ask(CALLING_THREAD, level);
     }
 
@@ -63,7 +63,7 @@ public final class RealTime {
      * Requests the lowest niceness for the calling thread and returns the priority granted. This is for
      * threads that compute for a long time. Children do not inherit it.
      */
-    public static Urgency favourThisThread() {
+    public static ThreadPriority favourThisThread() {
         try (var arena = Arena.ofConfined()) {
             return favour(CALLING_THREAD, scheduler(), arena);
         } catch (Throwable e) {
@@ -72,7 +72,7 @@ public final class RealTime {
     }
 
     /** Requests real-time priority for HotSpot's VM thread and returns the priority granted. */
-    static Urgency askForVirtualMachine() {
+    static ThreadPriority askForVirtualMachine() {
         try (var threads = Files.newDirectoryStream(THREADS)) {
             for (var thread : threads) {
                 if (Files.readString(thread.resolve("comm")).strip().equals(VIRTUAL_MACHINE)) {
@@ -82,16 +82,16 @@ public final class RealTime {
         } catch (IOException e) {
             LOG.debug("the threads of this process cannot be listed: {}", e.getMessage());
         }
-        return Urgency.NONE;
+        return ThreadPriority.NONE;
     }
 
     /** The request fails harmlessly if the thread has ended meanwhile. */
-    private static Urgency ask(int thread, Level level) {
+    private static ThreadPriority ask(int thread, Level level) {
         try (var arena = Arena.ofConfined()) {
             var call = scheduler();
             var priority = arena.allocateFrom(ValueLayout.JAVA_INT, level.priority);
             if ((int) call.invokeExact(thread, SCHED_RR | SCHED_RESET_ON_FORK, priority) == 0) {
-                return Urgency.REAL_TIME;
+                return ThreadPriority.REAL_TIME;
             }
             return favour(thread, call, arena);
         } catch (Throwable e) {
@@ -104,10 +104,10 @@ public final class RealTime {
                 ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
     }
 
-    private static Urgency favour(int thread, MethodHandle scheduler, Arena arena) throws Throwable {
+    private static ThreadPriority favour(int thread, MethodHandle scheduler, Arena arena) throws Throwable {
         var none = arena.allocateFrom(ValueLayout.JAVA_INT, 0);
         boolean resets = (int) scheduler.invokeExact(thread, SCHED_OTHER | SCHED_RESET_ON_FORK, none) == 0;
-        return resets && nice(thread) ? Urgency.FAVOURED : Urgency.NONE;
+        return resets && nice(thread) ? ThreadPriority.FAVOURED : ThreadPriority.NONE;
     }
 
     private static boolean nice(int thread) throws Throwable {

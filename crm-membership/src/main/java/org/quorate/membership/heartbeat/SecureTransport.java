@@ -26,7 +26,7 @@ final class SecureTransport {
     private static final long OBJECTION_EVERY = 1_000_000_000L;
 
     private final HeartbeatSettings settings;
-    private final Links links;
+    private final LinkSockets links;
     private final InstantSource wallClock;
     private final Peers peers;
     private final Wire wire;
@@ -41,14 +41,15 @@ final class SecureTransport {
     /** A verified message. */
     record Verified(NodeName from, Message message, ReplicaTrailer trailer) {}
 
-    SecureTransport(HeartbeatSettings settings, Links links, Heartbeats.Ports ports, SecureRandom random) {
+    SecureTransport(HeartbeatSettings settings, LinkSockets links, Heartbeats.Ports ports,
+            SecureRandom random) {
         this.settings = settings;
         this.links = links;
         this.wallClock = ports.wallClock();
         this.progress = ports.progress();
         this.life = random.nextLong() | 1;
         this.peers = new Peers(settings.self(), links.count(),
-                () -> new Session(life, links.count(), random::nextLong));
+                () -> new ReplayGuard(life, links.count(), random::nextLong));
         this.wire = new Wire(settings.clusterKey(), settings.cluster());
         this.notices = new Notices(ports.listener());
         this.duplicateNames = new DuplicateNames(settings.self());
@@ -128,20 +129,20 @@ final class SecureTransport {
 
     private Optional<Verified> admit(int link, Peers.Peer peer, Frame frame, long now) {
         switch (peer.session().admit(frame, now)) {
-            case Session.Accepted() -> {
+            case ReplayGuard.Accepted() -> {
                 duplicateNames.accepted();
                 compareClocks(frame, now);
                 return frame.content() instanceof Frame.Core(var message, var trailer)
                         ? Optional.of(new Verified(frame.from(), message, trailer))
                         : Optional.empty();
             }
-            case Session.Dropped() -> {
+            case ReplayGuard.Dropped() -> {
             }
-            case Session.Replayed() -> notices.tell("replay " + frame.from(),
+            case ReplayGuard.Replayed() -> notices.tell("replay " + frame.from(),
                     "heartbeats of node " + frame.from() + " were replayed: refused", now);
-            case Session.ToChallenge(var stranger, var nonce) ->
+            case ReplayGuard.ToChallenge(var stranger, var nonce) ->
                 send(peer, stranger, new Frame.Challenge(nonce), link);
-            case Session.Stranger _ -> notices.tell("stranger " + frame.from(),
+            case ReplayGuard.Stranger _ -> notices.tell("stranger " + frame.from(),
                     "heartbeats under the name of node " + frame.from()
                             + " come from a process that does not answer there: two nodes with "
                             + "one name, or recorded"

@@ -10,7 +10,7 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.RecentWorst;
-import org.quorate.membership.Urgency;
+import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Vitals;
 
 /** Collects the {@link Vitals}. Only the heartbeat thread writes; any thread may read. */
@@ -24,7 +24,7 @@ final class VitalsRecorder {
     private final RecentWorst leaseUsed;
     private long leaseUntil = NOT_HELD;
     private Leadership leader = new Leadership.NoLeader();
-    private volatile Urgency urgency = Urgency.NONE;
+    private volatile ThreadPriority urgency = ThreadPriority.NONE;
     private final AtomicLong leasesEnded = new AtomicLong();
     private final AtomicLong leaderChanges = new AtomicLong();
 
@@ -35,7 +35,7 @@ final class VitalsRecorder {
         leaseUsed = new RecentWorst(now);
     }
 
-    void runsWith(Urgency given) {
+    void runsWith(ThreadPriority given) {
         urgency = given;
     }
 

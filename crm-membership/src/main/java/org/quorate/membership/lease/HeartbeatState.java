@@ -20,13 +20,13 @@ import org.quorate.membership.Timings;
  * @param takeovers the open takeover questions, by id
  * @param nextRenewAt when the next Renew is due
  */
-public record HeartbeatState(Holder holder, Applied applied, VoterBook book, Contact contact,
+public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook book, Contact contact,
         FailureDetector detector,
-        LogEnd logEnd, SortedMap<Long, Takeover> takeovers, long nextRenewAt) {
+        LogEnd logEnd, SortedMap<Long, TakeoverProgress> takeovers, long nextRenewAt) {
 
     /** The state at daemon start: nothing heard, nothing answered, and this voter does not count yet. */
     public static HeartbeatState begin(Standings known, long now) {
-        return new HeartbeatState(Holder.of(LeaseHolding.of(Incarnation.NONE)), Applied.of(known),
+        return new HeartbeatState(Holder.of(LeaseHolding.of(Incarnation.NONE)), AppliedPosition.of(known),
                 VoterBook.startedAt(now), Contact.NONE, FailureDetector.startedAt(now), LogEnd.EMPTY,
                 Sorted.empty(),
                 now);

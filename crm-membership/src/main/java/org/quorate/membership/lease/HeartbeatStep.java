@@ -20,12 +20,12 @@ final class HeartbeatStep {
     final long now;
     final List<HeartbeatEffect> effects = new ArrayList<>();
     Holder holder;
-    Applied applied;
+    AppliedPosition applied;
     VoterBook book;
     Contact contact;
     FailureDetector detector;
     LogEnd logEnd;
-    SortedMap<Long, Takeover> takeovers;
+    SortedMap<Long, TakeoverProgress> takeovers;
     long nextRenewAt;
     long wakeAt;
 

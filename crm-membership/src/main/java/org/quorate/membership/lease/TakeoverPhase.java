@@ -22,7 +22,7 @@ final class TakeoverPhase {
                     + MOST_OPEN + " are open"));
             return;
         }
-        step.takeovers = Sorted.with(step.takeovers, question.id(), Takeover.of(question, step.now));
+        step.takeovers = Sorted.with(step.takeovers, question.id(), TakeoverProgress.of(question, step.now));
     }
 
     static void take(HeartbeatStep step, NodeName voter, Message.TakeoverTell tell) {
@@ -34,7 +34,7 @@ final class TakeoverPhase {
     }
 
     /** The open questions after a change of the voters. */
-    static SortedMap<Long, Takeover> afterVoterChange(HeartbeatStep step, VoterList before) {
+    static SortedMap<Long, TakeoverProgress> afterVoterChange(HeartbeatStep step, VoterList before) {
         var now = step.standings().list();
         if (now.version() == before.version()) {
             return step.takeovers;
@@ -61,7 +61,7 @@ final class TakeoverPhase {
     }
 
     /** Asks the voters that have not confirmed. Repeats until a majority has confirmed. */
-    private static void ask(HeartbeatStep step, Takeover takeover) {
+    private static void ask(HeartbeatStep step, TakeoverProgress takeover) {
         if (step.now < takeover.nextAskAt() || takeover.clearedAt(step.standings()) != Majority.NONE) {
             return;
         }

@@ -32,7 +32,8 @@ record VoterBook(long startedAt, SortedMap<Owner, Heard> heard, SortedMap<Owner,
     }
 
     /** Checks the standing and records the time in one step. The answer must be sent only afterwards. */
-    Answered answer(Owner asker, Message.Renew renew, Applied applied, SortedSet<NodeName> hears, long now) {
+    Answered answer(Owner asker, Message.Renew renew, AppliedPosition applied, SortedSet<NodeName> hears,
+            long now) {
         var standing = applied.of(asker);
         var book = hearing(asker, renew, now);
         if (standing == Standing.MEMBER) {

@@ -47,7 +47,7 @@ class CopiedNodeTest {
 
     private Membership startCopyOf(NodeName name, List<MembershipEvent> events) throws LogStartFailed {
         var peers = new TreeMap<>(cluster.peers);
-        peers.put(name, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
+        peers.put(name, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), MemberRole.NODE));
         var state = new Roster(new TreeSet<>(peers.keySet()));
         return MembershipAssembly.open(
                 new MembershipSettings(name, peers, folder.resolve("copy"), new Security.Insecure(),

@@ -258,9 +258,9 @@ class StartTest {
         cluster.start(cluster.settings(n2, setup.security(n2)));
         var place = Objects.requireNonNull(cluster.peers.get(n2)).raft();
         cluster.peers.put(new NodeName("n3"),
-                new PeerSettings(List.of(FreePorts.next()), place, Role.NODE));
+                new PeerSettings(List.of(FreePorts.next()), place, MemberRole.NODE));
         cluster.peers.put(n2,
-                new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
+                new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), MemberRole.NODE));
 
         var caller = cluster.start(cluster.settings(N1, setup.security(N1)));
 

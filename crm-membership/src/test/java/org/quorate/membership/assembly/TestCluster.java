@@ -43,7 +43,7 @@ final class TestCluster implements AutoCloseable {
         this.folder = folder;
         for (var name : names) {
             peers.put(new NodeName(name),
-                    new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
+                    new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), MemberRole.NODE));
         }
     }
 

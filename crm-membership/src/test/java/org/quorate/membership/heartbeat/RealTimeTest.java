@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.quorate.membership.Urgency;
+import org.quorate.membership.ThreadPriority;
 
 /** Passes with or without permission for real-time priority. The returned urgency says which applies. */
 class RealTimeTest {
@@ -48,7 +48,7 @@ class RealTimeTest {
         }
     }
 
-    private record Asked(Urgency given, ThreadScheduling scheduling) {}
+    private record Asked(ThreadPriority given, ThreadScheduling scheduling) {}
 
     @Test
     void aThreadHasTheReportedPriority() {
@@ -79,7 +79,7 @@ class RealTimeTest {
         assertThat(RealTime.askForVirtualMachine()).isEqualTo(own);
     }
 
-    private static ThreadScheduling expected(Urgency given, int priority) {
+    private static ThreadScheduling expected(ThreadPriority given, int priority) {
         return switch (given) {
             case REAL_TIME -> new ThreadScheduling(ThreadScheduling.ROUND_ROBIN, priority, 0);
             case FAVOURED -> new ThreadScheduling(0, 0, -20);

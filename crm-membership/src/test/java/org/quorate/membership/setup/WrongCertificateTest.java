@@ -23,7 +23,7 @@ import org.quorate.membership.Timings;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.assembly.PeerSettings;
-import org.quorate.membership.assembly.Role;
+import org.quorate.membership.assembly.MemberRole;
 
 /** A node whose certificate the others would refuse does not start, and says why. */
 class WrongCertificateTest {
@@ -58,7 +58,7 @@ class WrongCertificateTest {
     private void isRefusedBecause(String why) {
         var peers = new TreeMap<NodeName, PeerSettings>();
         for (var node : List.of(N1, N2)) {
-            peers.put(node, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), Role.NODE));
+            peers.put(node, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), MemberRole.NODE));
         }
         var settings = new MembershipSettings(N1, peers, ours.dataFolder(N1), ours.security(N1),
                 Timings.DEFAULT);

@@ -16,10 +16,10 @@ public interface Api extends AutoCloseable {
     }
 
     /** Sends a query and waits up to the limit for the reply. */
-    Reply get(String pathAndQuery, Duration limit);
+    CallResult get(String pathAndQuery, Duration limit);
 
     /** Sends a change and waits up to the limit for the reply. */
-    Reply post(String path, Json body, Duration limit);
+    CallResult post(String path, Json body, Duration limit);
 
     @Override
     void close();

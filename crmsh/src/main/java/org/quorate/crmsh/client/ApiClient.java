@@ -24,7 +24,7 @@ public final class ApiClient implements Api {
     private static final int OK = 200;
 
     private final Path socket;
-    private @Nullable HttpConnection connection;
+    private @Nullable ClientConnection connection;
 
     public ApiClient(Path socket) {
         this.socket = socket;
@@ -35,29 +35,29 @@ public final class ApiClient implements Api {
     }
 
     @Override
-    public Reply get(String pathAndQuery, Duration limit) {
+    public CallResult get(String pathAndQuery, Duration limit) {
         return call("GET", pathAndQuery, new byte[0], limit);
     }
 
     @Override
-    public Reply post(String path, Json body, Duration limit) {
+    public CallResult post(String path, Json body, Duration limit) {
         return call("POST", path, body.bytes(), limit);
     }
 
-    private Reply call(String method, String path, byte[] body, Duration limit) {
+    private CallResult call(String method, String path, byte[] body, Duration limit) {
         boolean wasKept = connection != null;
         var reply = once(method, path, body, limit);
         // The daemon may have closed an idle connection. Retrying is safe, because every modifying call
         // carries an idempotency key.
-        return wasKept && reply instanceof Reply.Broken ? once(method, path, body, limit) : reply;
+        return wasKept && reply instanceof CallResult.Broken ? once(method, path, body, limit) : reply;
     }
 
-    private Reply once(String method, String path, byte[] body, Duration limit) {
-        HttpConnection http;
+    private CallResult once(String method, String path, byte[] body, Duration limit) {
+        ClientConnection http;
         try {
             http = connected();
         } catch (IOException e) {
-            return new Reply.Unreachable(why(e));
+            return new CallResult.Unreachable(why(e));
         }
         try {
             var response = http.call(method, path, body, limit);
@@ -67,10 +67,10 @@ public final class ApiClient implements Api {
             return read(response);
         } catch (InterruptedIOException e) {
             close();
-            return new Reply.Interrupted();
+            return new CallResult.Interrupted();
         } catch (IOException e) {
             close();
-            return new Reply.Broken(why(e));
+            return new CallResult.Broken(why(e));
         }
     }
 
@@ -78,7 +78,7 @@ public final class ApiClient implements Api {
         return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     }
 
-    private HttpConnection connected() throws IOException {
+    private ClientConnection connected() throws IOException {
         var there = connection;
         if (there == null) {
             var channel = SocketChannel.open(StandardProtocolFamily.UNIX);
@@ -88,21 +88,21 @@ public final class ApiClient implements Api {
                 channel.close();
                 throw e;
             }
-            there = new HttpConnection(channel);
+            there = new ClientConnection(channel);
             connection = there;
         }
         return there;
     }
 
-    private static Reply read(HttpConnection.Response response) {
+    private static CallResult read(ClientConnection.Response response) {
         try {
             var body = JsonAt.root(Json.read(response.body().array()));
             return response.status() == OK
-                    ? new Reply.Done(body)
-                    : new Reply.Refused(response.status(),
+                    ? new CallResult.Done(body)
+                    : new CallResult.Refused(response.status(),
                             body.maybe("problems").map(ConfigurationJson::readProblems).orElse(List.of()));
         } catch (CodecException e) {
-            return new Reply.Refused(response.status(), List.of(new Problem("",
+            return new CallResult.Refused(response.status(), List.of(new Problem("",
                     "the daemon's answer (HTTP " + response.status() + ") is not understood: "
                             + e.getMessage())));
         }

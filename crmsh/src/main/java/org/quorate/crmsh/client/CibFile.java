@@ -62,7 +62,7 @@ final class CibFile implements Api {
     }
 
     @Override
-    public Reply get(String pathAndQuery, Duration limit) {
+    public CallResult get(String pathAndQuery, Duration limit) {
         return answered(() -> switch (pathAndQuery.replaceFirst("\\?.*", "")) {
             case "/v1/cib" -> {
                 var cib = read();
@@ -76,7 +76,7 @@ final class CibFile implements Api {
     }
 
     @Override
-    public Reply post(String path, Json body, Duration limit) {
+    public CallResult post(String path, Json body, Duration limit) {
         return answered(() -> switch (path) {
             case "/v1/edit" -> edit(JsonAt.root(body));
             case "/v1/verify" -> verify(JsonAt.root(body));
@@ -86,26 +86,26 @@ final class CibFile implements Api {
 
     private interface Question {
 
-        Reply answer();
+        CallResult answer();
     }
 
-    private Reply answered(Question question) {
+    private CallResult answered(Question question) {
         try {
             return question.answer();
         } catch (Unusable e) {
-            return new Reply.Refused(NOT_FOUND, List.of(new Problem(file.toString(), e.why)));
+            return new CallResult.Refused(NOT_FOUND, List.of(new Problem(file.toString(), e.why)));
         } catch (CodecException e) {
-            return new Reply.Refused(INVALID, List.of(
+            return new CallResult.Refused(INVALID, List.of(
                     new Problem(file + (e.where().isEmpty() ? "" : " " + e.where()), e.what())));
         }
     }
 
-    private static Reply done(Json.Fields fields) {
-        return new Reply.Done(JsonAt.root(fields.done()));
+    private static CallResult done(Json.Fields fields) {
+        return new CallResult.Done(JsonAt.root(fields.done()));
     }
 
-    private Reply needsCluster() {
-        return new Reply.Refused(NOT_FOUND, List.of(new Problem("",
+    private CallResult needsCluster() {
+        return new CallResult.Refused(NOT_FOUND, List.of(new Problem("",
                 "this needs a running cluster, and CIB_file names " + file + " in its place")));
     }
 
@@ -140,20 +140,20 @@ final class CibFile implements Api {
                         .put("agent", primitive.agent().toString()).done()));
     }
 
-    private Reply edit(JsonAt body) {
+    private CallResult edit(JsonAt body) {
         var cib = read();
         long base = body.whole("baseVersion", -1);
         if (base >= 0 && base != version(cib)) {
-            return new Reply.Refused(CONFLICT, List.of(new Problem(file.toString(),
+            return new CallResult.Refused(CONFLICT, List.of(new Problem(file.toString(),
                     "was changed by another meanwhile")));
         }
         return switch (ConfigurationEdits.apply(ConfigurationReader.configuration(cib.configuration()),
                 ConfigurationJson.edits(body.field("edits")))) {
-            case EditResult.Impossible(var problems) -> new Reply.Refused(INVALID, problems);
+            case EditResult.Impossible(var problems) -> new CallResult.Refused(INVALID, problems);
             case EditResult.Edited(var changed) -> {
                 var problems = Validation.problems(changed);
                 if (!problems.isEmpty() && !(body.flag("force", false) && canHold(changed))) {
-                    yield new Reply.Refused(INVALID, problems);
+                    yield new CallResult.Refused(INVALID, problems);
                 }
                 write(cib, changed);
                 var warnings = new ArrayList<>(problems);
@@ -179,7 +179,7 @@ final class CibFile implements Api {
                 .collect(Collectors.toSet());
     }
 
-    private Reply verify(JsonAt body) {
+    private CallResult verify(JsonAt body) {
         var now = ConfigurationReader.configuration(read().configuration());
         var problems = new ArrayList<Problem>();
         if (body.has("edits")) {

@@ -11,7 +11,7 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.codec.AgentMetadataJson;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.agents.LocalAgents;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.language.AgentResolver;
 import org.quorate.crmsh.language.AgentResolver.Resolution;
 import org.quorate.model.AgentName;
@@ -27,22 +27,24 @@ final class AgentLevel implements Level {
 
     private final Session session;
     private final Supplier<LocalAgents> agents;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     AgentLevel(Session session) {
         this.session = session;
         this.agents = session::localAgents;
         var trials = new AgentTrials(session, this::metadata);
         commands = List.of(
-                Command.of("classes", "", Arity.NONE, this::classes).withJson(),
-                Command.of("list", "<class> [<provider>]", Arity.of(1, 2), this::list).withJson(),
-                Command.of("info", "[<class>:[<provider>:]]<type>", Arity.of(1, 3), this::info).alias("meta")
+                ShellCommand.of("classes", "", Arity.NONE, this::classes).withJson(),
+                ShellCommand.of("list", "<class> [<provider>]", Arity.of(1, 2), this::list).withJson(),
+                ShellCommand.of("info", "[<class>:[<provider>:]]<type>", Arity.of(1, 3), this::info)
+                        .alias("meta")
                         .withJson(),
-                Command.of("providers", "<type> [<class>]", Arity.of(1, 2), this::providers).withJson(),
-                Command.of("validate", "<agent> [<param>=<value> ...]", Arity.atLeast(1), trials::validate),
-                Command.of("test", "<agent> [<param>=<value> ...] [meta <name>=<value> ...]",
+                ShellCommand.of("providers", "<type> [<class>]", Arity.of(1, 2), this::providers).withJson(),
+                ShellCommand.of("validate", "<agent> [<param>=<value> ...]", Arity.atLeast(1),
+                        trials::validate),
+                ShellCommand.of("test", "<agent> [<param>=<value> ...] [meta <name>=<value> ...]",
                         Arity.atLeast(1), trials::test),
-                Command.of("lsb-check", "<script>", Arity.of(1, 1), trials::checkScript));
+                ShellCommand.of("lsb-check", "<script>", Arity.of(1, 1), trials::checkScript));
     }
 
     @Override
@@ -51,7 +53,7 @@ final class AgentLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 

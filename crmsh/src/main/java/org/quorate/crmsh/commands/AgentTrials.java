@@ -110,7 +110,7 @@ final class AgentTrials {
         boolean isScript = List.of("lsb", "service").contains(name.standard());
         Trial.run(isScript ? Contract.LSB : Contract.OCF,
                 candidate.isPromotable() ? Roles.PROMOTED : Roles.STARTED,
-                session.options().has(Options.Flag.FORCE) ? Manners.STOP_FIRST : Manners.LEAVE_ALONE,
+                session.options().has(ShellOptions.Flag.FORCE) ? Manners.STOP_FIRST : Manners.LEAVE_ALONE,
                 subject, finding -> show(finding, findings));
         long wrong = findings.stream().filter(finding -> finding.mark() == Mark.WRONG).count();
         if (wrong > 0) {

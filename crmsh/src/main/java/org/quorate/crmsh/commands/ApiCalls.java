@@ -8,7 +8,7 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Durations;
 
 /** Sends a session's API calls to the cluster or a shadow CIB, with timeouts and idempotency keys. */
@@ -71,16 +71,16 @@ final class ApiCalls implements AutoCloseable {
     }
 
     /** Returns the raw reply, for callers that interpret refusals themselves. */
-    Reply tryGet(String pathAndQuery, Duration limit) {
+    CallResult tryGet(String pathAndQuery, Duration limit) {
         return client.get(pathAndQuery, limit);
     }
 
     /** Like {@link #getWithin}, but returns the raw reply. */
-    Reply tryGetWithin(String pathAndQuery, Duration limit) {
+    CallResult tryGetWithin(String pathAndQuery, Duration limit) {
         return client.get(pathAndQuery, limit.plus(MARGIN));
     }
 
-    Reply tryPost(String path, Json.Fields fields, Duration limit) {
+    CallResult tryPost(String path, Json.Fields fields, Duration limit) {
         return client.post(path, keyed(fields), limit.plus(MARGIN));
     }
 
@@ -90,9 +90,9 @@ final class ApiCalls implements AutoCloseable {
     }
 
     /** Like {@link #ask}, but returns the raw reply. Interrupting the wait aborts the command. */
-    Reply tryAsk(String path, Json.Fields fields) {
+    CallResult tryAsk(String path, Json.Fields fields) {
         var reply = client.post(path, fields.done(), ANSWER_LIMIT);
-        if (reply instanceof Reply.Interrupted) {
+        if (reply instanceof CallResult.Interrupted) {
             throw Refusal.because("given up; nothing changed");
         }
         return reply;
@@ -126,7 +126,7 @@ final class ApiCalls implements AutoCloseable {
     }
 
     /** Returns the body of a successful reply; otherwise throws a refusal. */
-    JsonAt accept(Reply reply) {
+    JsonAt accept(CallResult reply) {
         return new Replies(place).body(reply);
     }
 

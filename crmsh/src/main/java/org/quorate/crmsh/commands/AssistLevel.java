@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.SharedTemplate;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.model.ConfigurationEdit;
@@ -30,17 +30,18 @@ final class AssistLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return staging.onLatest(List.of(
-                Command.of("template", "<primitive> [<primitive> ...]", Arity.atLeast(1), this::template),
-                Command.of("weak-bond", "<rsc> <rsc> [<rsc> ...]", Arity.atLeast(2), this::weakBond)
+                ShellCommand.of("template", "<primitive> [<primitive> ...]", Arity.atLeast(1),
+                        this::template),
+                ShellCommand.of("weak-bond", "<rsc> <rsc> [<rsc> ...]", Arity.atLeast(2), this::weakBond)
                         .alias("weak_bond")));
     }
 
     private void template(Arguments arguments) {
         var primitives = new ArrayList<Resource.Primitive>();
         for (var id : new LinkedHashSet<>(arguments.texts())) {
-            if (!(Known.resource(staging.now(), id) instanceof Resource.Primitive primitive)) {
+            if (!(KnownNames.resource(staging.now(), id) instanceof Resource.Primitive primitive)) {
                 throw Refusal.because("template: '" + id + "' is not a primitive with an agent of its own");
             }
             primitives.add(primitive);
@@ -56,7 +57,7 @@ final class AssistLevel implements Level {
 
     /** The resources follow an anchor that does nothing, so none of them depends on another. */
     private void weakBond(Arguments arguments) {
-        arguments.texts().forEach(id -> Known.resource(staging.now(), id));
+        arguments.texts().forEach(id -> KnownNames.resource(staging.now(), id));
         var suffix = arguments.text(0) + "-" + arguments.text(1);
         var anchor = freeId("place-dummy-" + suffix);
         var bond = freeId("place-constraint-" + suffix);

@@ -18,8 +18,8 @@ record AtCommand(Session session) {
     /** A time may be typed without quotes, as in {@code 5 min ago}. */
     private static final int MOST_TIME_WORDS = 3;
 
-    Command command() {
-        return Command.of("at", USAGE, Command.Arity.atLeast(2), this::run);
+    ShellCommand command() {
+        return ShellCommand.of("at", USAGE, ShellCommand.Arity.atLeast(2), this::run);
     }
 
     private void run(Arguments arguments) {

@@ -2,7 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.util.List;
 import org.quorate.codec.HistoryJson;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.history.HistoryText;
 import org.quorate.crmsh.history.Reversal;
 import org.quorate.crmsh.history.TimeWords;
@@ -27,12 +27,12 @@ final class ChangesLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
-        return List.of(Command.of("list", "[<id> ...]", Arity.ANY, this::list).alias("log"),
-                Command.of("show", "[<number> [full]]", Arity.of(0, 2), this::show),
-                Command.of("diff", "<number> [<number>]", Arity.of(1, 2), this::diff),
-                Command.of("blame", "<id>", Arity.of(1, 1), this::blame),
-                Command.of("undo", "<number> [force]", Arity.of(1, 2), this::undo).alias("revert"));
+    public List<ShellCommand> commands() {
+        return List.of(ShellCommand.of("list", "[<id> ...]", Arity.ANY, this::list).alias("log"),
+                ShellCommand.of("show", "[<number> [full]]", Arity.of(0, 2), this::show),
+                ShellCommand.of("diff", "<number> [<number>]", Arity.of(1, 2), this::diff),
+                ShellCommand.of("blame", "<id>", Arity.of(1, 1), this::blame),
+                ShellCommand.of("undo", "<number> [force]", Arity.of(1, 2), this::undo).alias("revert"));
     }
 
     /** Newest first. */
@@ -109,7 +109,7 @@ final class ChangesLevel implements Level {
     }
 
     private void undo(Arguments arguments) {
-        boolean isForced = endsWith(arguments, "force") || session.options().has(Options.Flag.FORCE);
+        boolean isForced = endsWith(arguments, "force") || session.options().has(ShellOptions.Flag.FORCE);
         var version = named(arguments);
         long number = version.version();
         var after = contentToUndo(version, number);

@@ -8,7 +8,7 @@ import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.codec.CibXml;
 import org.quorate.crmsh.client.ShadowCibs;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.simulate.StatusOverlay;
 import org.quorate.model.Configuration;
@@ -25,7 +25,7 @@ final class CibLevel implements Level {
     private final ShadowCibs shadows;
     private final Staging staging;
     private final SimulatedStatus status;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
     /** The name used for an unnamed shadow CIB. Committing that shadow CIB deletes it. */
     private final String temporary = "tmp-" + ProcessHandle.current().pid();
 
@@ -35,14 +35,14 @@ final class CibLevel implements Level {
         this.status = configure.status();
         this.shadows = status.shadows();
         commands = List.of(
-                Command.of("new", "[<cib>] [withstatus] [force] [empty]", Arity.of(0, 4), this::make),
-                Command.of("import", "<file> [<cib>]", Arity.of(1, 2), this::importFile),
-                Command.of("use", "[<cib>|live] [withstatus]", Arity.of(0, 2), this::use),
-                Command.of("list", "", Arity.NONE, _ -> names().forEach(session::say)),
-                Command.of("diff", "", Arity.NONE, _ -> diff()),
-                Command.of("commit", "[<cib>]", Arity.of(0, 1), this::commit),
-                Command.of("reset", "<cib>", Arity.of(1, 1), this::reset),
-                Command.of("delete", "<cib>", Arity.of(1, 1), words -> delete(words.text(0))));
+                ShellCommand.of("new", "[<cib>] [withstatus] [force] [empty]", Arity.of(0, 4), this::make),
+                ShellCommand.of("import", "<file> [<cib>]", Arity.of(1, 2), this::importFile),
+                ShellCommand.of("use", "[<cib>|live] [withstatus]", Arity.of(0, 2), this::use),
+                ShellCommand.of("list", "", Arity.NONE, _ -> names().forEach(session::say)),
+                ShellCommand.of("diff", "", Arity.NONE, _ -> diff()),
+                ShellCommand.of("commit", "[<cib>]", Arity.of(0, 1), this::commit),
+                ShellCommand.of("reset", "<cib>", Arity.of(1, 1), this::reset),
+                ShellCommand.of("delete", "<cib>", Arity.of(1, 1), words -> delete(words.text(0))));
     }
 
     @Override
@@ -51,7 +51,7 @@ final class CibLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.quorate.codec.CibXml;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.simulate.StatusOverlay;
 import org.quorate.model.OptionKind;
 import org.quorate.policy.Policy;
@@ -27,25 +27,26 @@ final class CibStatusLevel implements Level {
 
     private final Session session;
     private final SimulatedStatus status;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     CibStatusLevel(Session session, ConfigureLevel configure) {
         this.session = session;
         this.status = configure.status();
         commands = configure.staging().onLatest(List.of(
-                Command.of("load", "<file>|shadow:<cib>|live", Arity.of(1, 1),
+                ShellCommand.of("load", "<file>|shadow:<cib>|live", Arity.of(1, 1),
                         words -> status.load(words.text(0))),
-                Command.of("save", "[<file>|shadow:<cib>]", Arity.of(0, 1), this::save),
-                Command.of("origin", "", Arity.NONE, _ -> session.say(status.origin())),
-                Command.of("show", "[changed]", Arity.of(0, 1), this::show),
-                Command.of("node", "<node> online|offline|unclean", Arity.of(2, 2), this::node),
-                Command.of("op", "<operation> <rsc> <exit code> [done|timeout|error] [<node>]",
+                ShellCommand.of("save", "[<file>|shadow:<cib>]", Arity.of(0, 1), this::save),
+                ShellCommand.of("origin", "", Arity.NONE, _ -> session.say(status.origin())),
+                ShellCommand.of("show", "[changed]", Arity.of(0, 1), this::show),
+                ShellCommand.of("node", "<node> online|offline|unclean", Arity.of(2, 2), this::node),
+                ShellCommand.of("op", "<operation> <rsc> <exit code> [done|timeout|error] [<node>]",
                         Arity.of(3, 5),
                         this::operation),
-                Command.of("quorum", "true|false", Arity.of(1, 1), this::quorum),
-                Command.of("ticket", "<ticket> grant|revoke|activate|standby", Arity.of(2, 2), this::ticket),
-                Command.of("run", SimulatedStatus.USAGE, Arity.ANY, status::run),
-                Command.of("simulate", SimulatedStatus.USAGE, Arity.ANY,
+                ShellCommand.of("quorum", "true|false", Arity.of(1, 1), this::quorum),
+                ShellCommand.of("ticket", "<ticket> grant|revoke|activate|standby", Arity.of(2, 2),
+                        this::ticket),
+                ShellCommand.of("run", SimulatedStatus.USAGE, Arity.ANY, status::run),
+                ShellCommand.of("simulate", SimulatedStatus.USAGE, Arity.ANY,
                         words -> status.change(status.run(words), words))));
     }
 
@@ -55,7 +56,7 @@ final class CibStatusLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 
@@ -131,7 +132,7 @@ final class CibStatusLevel implements Level {
         var now = Instant.now();
         var cluster = Policy.read(cib, now);
         var resource = arguments.text(1);
-        Known.check("primitive", resource, ClusterSummary.names(cluster));
+        KnownNames.check("primitive", resource, ClusterSummary.names(cluster));
         var situation = ClusterSummary.of(cluster);
         var nodes = rest.isEmpty()
                 ? List.copyOf(situation.resources().getOrDefault(resource, new TreeMap<>()).keySet())
@@ -139,7 +140,7 @@ final class CibStatusLevel implements Level {
         if (nodes.size() != 1) {
             throw Refusal.because("op: '" + resource + "' runs on " + nodes.size() + " nodes; name the node");
         }
-        Known.check("node", nodes.getFirst(), situation.nodes().keySet());
+        KnownNames.check("node", nodes.getFirst(), situation.nodes().keySet());
         status.change(new SupposedResult(resource, arguments.text(0), nodes.getFirst(),
                 ending.equals("done") ? exit : EXITS.indexOf("generic")).addTo(cib, now), arguments);
     }

@@ -47,7 +47,7 @@ final class ClusterHealth {
                     + " (checked: quorum, nodes, links, resources, configuration)");
         }
         if (!problems.isEmpty()) {
-            throw Refusal.alreadySaid(ExitStatus.REFUSED);
+            throw Refusal.alreadyPrinted(ExitStatus.REFUSED);
         }
     }
 

@@ -10,8 +10,8 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.client.Reply;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.client.CallResult;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.Durations;
 
 /** {@code crm cluster}: starts and stops daemons, and lists the level's other commands. */
@@ -27,31 +27,38 @@ final class ClusterLevel implements Level {
     private static final String SETTINGS = "--settings";
 
     private final Session session;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     ClusterLevel(Session session) {
         this.session = session;
         var all = new ArrayList<>(List.of(
-                Command.of("start", "[--all|<node> ...] [--settings <file>]", Arity.ANY, this::start),
-                Command.of("stop", "[--all|<node> ...] [--timeout <time>] [--settings <file>]", Arity.ANY,
+                ShellCommand.of("start", "[--all|<node> ...] [--settings <file>]", Arity.ANY, this::start),
+                ShellCommand.of("stop", "[--all|<node> ...] [--timeout <time>] [--settings <file>]",
+                        Arity.ANY,
                         this::stop),
-                Command.of("restart", "[--all|<node> ...] [--timeout <time>] [--settings <file>]", Arity.ANY,
+                ShellCommand.of("restart", "[--all|<node> ...] [--timeout <time>] [--settings <file>]",
+                        Arity.ANY,
                         this::restart),
-                Command.of("status", "[--settings <file>]", Arity.of(0, 2), this::status).withJson(),
-                Command.of("health", "[sbd]", Arity.of(0, 2), new ClusterHealth(session)::run).withJson(),
-                Command.of("wait", "[--timeout <time>] [--settings <file>]", Arity.of(0, 4), this::waitIdle)
+                ShellCommand.of("status", "[--settings <file>]", Arity.of(0, 2), this::status).withJson(),
+                ShellCommand.of("health", "[sbd]", Arity.of(0, 2), new ClusterHealth(session)::run)
+                        .withJson(),
+                ShellCommand
+                        .of("wait", "[--timeout <time>] [--settings <file>]", Arity.of(0, 4), this::waitIdle)
                         .alias("wait_for_startup"),
-                Command.of("init", "[<option> ...]", Arity.ANY,
+                ShellCommand.of("init", "[<option> ...]", Arity.ANY,
                         words -> new ClusterBootstrap(session).init(words)),
-                Command.of("join", "-c <host> [<option> ...]", Arity.ANY,
+                ShellCommand.of("join", "-c <host> [<option> ...]", Arity.ANY,
                         words -> new ClusterBootstrap(session).join(words)),
-                Command.replaced("rename", "stop the cluster, change 'cluster =' in quorated.conf on each"
-                        + " node, and start it again"),
-                Command.replaced("crash_test", "see a failover with: crm demo; predict one with: crm simulate"
-                        + " --live --node-down NODE; cause one with: crm node fence NODE")));
+                ShellCommand.replaced("rename",
+                        "stop the cluster, change 'cluster =' in quorated.conf on each"
+                                + " node, and start it again"),
+                ShellCommand.replaced("crash_test",
+                        "see a failover with: crm demo; predict one with: crm simulate"
+                                + " --live --node-down NODE; cause one with: crm node fence NODE")));
         for (var name : List.of("geo_init", "geo_join", "geo_init_arbitrator")) {
-            all.add(Command.replaced(name, "booth is not set up here. Stretch one cluster over the sites with"
-                    + " an arbiter (crm cluster add), or grant tickets by hand (crm site ticket)"));
+            all.add(ShellCommand.replaced(name,
+                    "booth is not set up here. Stretch one cluster over the sites with"
+                            + " an arbiter (crm cluster add), or grant tickets by hand (crm site ticket)"));
         }
         all.addAll(new RemoteCommands(session).commands());
         all.addAll(new VoterCommands(session).commands());
@@ -64,7 +71,7 @@ final class ClusterLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 
@@ -95,7 +102,7 @@ final class ClusterLevel implements Level {
     /** Uses its own connection, so that a broken session connection later means the daemon has ended. */
     private static Optional<String> forecast(Session session) {
         try (var client = new ApiClient(session.place().socket())) {
-            return client.get("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status)
+            return client.get("/v1/status", STATUS_LIMIT) instanceof CallResult.Done(var status)
                     ? QuorumForecast.afterStopOf(status.text("node", ""), status)
                     : Optional.empty();
         }
@@ -132,14 +139,14 @@ final class ClusterLevel implements Level {
 
     private static void end(Session session, String path, Json.Fields body, Duration limit) {
         var reply = session.api().tryPost(path, body.put("wait", Durations.text(limit)), limit);
-        if (reply instanceof Reply.Done(var said) && !said.text("ended", "left").equals("left")) {
+        if (reply instanceof CallResult.Done(var said) && !said.text("ended", "left").equals("left")) {
             throw Refusal.because((said.text("ended").equals("stays")
                     ? "this node stays in the cluster: "
                     : "not yet left after " + Durations.text(limit) + ", it goes on: ")
                     + String.join("; ", said.list("says", JsonAt::text)));
         }
         // The daemon may exit and close the connection before it replies.
-        if (!(reply instanceof Reply.Broken)) {
+        if (!(reply instanceof CallResult.Broken)) {
             session.api().accept(reply);
         }
         if (!new DaemonStarter(session).waitUntilGone()) {

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Durations;
 
 /** {@code cluster start}, {@code stop} and {@code restart} for named nodes or {@code --all}. */
@@ -80,7 +80,7 @@ final class ClusterServices {
      * kill their resources. The standby is transient, so it ends when the node leaves.
      */
     private void drain(List<String> nodes) {
-        if (!(session.api().tryGet("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status))) {
+        if (!(session.api().tryGet("/v1/status", STATUS_LIMIT) instanceof CallResult.Done(var status))) {
             throw Refusal.because(
                     "to stop several nodes, type this on one that runs: " + String.join(", ", nodes));
         }
@@ -92,7 +92,7 @@ final class ClusterServices {
                 .filter(node -> StatusView.isMember(node) && !node.flag("standby", false))
                 .map(node -> node.text("node")).filter(nodes::contains)
                 .sorted(Comparator.comparingInt(node -> activeOn(List.of(node), status).size())).toList();
-        var attributes = new NodeAttributes(session);
+        var attributes = new NodeAttributeCommands(session);
         try {
             refuseIfAny(
                     activeOn(nodes, status).stream()

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.Reply;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.client.CallResult;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.lint.Lint;
 import org.quorate.model.Problem;
 
@@ -26,16 +26,16 @@ final class CommitCommands {
         this.staging = staging;
     }
 
-    List<Command> commands() {
-        return List.of(Command.of("verify", "", Arity.NONE, _ -> verify()),
-                Command.of("commit", "[force] [replace] [-m <message>]", Arity.ANY, this::commit),
-                Command.of("refresh", "[keep]", Arity.of(0, 1), this::refresh));
+    List<ShellCommand> commands() {
+        return List.of(ShellCommand.of("verify", "", Arity.NONE, _ -> verify()),
+                ShellCommand.of("commit", "[force] [replace] [-m <message>]", Arity.ANY, this::commit),
+                ShellCommand.of("refresh", "[keep]", Arity.of(0, 1), this::refresh));
     }
 
     void verify() {
         var asked = session.api().tryAsk("/v1/verify", changes().put("everywhere", true));
         // A first-release daemon rejects the field "everywhere", so retry without it.
-        var reply = asked instanceof Reply.Refused
+        var reply = asked instanceof CallResult.Refused
                 ? session.api().ask("/v1/verify", changes())
                 : session.api().accept(asked);
         session.warn(problems(reply, "warnings"));

@@ -4,7 +4,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
@@ -22,7 +22,7 @@ final class CommitPlan {
     static boolean tell(Session session, Workspace workspace) {
         tellDeleted(session, workspace);
         if (!(session.api().tryAsk("/v1/plan", Json.object().put("edits",
-                ConfigurationJson.editsJson(workspace.edits()))) instanceof Reply.Done(var plan))) {
+                ConfigurationJson.editsJson(workspace.edits()))) instanceof CallResult.Done(var plan))) {
             return false;
         }
         plan.maybe("unforeseen")

@@ -14,10 +14,10 @@ import org.quorate.cib.OldSchema;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.SavedFile;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.crmsh.language.Parsed;
-import org.quorate.crmsh.language.Places;
+import org.quorate.crmsh.language.ProblemLocator;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Printer.Arrangement;
 import org.quorate.model.Configuration;
@@ -39,9 +39,10 @@ final class ConfigurationFiles {
         this.staging = staging;
     }
 
-    List<Command> commands() {
-        return List.of(Command.of("load", "[xml] update|replace|push <file>", Arity.of(2, 3), this::load),
-                Command.of("save", "[xml] [<selection> ...] <file>", Arity.atLeast(1), this::save));
+    List<ShellCommand> commands() {
+        return List.of(
+                ShellCommand.of("load", "[xml] update|replace|push <file>", Arity.of(2, 3), this::load),
+                ShellCommand.of("save", "[xml] [<selection> ...] <file>", Arity.atLeast(1), this::save));
     }
 
     private void load(Arguments arguments) {
@@ -69,10 +70,10 @@ final class ConfigurationFiles {
                         Workspace.replacing(staging.now(), parsed.configuration()));
         var problems = new ArrayList<>(parsed.problems());
         if (!staging.isForced()) {
-            problems.addAll(semanticProblems(Places.of(saved.text()), parsed, edits));
+            problems.addAll(semanticProblems(ProblemLocator.of(saved.text()), parsed, edits));
         }
         if (!problems.isEmpty()) {
-            throw Refusal.of(Places.inOrder(problems));
+            throw Refusal.of(ProblemLocator.inOrder(problems));
         }
         staging.workspace().stage(edits);
         staging.expectToRun();
@@ -97,13 +98,14 @@ final class ConfigurationFiles {
     }
 
     /** Omits problems that are only a consequence of a syntax error in another statement. */
-    private List<Problem> semanticProblems(Places places, Parsed parsed, List<ConfigurationEdit> edits) {
+    private List<Problem> semanticProblems(ProblemLocator places, Parsed parsed,
+            List<ConfigurationEdit> edits) {
         var problems = new ArrayList<>(staging.agentProblems(parsed.edits()));
         if (ConfigurationEdits.apply(staging.now(), edits) instanceof EditResult.Edited(var result)) {
             problems.addAll(Validation.problems(result));
         }
         return problems.stream().filter(problem -> parsed.problems().isEmpty()
-                || !places.define(Places.blamed(problem))).map(places::locate).toList();
+                || !places.define(ProblemLocator.blamed(problem))).map(places::locate).toList();
     }
 
     private void save(Arguments arguments) {

@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.crmsh.client.ShadowCibs;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.Configuration;
 
 /**
@@ -16,7 +16,7 @@ public final class ConfigureLevel implements Level {
     private final Staging staging;
     private final SimulatedStatus status;
     private final CommitCommands commits;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     ConfigureLevel(Session session) {
         this.session = session;
@@ -30,7 +30,7 @@ public final class ConfigureLevel implements Level {
         all.addAll(new ConfigurationFiles(session, staging).commands());
         all.addAll(new ConfiguredAgents(session, staging).commands());
         all.addAll(commits.commands());
-        all.add(Command.of("ptest", SimulatedStatus.USAGE, Arity.ANY, status::run).alias("simulate"));
+        all.add(ShellCommand.of("ptest", SimulatedStatus.USAGE, Arity.ANY, status::run).alias("simulate"));
         commands = staging.onLatest(all);
     }
 
@@ -40,7 +40,7 @@ public final class ConfigureLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 

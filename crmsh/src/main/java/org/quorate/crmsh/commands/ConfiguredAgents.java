@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.agent.AgentAction;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.language.Token;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Durations;
@@ -30,18 +30,20 @@ final class ConfiguredAgents {
         this.staging = staging;
     }
 
-    List<Command> commands() {
+    List<ShellCommand> commands() {
         return List.of(
-                Command.of("default-timeouts", "<id> [<id> ...]", Arity.atLeast(1), this::defaultTimeouts)
+                ShellCommand
+                        .of("default-timeouts", "<id> [<id> ...]", Arity.atLeast(1), this::defaultTimeouts)
                         .alias("default_timeouts"),
-                Command.of("validate-all", "<rsc>", Arity.of(1, 1), this::validate).alias("validate_all"),
-                Command.of("rsctest", "<rsc> [<rsc> ...]", Arity.atLeast(1), this::test));
+                ShellCommand.of("validate-all", "<rsc>", Arity.of(1, 1), this::validate)
+                        .alias("validate_all"),
+                ShellCommand.of("rsctest", "<rsc> [<rsc> ...]", Arity.atLeast(1), this::test));
     }
 
     private void defaultTimeouts(Arguments arguments) {
         var edits = new ArrayList<ConfigurationEdit>();
         for (var id : arguments.texts()) {
-            edits.add(new ConfigurationEdit.PutResource(switch (Known.resource(staging.now(), id)) {
+            edits.add(new ConfigurationEdit.PutResource(switch (KnownNames.resource(staging.now(), id)) {
                 case Resource.Primitive primitive -> advised(primitive);
                 case Resource.Template(var definition) -> new Resource.Template(advised(definition));
                 default -> throw Refusal.because("default-timeouts: '" + id
@@ -70,12 +72,13 @@ final class ConfiguredAgents {
     }
 
     private void validate(Arguments arguments) {
-        var primitive = Known.primitive(staging.now(), arguments.text(0));
+        var primitive = KnownNames.primitive(staging.now(), arguments.text(0));
         trials(primitive).validate(asTyped(arguments, primitive));
     }
 
     private void test(Arguments arguments) {
-        var primitives = arguments.texts().stream().map(id -> Known.primitive(staging.now(), id)).toList();
+        var primitives = arguments.texts().stream().map(id -> KnownNames.primitive(staging.now(), id))
+                .toList();
         primitives.forEach(this::refuseIfTheClusterMayRun);
         primitives.forEach(primitive -> trials(primitive).test(asTyped(arguments, primitive)));
     }

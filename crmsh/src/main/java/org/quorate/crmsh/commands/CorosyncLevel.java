@@ -2,13 +2,13 @@ package org.quorate.crmsh.commands;
 
 import java.util.List;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 
 /** {@code crm corosync}: the state of membership. The other commands name what replaces corosync. */
 final class CorosyncLevel implements Level {
 
     private final Session session;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     CorosyncLevel(Session session) {
         this.session = session;
@@ -19,19 +19,21 @@ final class CorosyncLevel implements Level {
         var copy = "there is nothing to copy: the cluster replicates its voters and configuration;"
                 + " see: crm cluster add";
         commands = List.of(
-                Command.of("status", "[ring|quorum|qdevice|qnetd|cpg]", Arity.of(0, 1), this::status)
+                ShellCommand.of("status", "[ring|quorum|qdevice|qnetd|cpg]", Arity.of(0, 1), this::status)
                         .withJson(),
-                Command.replaced("show", edit), Command.replaced("get", edit), Command.replaced("set", edit),
-                Command.replaced("edit", edit),
-                Command.replaced("push", copy), Command.replaced("pull", copy),
-                Command.replaced("diff", "compare the settings with: crm cluster diff " + settings),
-                Command.replaced("reload", "use crm cluster restart; resources keep running"),
-                Command.replaced("log",
+                ShellCommand.replaced("show", edit), ShellCommand.replaced("get", edit),
+                ShellCommand.replaced("set", edit),
+                ShellCommand.replaced("edit", edit),
+                ShellCommand.replaced("push", copy), ShellCommand.replaced("pull", copy),
+                ShellCommand.replaced("diff", "compare the settings with: crm cluster diff " + settings),
+                ShellCommand.replaced("reload", "use crm cluster restart; resources keep running"),
+                ShellCommand.replaced("log",
                         "membership is logged in " + session.place().log()
                                 + "; see also: crm history events"),
-                Command.replaced("link", "links are the heartbeat addresses of the peer lines in " + settings
-                        + "; show them with: crm corosync status ring;"
-                        + " change them with: crm cluster replace"));
+                ShellCommand.replaced("link",
+                        "links are the heartbeat addresses of the peer lines in " + settings
+                                + "; show them with: crm corosync status ring;"
+                                + " change them with: crm cluster replace"));
     }
 
     @Override
@@ -40,7 +42,7 @@ final class CorosyncLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 

@@ -9,7 +9,7 @@ import org.quorate.codec.AgentMetadataJson;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Api;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.model.AgentName;
 
@@ -29,7 +29,7 @@ final class DaemonAgents implements AgentKnowledge {
     public SortedSet<AgentName> agents() {
         if (names.isEmpty()) {
             var found = new TreeSet<AgentName>();
-            if (cluster.get("/v1/agents", ANSWER_LIMIT) instanceof Reply.Done(var body)) {
+            if (cluster.get("/v1/agents", ANSWER_LIMIT) instanceof CallResult.Done(var body)) {
                 body.list("agents", JsonAt::text)
                         .forEach(name -> AgentName.parse(name).ifPresent(found::add));
             }
@@ -41,7 +41,7 @@ final class DaemonAgents implements AgentKnowledge {
     @Override
     public Optional<AgentMetadata> metadata(AgentName agent) {
         try {
-            return cluster.get("/v1/agents/" + agent, ANSWER_LIMIT) instanceof Reply.Done(var body)
+            return cluster.get("/v1/agents/" + agent, ANSWER_LIMIT) instanceof CallResult.Done(var body)
                     ? Optional.of(AgentMetadataJson.metadata(body))
                     : Optional.empty();
         } catch (CodecException e) {

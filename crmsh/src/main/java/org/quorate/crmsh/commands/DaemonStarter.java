@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 
 /** Starts the local daemon: through systemd if systemd manages it, otherwise in a new process session. */
 final class DaemonStarter {
@@ -57,7 +57,7 @@ final class DaemonStarter {
             return false;
         }
         try (var client = new ApiClient(place.socket())) {
-            return !(client.get("/v1/status", ANSWER_LIMIT) instanceof Reply.Unreachable);
+            return !(client.get("/v1/status", ANSWER_LIMIT) instanceof CallResult.Unreachable);
         }
     }
 

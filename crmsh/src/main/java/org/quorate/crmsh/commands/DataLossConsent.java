@@ -27,7 +27,7 @@ final class DataLossConsent {
 
     private static void agree(Session session, JsonAt consent, ResourceId clone) {
         var loss = consent.text("to");
-        boolean canAnswer = session.options().has(Options.Flag.FORCE)
+        boolean canAnswer = session.options().has(ShellOptions.Flag.FORCE)
                 || session.screen().traits().hasKeyboard();
         if (!canAnswer || !session.confirms(loss + ". Promote it?")) {
             throw Refusal.because(loss + "; to accept that: crm --force resource promote " + clone);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.ConstraintMoves;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.crmsh.language.SectionNames;
@@ -39,16 +39,18 @@ final class DefinitionCommands {
         this.staging = staging;
     }
 
-    List<Command> commands() {
-        var all = new ArrayList<Command>();
+    List<ShellCommand> commands() {
+        var all = new ArrayList<ShellCommand>();
         for (var statement : STATEMENTS) {
-            var command = Command.of(statement, "...", Arity.atLeast(1), words -> define(statement, words));
+            var command = ShellCommand.of(statement, "...", Arity.atLeast(1),
+                    words -> define(statement, words));
             all.add(ALIASES.containsKey(statement) ? command.alias(ALIASES.get(statement)) : command);
         }
-        all.add(Command.of("delete", "[--force] <id> [<id> ...]", Arity.atLeast(1), this::delete)
+        all.add(ShellCommand.of("delete", "[--force] <id> [<id> ...]", Arity.atLeast(1), this::delete)
                 .alias("rm"));
-        all.add(Command.of("erase", "[nodes]", Arity.of(0, 1), this::erase));
-        all.add(Command.of("unset", "property|rsc_defaults|op_defaults <name> [<name> ...]", Arity.atLeast(2),
+        all.add(ShellCommand.of("erase", "[nodes]", Arity.of(0, 1), this::erase));
+        all.add(ShellCommand.of("unset", "property|rsc_defaults|op_defaults <name> [<name> ...]",
+                Arity.atLeast(2),
                 this::unset));
         return all;
     }

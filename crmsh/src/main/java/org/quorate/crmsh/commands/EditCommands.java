@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.ConfigurationReader;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.XmlParts;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.crmsh.language.Parsed;
-import org.quorate.crmsh.language.Places;
+import org.quorate.crmsh.language.ProblemLocator;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Printer.Arrangement;
 import org.quorate.model.Configuration;
@@ -28,9 +28,10 @@ final class EditCommands {
         this.staging = staging;
     }
 
-    List<Command> commands() {
-        return List.of(Command.of("edit", "[xml] [<selection> ...]", Arity.ANY, this::edit),
-                Command.of("filter", "<program> [xml] [<selection> ...]", Arity.atLeast(1), this::filter));
+    List<ShellCommand> commands() {
+        return List.of(ShellCommand.of("edit", "[xml] [<selection> ...]", Arity.ANY, this::edit),
+                ShellCommand.of("filter", "<program> [xml] [<selection> ...]", Arity.atLeast(1),
+                        this::filter));
     }
 
     private Printer printer() {
@@ -66,7 +67,7 @@ final class EditCommands {
     }
 
     private boolean wantsAnotherRound() {
-        return !session.options().has(Options.Flag.NO) && session.screen().traits().hasKeyboard()
+        return !session.options().has(ShellOptions.Flag.NO) && session.screen().traits().hasKeyboard()
                 && session.screen().ask("Edit again? (y/n) ")
                         .filter(answer -> !answer.strip().toLowerCase(Locale.ROOT).startsWith("n"))
                         .isPresent();
@@ -91,7 +92,7 @@ final class EditCommands {
         if (chosen.isXml()) {
             staging.stageValid(xmlEdits(entries, text), problem -> problem);
         } else {
-            staging.stageValid(textEdits(Set.copyOf(entries), text), Places.of(text)::locate);
+            staging.stageValid(textEdits(Set.copyOf(entries), text), ProblemLocator.of(text)::locate);
         }
     }
 

@@ -55,7 +55,7 @@ final class Help {
                     section.summary()));
         }
         var replaced = level.commands().stream().filter(command -> command.advice().isPresent())
-                .map(Command::name).toList();
+                .map(ShellCommand::name).toList();
         if (!replaced.isEmpty()) {
             lines.add(wrapped("Done another way than in crmsh: ", String.join(", ", replaced)));
         }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.quorate.codec.HistoryJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.history.HistoryText;
 import org.quorate.crmsh.history.LogExcerpt;
 import org.quorate.crmsh.history.TimeWords;
@@ -26,25 +26,25 @@ final class HistoryLevel implements Level {
 
     private final Session session;
     private final HistoryScope scope;
-    private final List<Command> commands = new ArrayList<>();
+    private final List<ShellCommand> commands = new ArrayList<>();
 
     HistoryLevel(Session session) {
         this.session = session;
         scope = new HistoryScope(session);
         commands.addAll(List.of(
-                Command.of("events",
+                ShellCommand.of("events",
                         "[--since <time>] [--until <time>] [--resource <rsc>] [--node <node>] [--json]",
                         Arity.ANY, this::events),
-                Command.of("resource", "<rsc> [<rsc> ...]", Arity.atLeast(1),
+                ShellCommand.of("resource", "<rsc> [<rsc> ...]", Arity.atLeast(1),
                         words -> events(words.texts().stream().map(id -> "--resource=" + id).toList())),
-                Command.of("node", "<node> [<node> ...]", Arity.atLeast(1),
+                ShellCommand.of("node", "<node> [<node> ...]", Arity.atLeast(1),
                         words -> events(words.texts().stream().map(name -> "--node=" + name).toList())),
-                Command.of("incident", "[<number>]", Arity.of(0, 1), this::incident),
-                Command.of("incidents", "", Arity.NONE,
+                ShellCommand.of("incident", "[<number>]", Arity.of(0, 1), this::incident),
+                ShellCommand.of("incidents", "", Arity.NONE,
                         _ -> scope.print(
                                 incidents().stream().map(new HistoryText(TimeWords.local())::summary))),
-                Command.of("log", "[<node> ...]", Arity.ANY, this::log),
-                Command.of("info", "", Arity.NONE, _ -> info()),
+                ShellCommand.of("log", "[<node> ...]", Arity.ANY, this::log),
+                ShellCommand.of("info", "", Arity.NONE, _ -> info()),
                 new HistorySessions(session, scope).command()));
         commands.addAll(scope.commands());
         commands.addAll(new PastTransitions(session, scope).commands());
@@ -57,7 +57,7 @@ final class HistoryLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return List.copyOf(commands);
     }
 

@@ -39,17 +39,18 @@ final class HistoryScope {
     }
 
     /** The commands that set the scope. Without arguments each shows its setting. */
-    List<Command> commands() {
-        return List.of(Command.of("source", "[<dir>|<file>|live]", Command.Arity.of(0, 1),
+    List<ShellCommand> commands() {
+        return List.of(ShellCommand.of("source", "[<dir>|<file>|live]", ShellCommand.Arity.of(0, 1),
                 words -> words.maybe(0).ifPresentOrElse(this::open, () -> session.say(source))),
-                Command.of("refresh", "[force]", Command.Arity.of(0, 1), _ -> open(source)),
-                Command.of("limit", "[<from_time> [<to_time>]]", Command.Arity.of(0, 2), this::limit)
+                ShellCommand.of("refresh", "[force]", ShellCommand.Arity.of(0, 1), _ -> open(source)),
+                ShellCommand
+                        .of("limit", "[<from_time> [<to_time>]]", ShellCommand.Arity.of(0, 2), this::limit)
                         .alias("timeframe"),
-                Command.of("detail", "<detail_level>", Command.Arity.of(1, 1),
+                ShellCommand.of("detail", "<detail_level>", ShellCommand.Arity.of(1, 1),
                         words -> detail = PastQueries.number(words.text(0), "a detail level: 0 or 1")),
-                Command.of("setnodes", "[<node> ...]", Command.Arity.ANY,
+                ShellCommand.of("setnodes", "[<node> ...]", ShellCommand.Arity.ANY,
                         words -> nodes = known(words.texts())),
-                Command.of("exclude", "[<regex>|clear]", Command.Arity.of(0, 1), this::exclude));
+                ShellCommand.of("exclude", "[<regex>|clear]", ShellCommand.Arity.of(0, 1), this::exclude));
     }
 
     private void open(String name) {

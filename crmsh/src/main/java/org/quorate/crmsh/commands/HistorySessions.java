@@ -25,8 +25,8 @@ final class HistorySessions {
         this.scope = scope;
     }
 
-    Command command() {
-        return Command.of("session", USAGE, Command.Arity.of(0, 2), words -> {
+    ShellCommand command() {
+        return ShellCommand.of("session", USAGE, ShellCommand.Arity.of(0, 2), words -> {
             var name = words.maybe(1).orElse(current);
             try {
                 run(words.maybe(0).orElse(""), name);

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 
@@ -94,7 +94,7 @@ final class Hosts {
         this.sshOptions = List.copyOf(sshOptions);
         this.session = session;
         this.limit = limit;
-        if (session.api().tryGet("/v1/status", STATUS_LIMIT) instanceof Reply.Done(var status)
+        if (session.api().tryGet("/v1/status", STATUS_LIMIT) instanceof CallResult.Done(var status)
                 && status.has("node")) {
             self = status.text("node");
             nodes = status.field("quorum").list("voters", voter -> voter.text("node"));
@@ -139,7 +139,7 @@ final class Hosts {
             throw Refusal.because("no nodes are known: quorated does not answer, and "
                     + session.place().settings() + " names no peer");
         }
-        named.forEach(node -> Known.check("node", node, nodes));
+        named.forEach(node -> KnownNames.check("node", node, nodes));
         return named.isEmpty() ? nodes : named.stream().distinct().toList();
     }
 

@@ -2,7 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.util.Collection;
 import java.util.List;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.imported.Imported;
 import org.quorate.crmsh.imported.SavedText;
 import org.quorate.crmsh.language.CrmLanguage;
@@ -13,12 +13,12 @@ import org.quorate.crmsh.lint.Lint;
 /** {@code crm import}: converts files of other cluster managers into an equivalent configuration. */
 final class ImportLevel implements Level {
 
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     ImportLevel(Session session) {
-        commands = List.of(Command.of("haresources", HaresourcesCommand.USAGE, Arity.of(1, 3),
+        commands = List.of(ShellCommand.of("haresources", HaresourcesCommand.USAGE, Arity.of(1, 3),
                 new HaresourcesCommand(session)::run),
-                Command.of("keepalived", KeepalivedCommand.USAGE, Arity.atLeast(1),
+                ShellCommand.of("keepalived", KeepalivedCommand.USAGE, Arity.atLeast(1),
                         new KeepalivedCommand(session)::run));
     }
 
@@ -46,7 +46,7 @@ final class ImportLevel implements Level {
      */
     private static String text(Imported imported, Collection<SavedText> files, Session session) {
         session.warn(imported.leftOut());
-        if (!imported.problems().isEmpty() && !session.options().has(Options.Flag.FORCE)) {
+        if (!imported.problems().isEmpty() && !session.options().has(ShellOptions.Flag.FORCE)) {
             throw Refusal.of(imported.problems());
         }
         session.warn(imported.problems());
@@ -62,7 +62,7 @@ final class ImportLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 }

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import org.quorate.crmsh.imported.SavedText;
-import org.quorate.crmsh.keepalived.Confs;
+import org.quorate.crmsh.keepalived.NodeConfs;
 import org.quorate.crmsh.keepalived.Keepalived;
 import org.quorate.crmsh.keepalived.RouterIds;
 import org.quorate.membership.NodeName;
@@ -35,7 +35,7 @@ final class KeepalivedCommand {
 
     void run(Arguments arguments) {
         var confs = confs(arguments);
-        var read = Confs.read(confs, KeepalivedCommand::matching);
+        var read = NodeConfs.read(confs, KeepalivedCommand::matching);
         session.warn(RouterIds.findings(read));
         ImportLevel.printOrLoad(Keepalived.read(read), confs.values(), arguments, session);
     }

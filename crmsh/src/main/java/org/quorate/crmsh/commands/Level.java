@@ -8,7 +8,7 @@ public interface Level {
     /** The name that enters this level; empty for the root. */
     String name();
 
-    List<Command> commands();
+    List<ShellCommand> commands();
 
     /** Called when the shell leaves this level or exits. Returns false if the user wants to stay. */
     default boolean leave() {

@@ -13,13 +13,13 @@ import org.quorate.codec.SavedFile;
 import org.quorate.crmsh.heartbeat.Haresources;
 import org.quorate.crmsh.imported.Imported;
 import org.quorate.crmsh.imported.SavedText;
-import org.quorate.crmsh.keepalived.Confs;
+import org.quorate.crmsh.keepalived.NodeConfs;
 import org.quorate.crmsh.keepalived.Keepalived;
 import org.quorate.crmsh.keepalived.RouterIds;
 import org.quorate.crmsh.language.CrmLanguage;
-import org.quorate.crmsh.language.Places;
+import org.quorate.crmsh.language.ProblemLocator;
 import org.quorate.crmsh.lint.Lint;
-import org.quorate.crmsh.lint.Machine;
+import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
@@ -28,7 +28,7 @@ import org.quorate.model.Validation;
 /** {@code crm lint}: finds mistakes in the current configuration or in a file. */
 final class LintCommand {
 
-    static final Machine MACHINE = new ThisMachine();
+    static final MachineFacts MACHINE = new ThisMachine();
 
     private static final Pattern KEEPALIVED = Pattern
             .compile("(?m)^\\s*(global_defs|vrrp_instance|vrrp_script|virtual_server)\\b[^\\n]*");
@@ -51,7 +51,7 @@ final class LintCommand {
             findings.forEach(finding -> session.say(finding.toString()));
         }
         if (!findings.isEmpty()) {
-            throw Refusal.alreadySaid(ExitStatus.REFUSED);
+            throw Refusal.alreadyPrinted(ExitStatus.REFUSED);
         }
     }
 
@@ -72,14 +72,14 @@ final class LintCommand {
                     source);
         }
         var parsed = CrmLanguage.parse(saved.text(), session.agents());
-        var places = Places.of(saved.text());
+        var places = ProblemLocator.of(saved.text());
         var findings = new ArrayList<>(parsed.problems());
         of(parsed.configuration()).forEach(finding -> findings.add(places.locate(finding)));
-        return Places.inOrder(findings);
+        return ProblemLocator.inOrder(findings);
     }
 
     private static List<Problem> ofKeepalived(SavedText source) {
-        var read = Confs.read(new LinkedHashMap<>(Map.of(new NodeName("this"), source)),
+        var read = NodeConfs.read(new LinkedHashMap<>(Map.of(new NodeName("this"), source)),
                 KeepalivedCommand::matching);
         var findings = new ArrayList<>(RouterIds.findings(read));
         findings.addAll(ofOther(Keepalived.read(read), source));

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.completion.Knowledge;
 import org.quorate.crmsh.language.AgentKnowledge;
@@ -107,7 +107,7 @@ public final class LiveKnowledge implements Knowledge {
     }
 
     private Optional<JsonAt> ask(String path) {
-        return session.api().tryGet(path, LIMIT) instanceof Reply.Done(var body)
+        return session.api().tryGet(path, LIMIT) instanceof CallResult.Done(var body)
                 ? Optional.of(body)
                 : Optional.empty();
     }

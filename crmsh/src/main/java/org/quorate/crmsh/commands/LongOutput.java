@@ -13,7 +13,7 @@ final class LongOutput {
 
     private LongOutput() {}
 
-    static boolean isOf(Level level, Command command) {
+    static boolean isOf(Level level, ShellCommand command) {
         return COMMANDS.contains(level.name() + " " + command.name());
     }
 }

@@ -2,7 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.util.List;
 import java.util.Map;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NvSet;
 
@@ -10,14 +10,15 @@ import org.quorate.model.NvSet;
 final class MaintenanceLevel implements Level {
 
     private final Session session;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     MaintenanceLevel(Session session) {
         this.session = session;
         commands = List.of(
-                Command.of("on", "[<rsc>]", Arity.of(0, 1), arguments -> set(arguments, "true")),
-                Command.of("off", "[<rsc>]", Arity.of(0, 1), arguments -> set(arguments, "false")),
-                Command.of("action", "<rsc> <action> [ssh]", Arity.of(2, 3), new ManualAction(session)::run));
+                ShellCommand.of("on", "[<rsc>]", Arity.of(0, 1), arguments -> set(arguments, "true")),
+                ShellCommand.of("off", "[<rsc>]", Arity.of(0, 1), arguments -> set(arguments, "false")),
+                ShellCommand.of("action", "<rsc> <action> [ssh]", Arity.of(2, 3),
+                        new ManualAction(session)::run));
     }
 
     @Override
@@ -26,7 +27,7 @@ final class MaintenanceLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 

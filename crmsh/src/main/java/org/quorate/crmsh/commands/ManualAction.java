@@ -33,7 +33,7 @@ final class ManualAction {
         boolean isEverywhere = arguments.size() == 3 && arguments.choice(2, "ssh").equals("ssh");
         var status = session.clusterStatus();
         var configuration = Workspace.read(session).configuration();
-        var primitive = Known.primitive(configuration, arguments.text(0));
+        var primitive = KnownNames.primitive(configuration, arguments.text(0));
         var action = arguments.text(1);
         check(primitive, action, status);
         var attributes = new EffectiveAttributes(configuration, Instant.now());
@@ -66,7 +66,7 @@ final class ManualAction {
         if (!primitive.agent().isOcf()) {
             throw Refusal.because(id + " has no OCF agent; call systemctl or its script directly");
         }
-        if (session.options().has(Options.Flag.FORCE)) {
+        if (session.options().has(ShellOptions.Flag.FORCE)) {
             return;
         }
         if (!status.flag("maintenance", false) && !new ResourceStates(status).primitives(List.of(id)).stream()

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Problem;
 
 /** Finds failures since a command began that were not recovered elsewhere. Used by commands that wait. */
@@ -24,7 +24,7 @@ final class NewFailures {
     /** Records the failures that exist before the command runs; none if the daemon does not answer. */
     static NewFailures beginning(Session session) {
         var newFailures = new NewFailures(session);
-        if (session.api().tryGet("/v1/status", LIMIT) instanceof Reply.Done(var status)) {
+        if (session.api().tryGet("/v1/status", LIMIT) instanceof CallResult.Done(var status)) {
             for (var resource : status.list("resources", one -> one)) {
                 resource.list("failed", one -> one)
                         .forEach(failure -> newFailures.before.add(key(resource, failure)));

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.LogExcerpt;
 
 /**
@@ -30,11 +30,11 @@ record NodeFiles(Session session, ReportOptions options) {
                 Map.of(LOG, session.place().log(), "quorated.conf", session.place().settings()));
         options.all("-E")
                 .forEach(name -> sources.put("extra-" + name.replaceAll("[^\\w.-]", "_"), Path.of(name)));
-        if (session.api().tryGet("/v1/status", PastQueries.LIMIT) instanceof Reply.Done(var status)) {
+        if (session.api().tryGet("/v1/status", PastQueries.LIMIT) instanceof CallResult.Done(var status)) {
             files.put("status.txt", PastQueries.status(status) + "\n");
             status.maybe("logFile").ifPresent(log -> sources.put(LOG, Path.of(log.text())));
         }
-        if (session.api().tryGet("/v1/metrics", PastQueries.LIMIT) instanceof Reply.Done(var metrics)) {
+        if (session.api().tryGet("/v1/metrics", PastQueries.LIMIT) instanceof CallResult.Done(var metrics)) {
             files.put("metrics.json", metrics.value().line() + "\n");
         }
         files.put("system.txt", Stream.of("os.name", "os.version", "os.arch", "java.version")

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.Printable;
 import org.quorate.model.Resource;
 
@@ -14,30 +14,33 @@ import org.quorate.model.Resource;
 final class NodeLevel implements Level {
 
     private final Session session;
-    private final NodeAttributes attributes;
-    private final List<Command> commands;
+    private final NodeAttributeCommands attributes;
+    private final List<ShellCommand> commands;
 
     NodeLevel(Session session) {
         this.session = session;
-        this.attributes = new NodeAttributes(session);
+        this.attributes = new NodeAttributeCommands(session);
         commands = List.of(
-                Command.of("list", "[<node>]", Arity.of(0, 1), arguments -> print(arguments, this::headline))
+                ShellCommand
+                        .of("list", "[<node>]", Arity.of(0, 1), arguments -> print(arguments, this::headline))
                         .withJson(),
-                Command.of("show", "[<node>]", Arity.of(0, 1), arguments -> print(arguments, this::details))
+                ShellCommand
+                        .of("show", "[<node>]", Arity.of(0, 1), arguments -> print(arguments, this::details))
                         .withJson(),
-                Command.of("standby", "[--all|<node> ...] [reboot|forever]", Arity.ANY, this::standby),
-                Command.of("online", "[--all|<node> ...]", Arity.ANY, this::online),
-                Command.of("maintenance", "[<node>] [on|off]", Arity.of(0, 2), this::maintenance),
-                Command.of("ready", "[<node>]", Arity.of(0, 1), arguments -> ready(arguments.texts())),
-                Command.of("fence", "<node>", Arity.of(1, 1), this::fence),
-                Command.of("confirm-dead", "<node>", Arity.of(1, 1), this::confirmDead).alias("clearstate"),
-                Command.of("delete", "<node>", Arity.of(1, 1), new VoterCommands(session)::remove),
-                Command.of("server", "[<node> ...]", Arity.ANY, this::server),
-                Command.of("attribute", "<node> show|set|delete [<name> [<value>]]", Arity.of(2, 4),
+                ShellCommand.of("standby", "[--all|<node> ...] [reboot|forever]", Arity.ANY, this::standby),
+                ShellCommand.of("online", "[--all|<node> ...]", Arity.ANY, this::online),
+                ShellCommand.of("maintenance", "[<node>] [on|off]", Arity.of(0, 2), this::maintenance),
+                ShellCommand.of("ready", "[<node>]", Arity.of(0, 1), arguments -> ready(arguments.texts())),
+                ShellCommand.of("fence", "<node>", Arity.of(1, 1), this::fence),
+                ShellCommand.of("confirm-dead", "<node>", Arity.of(1, 1), this::confirmDead)
+                        .alias("clearstate"),
+                ShellCommand.of("delete", "<node>", Arity.of(1, 1), new VoterCommands(session)::remove),
+                ShellCommand.of("server", "[<node> ...]", Arity.ANY, this::server),
+                ShellCommand.of("attribute", "<node> show|set|delete [<name> [<value>]]", Arity.of(2, 4),
                         attributes::permanent).withJson(),
-                Command.of("utilization", "<node> show|set|delete [<name> [<number>]]", Arity.of(2, 4),
+                ShellCommand.of("utilization", "<node> show|set|delete [<name> [<number>]]", Arity.of(2, 4),
                         attributes::utilization).withJson(),
-                Command.of("status-attr", "<node> show|set|delete [<name> [<value>]]", Arity.of(2, 4),
+                ShellCommand.of("status-attr", "<node> show|set|delete [<name> [<value>]]", Arity.of(2, 4),
                         attributes::ofStatus).withJson());
     }
 
@@ -47,13 +50,13 @@ final class NodeLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 
     private void print(Arguments arguments, Consumer<JsonAt> printer) {
         var status = arguments.wantsJson() ? session.clusterStatus() : session.get("/v1/status");
-        arguments.texts().forEach(name -> Known.node(status, name));
+        arguments.texts().forEach(name -> KnownNames.node(status, name));
         var nodes = status.list("nodes", node -> node).stream()
                 .filter(node -> arguments.size() == 0 || arguments.has(node.text("node"))).toList();
         if (arguments.wantsJson()) {
@@ -131,7 +134,7 @@ final class NodeLevel implements Level {
         if (words.equals(List.of("--all"))) {
             return status.list("nodes", node -> node.text("node"));
         }
-        words.forEach(word -> Known.node(status, word));
+        words.forEach(word -> KnownNames.node(status, word));
         return words;
     }
 
@@ -178,7 +181,7 @@ final class NodeLevel implements Level {
 
     private void fence(Arguments arguments) {
         var node = arguments.text(0);
-        Known.node(session.get("/v1/status"), node);
+        KnownNames.node(session.get("/v1/status"), node);
         boolean hasDevice = Workspace.read(session).configuration().primitives().stream()
                 .anyMatch(Resource.Primitive::isFenceDevice);
         if (!hasDevice) {
@@ -196,7 +199,7 @@ final class NodeLevel implements Level {
     private void confirmDead(Arguments arguments) {
         var node = arguments.text(0);
         var status = session.get("/v1/status");
-        Known.node(status, node);
+        KnownNames.node(status, node);
         if (!session.confirms("Is " + node + " switched off for certain? If it still runs, your data will be"
                 + " damaged.")) {
             throw Refusal.because("nothing done");

@@ -5,7 +5,7 @@ import java.util.List;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.ConfigurationReader;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.ValuePath;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
@@ -26,12 +26,13 @@ final class ObjectCommands {
         this.staging = staging;
     }
 
-    List<Command> commands() {
+    List<ShellCommand> commands() {
         return List.of(
-                Command.of("modgroup", "<group> add <id> [after|before <id>] | remove <id>", Arity.of(3, 5),
+                ShellCommand.of("modgroup", "<group> add <id> [after|before <id>] | remove <id>",
+                        Arity.of(3, 5),
                         this::modgroup),
-                Command.of("rename", "<old id> <new id>", Arity.of(2, 2), this::rename),
-                Command.of("set", "<path> <value>", Arity.of(2, 2), this::set));
+                ShellCommand.of("rename", "<old id> <new id>", Arity.of(2, 2), this::rename),
+                ShellCommand.of("set", "<path> <value>", Arity.of(2, 2), this::set));
     }
 
     private void set(Arguments arguments) {

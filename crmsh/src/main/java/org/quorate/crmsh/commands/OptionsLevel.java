@@ -5,36 +5,37 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.quorate.codec.Json;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 
 /** {@code crm options}: the user's preferences for the shell. */
 final class OptionsLevel implements Level {
 
     private final Shell shell;
     private final Session session;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     OptionsLevel(Shell shell) {
         this.shell = shell;
         this.session = shell.session();
         var all = new ArrayList<>(List.of(
-                Command.of("show", "[all|<option>]", Arity.of(0, 1), this::show).withJson(),
-                Command.of("set", "<option> <value>", Arity.of(2, 2),
+                ShellCommand.of("show", "[all|<option>]", Arity.of(0, 1), this::show).withJson(),
+                ShellCommand.of("set", "<option> <value>", Arity.of(2, 2),
                         arguments -> set(Preference.named(arguments.text(0)), arguments.text(1))),
-                Command.of("save", "", Arity.NONE, _ -> session.preferences().save()),
-                Command.of("reset", "", Arity.NONE, _ -> change(UserPreferences::reset)),
-                Command.replaced("add-quotes",
+                ShellCommand.of("save", "", Arity.NONE, _ -> session.preferences().save()),
+                ShellCommand.of("reset", "", Arity.NONE, _ -> change(UserPreferences::reset)),
+                ShellCommand.replaced("add-quotes",
                         "each argument stays one word, so quote a value once for your shell:"
                                 + " crm resource param web set options '-a -b'"),
-                Command.replaced("colorscheme",
+                ShellCommand.replaced("colorscheme",
                         "colours come from the terminal's palette; change them there, or"
                                 + " turn them off: crm options output plain"),
-                Command.replaced("skill-level",
+                ShellCommand.replaced("skill-level",
                         "no command is hidden; 'callers' in quorated.conf sets who may"
                                 + " use the cluster"),
-                Command.replaced("user", "the daemon asks the kernel who calls; use: sudo -u USER crm ...")));
+                ShellCommand.replaced("user",
+                        "the daemon asks the kernel who calls; use: sudo -u USER crm ...")));
         for (var preference : Preference.values()) {
-            all.add(Command.of(preference.word(), preference.usage(), Arity.of(1, 1),
+            all.add(ShellCommand.of(preference.word(), preference.usage(), Arity.of(1, 1),
                     arguments -> set(preference, arguments.text(0))));
         }
         commands = List.copyOf(all);
@@ -46,7 +47,7 @@ final class OptionsLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 
@@ -57,7 +58,7 @@ final class OptionsLevel implements Level {
     /** A one-shot command saves its change, which would otherwise end with the process. */
     private void change(UnaryOperator<UserPreferences> change) {
         session.prefer(change.apply(session.preferences()));
-        if (!shell.isInBatch() && !session.options().has(Options.Flag.PROMPT)) {
+        if (!shell.isInBatch() && !session.options().has(ShellOptions.Flag.PROMPT)) {
             change.apply(session.preferences().saved()).save();
         }
     }

@@ -13,7 +13,7 @@ import org.quorate.codec.Json;
 import org.quorate.membership.NodeName;
 import org.quorate.pacemaker.Invocation;
 import org.quorate.pacemaker.LocalCluster;
-import org.quorate.pacemaker.Step;
+import org.quorate.pacemaker.ToolStep;
 import org.quorate.pacemaker.Tools;
 import org.quorate.state.ClusterState;
 
@@ -47,7 +47,8 @@ final class PacemakerTools {
                 new TreeMap<>(Map.of(file, NamedFiles.read(file))));
         var noCluster = new LocalCluster(ClusterState.EMPTY, new NodeName("localhost"), "",
                 LocalCluster.Quorum.LOST, Set.of(), Instant.now());
-        if (Tools.run(call, noCluster, new AgentXml()) instanceof Step.Says(var exit, var out, var error)) {
+        if (Tools.run(call, noCluster,
+                new AgentXml()) instanceof ToolStep.Says(var exit, var out, var error)) {
             return checked(exit.code(), out, error);
         }
         throw new IllegalArgumentException(tool + " " + arguments + " does more than read");

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Api;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.history.PastApi;
 import org.quorate.model.Configuration;
 import org.quorate.model.Secrets;
@@ -14,11 +14,12 @@ import org.quorate.model.Secrets;
 /** The commands of {@code crm history} that show and compare the states in which transitions began. */
 record PastInputs(Session session, HistoryScope scope) {
 
-    List<Command> commands() {
-        return List.of(Command.of("show", "<pe> [status]", Arity.of(1, 2), this::show),
-                Command.of("diff", "<pe> <pe> [status] [html]", Arity.of(2, 4), this::diff),
-                Command.of("wdiff", "<pe> <pe> [status]", Arity.of(2, 3), this::wordDiff),
-                Command.of("graph", "<pe> [<gtype> [<file> [<img_format>]]]", Arity.of(1, 4), this::graph));
+    List<ShellCommand> commands() {
+        return List.of(ShellCommand.of("show", "<pe> [status]", Arity.of(1, 2), this::show),
+                ShellCommand.of("diff", "<pe> <pe> [status] [html]", Arity.of(2, 4), this::diff),
+                ShellCommand.of("wdiff", "<pe> <pe> [status]", Arity.of(2, 3), this::wordDiff),
+                ShellCommand.of("graph", "<pe> [<gtype> [<file> [<img_format>]]]", Arity.of(1, 4),
+                        this::graph));
     }
 
     private String moment(String name) {

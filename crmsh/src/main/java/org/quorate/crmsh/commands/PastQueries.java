@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Api;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Token;
@@ -32,7 +32,7 @@ final class PastQueries {
             throw Refusal.because("a CIB file or shadow CIB has no history; ask the live cluster");
         }
         var reply = session.api().tryGet("/v1/history/" + call, LIMIT);
-        if (reply instanceof Reply.Refused(_, var problems)
+        if (reply instanceof CallResult.Refused(_, var problems)
                 && problems.stream().anyMatch(problem -> problem.path().startsWith("/v1/history/"))) {
             throw Refusal.because("the running daemon is of a release without history; after an upgrade,"
                     + " type: crm cluster restart");

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.HistoryJson;
 import org.quorate.crmsh.client.ShadowCibs;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.drawing.DotDrawing;
 import org.quorate.crmsh.drawing.PlanGraph;
 import org.quorate.crmsh.history.HistoryText;
 import org.quorate.crmsh.history.TimeWords;
-import org.quorate.crmsh.simulate.LiveCib;
+import org.quorate.crmsh.simulate.LiveInput;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.HistoryEvent.Kind;
 
@@ -26,11 +26,11 @@ record PastTransitions(Session session, HistoryScope scope) {
     /** A number, a count back from the last, or the name that Pacemaker would give the input file. */
     private static final Pattern NAME = Pattern.compile("(?:pe-[a-z]+-)?(-?\\d{1,18})(?:\\.bz2)?");
 
-    List<Command> commands() {
-        return List.of(Command.of("transitions", "", Arity.NONE, _ -> list(_ -> true)),
-                Command.of("peinputs", "[<number>|<from>:<to> ...] [v]", Arity.ANY, this::inputs),
-                Command.of("latest", "", Arity.NONE, _ -> show(named("0"), List.of())),
-                Command.of("transition", "[log|showdot|save|tags] [<number>] [v] [scores] [<shadow>]",
+    List<ShellCommand> commands() {
+        return List.of(ShellCommand.of("transitions", "", Arity.NONE, _ -> list(_ -> true)),
+                ShellCommand.of("peinputs", "[<number>|<from>:<to> ...] [v]", Arity.ANY, this::inputs),
+                ShellCommand.of("latest", "", Arity.NONE, _ -> show(named("0"), List.of())),
+                ShellCommand.of("transition", "[log|showdot|save|tags] [<number>] [v] [scores] [<shadow>]",
                         Arity.ANY, this::transition));
     }
 
@@ -150,7 +150,7 @@ record PastTransitions(Session session, HistoryScope scope) {
         if (Files.exists(file)) {
             throw Refusal.because("the shadow CIB " + shadow + " exists; name another, or delete it first");
         }
-        var cib = LiveCib.of(scope.get("cib?index=" + adoption.index()).field("configuration"),
+        var cib = LiveInput.of(scope.get("cib?index=" + adoption.index()).field("configuration"),
                 scope.get("status?index=" + adoption.index()));
         try {
             shadows.write(file, CibXml.write(cib.root()));

@@ -25,7 +25,7 @@ record Relocation(String node, String from, String until) {
         if (words.size() == 2 || (words.size() == 1
                 && (nodes.contains(words.getFirst()) || !isLifetime(words.getFirst(), now)))) {
             node = words.removeFirst();
-            Known.check("node", node, nodes);
+            KnownNames.check("node", node, nodes);
         }
         var start = options.value("--at").map(word -> MoveTimes.start(now, word));
         var end = words.stream().findFirst()

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 
 /** {@code cluster run}, {@code copy}, {@code diff}, {@code enable} and {@code disable}. */
 final class RemoteCommands {
@@ -16,12 +16,14 @@ final class RemoteCommands {
         this.session = session;
     }
 
-    List<Command> commands() {
-        return List.of(Command.of("run", "<command> [<node> ...]", Arity.atLeast(1), this::run),
-                Command.of("copy", "<file> [<node> ...]", Arity.atLeast(1), this::copy),
-                Command.of("diff", "<file> [--checksum] [<node> ...]", Arity.atLeast(1), this::diff),
-                Command.of("enable", "[--all|<node> ...]", Arity.ANY, words -> systemctl("enable", words)),
-                Command.of("disable", "[--all|<node> ...]", Arity.ANY, words -> systemctl("disable", words)));
+    List<ShellCommand> commands() {
+        return List.of(ShellCommand.of("run", "<command> [<node> ...]", Arity.atLeast(1), this::run),
+                ShellCommand.of("copy", "<file> [<node> ...]", Arity.atLeast(1), this::copy),
+                ShellCommand.of("diff", "<file> [--checksum] [<node> ...]", Arity.atLeast(1), this::diff),
+                ShellCommand.of("enable", "[--all|<node> ...]", Arity.ANY,
+                        words -> systemctl("enable", words)),
+                ShellCommand.of("disable", "[--all|<node> ...]", Arity.ANY,
+                        words -> systemctl("disable", words)));
     }
 
     private void run(Arguments arguments) {

@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Problem;
 
 /** Turns a reply of the daemon into its body, or into an error for the user. */
@@ -14,18 +14,19 @@ record Replies(DaemonPlace place) {
     private static final int NOT_AGREED = 503;
     private static final int OUTCOME_UNKNOWN = 504;
 
-    JsonAt body(Reply reply) {
+    JsonAt body(CallResult reply) {
         // Handled before the switch: the JVM's first pattern switch takes longer than a short command.
-        if (reply instanceof Reply.Done(var body)) {
+        if (reply instanceof CallResult.Done(var body)) {
             return body;
         }
         return switch (reply) {
-            case Reply.Done done -> done.body();
-            case Reply.Refused(var status, var problems) -> throw refusal(status, problems);
-            case Reply.Unreachable(var why) -> throw notRunning(why);
-            case Reply.Interrupted() -> throw Refusal.because("stopped waiting; the request continues");
-            case Reply.Broken(var why) -> throw Refusal.because("the daemon's answer was incomplete (" + why
-                    + "); whether it was done is not known. Its log: " + place.log());
+            case CallResult.Done done -> done.body();
+            case CallResult.Refused(var status, var problems) -> throw refusal(status, problems);
+            case CallResult.Unreachable(var why) -> throw notRunning(why);
+            case CallResult.Interrupted() -> throw Refusal.because("stopped waiting; the request continues");
+            case CallResult.Broken(var why) ->
+                throw Refusal.because("the daemon's answer was incomplete (" + why
+                        + "); whether it was done is not known. Its log: " + place.log());
         };
     }
 

@@ -17,8 +17,8 @@ record ReportCommand(Session session) {
 
     private static final String SUFFIX = ".tar.gz";
 
-    Command command() {
-        return Command.of("report", "[<option> ...] [<dest>]", Command.Arity.ANY, arguments -> {
+    ShellCommand command() {
+        return ShellCommand.of("report", "[<option> ...] [<dest>]", ShellCommand.Arity.ANY, arguments -> {
             var options = ReportOptions.read(arguments.texts());
             if (options.has(ReportOptions.NODE_FILES)) {
                 session.say(new NodeFiles(session, options).local().value());

@@ -16,7 +16,7 @@ import org.quorate.cib.ConfigurationCib;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.HistoryJson;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.HistoryText;
 import org.quorate.crmsh.history.Redaction;
 import org.quorate.crmsh.history.SavedReport;
@@ -94,7 +94,7 @@ final class ReportContents {
 
     private void ask(String call, String query) {
         var reply = session.api().tryGet(call + query, PastQueries.LIMIT);
-        if (reply instanceof Reply.Interrupted) {
+        if (reply instanceof CallResult.Interrupted) {
             throw Refusal.because("interrupted; no report was written");
         }
         try {

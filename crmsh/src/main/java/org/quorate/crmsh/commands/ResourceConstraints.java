@@ -38,7 +38,7 @@ final class ResourceConstraints {
         this.arguments = arguments;
         this.configuration = Workspace.read(session).configuration();
         this.top = configuration
-                .resource(configuration.topOf(Known.resource(configuration, arguments.text(0)).id()))
+                .resource(configuration.topOf(KnownNames.resource(configuration, arguments.text(0)).id()))
                 .orElseThrow();
     }
 

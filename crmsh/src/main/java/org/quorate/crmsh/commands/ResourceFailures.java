@@ -22,7 +22,7 @@ final class ResourceFailures {
         var verb = arguments.choice(1, "show", "set", "delete");
         var node = arguments.text(2);
         var status = session.clusterStatus();
-        Known.node(status, node);
+        KnownNames.node(status, node);
         var failures = new ResourceStates(status).primitives(List.of(resource)).stream()
                 .flatMap(each -> each.list("failed", failure -> failure).stream())
                 .filter(failure -> failure.text("node").equals(node)).toList();

@@ -2,7 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 
 /** {@code crm resource}: the table of its commands. */
 final class ResourceLevel implements Level {
@@ -11,7 +11,7 @@ final class ResourceLevel implements Level {
     private static final String RELOCATION = "<rsc> [<node>] [<lifetime>] [--at <time>] [force]";
 
     private final Session session;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     ResourceLevel(Session session) {
         this.session = session;
@@ -24,22 +24,23 @@ final class ResourceLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 
-    private List<Command> queries() {
+    private List<ShellCommand> queries() {
         var queries = new ResourceQueries(session);
         return Stream.of(
-                Command.of("status", "[<rsc> ...]", Arity.ANY, queries::status).alias("list", "show"),
-                Command.of("locate", "[<rsc> ...]", Arity.ANY, queries::locate),
-                Command.of("why", "<rsc> [[--node] <node>]", Arity.of(1, 3), queries::why),
-                Command.of("constraints", "<rsc>", Arity.of(1, 1), queries::constraints),
-                Command.of("operations", "[<rsc>] [<node>]", Arity.of(0, 2), queries::operations),
-                Command.of("scores", "", Arity.NONE, queries::scores)).map(Command::withJson).toList();
+                ShellCommand.of("status", "[<rsc> ...]", Arity.ANY, queries::status).alias("list", "show"),
+                ShellCommand.of("locate", "[<rsc> ...]", Arity.ANY, queries::locate),
+                ShellCommand.of("why", "<rsc> [[--node] <node>]", Arity.of(1, 3), queries::why),
+                ShellCommand.of("constraints", "<rsc>", Arity.of(1, 1), queries::constraints),
+                ShellCommand.of("operations", "[<rsc>] [<node>]", Arity.of(0, 2), queries::operations),
+                ShellCommand.of("scores", "", Arity.NONE, queries::scores)).map(ShellCommand::withJson)
+                .toList();
     }
 
-    private List<Command> changes() {
+    private List<ShellCommand> changes() {
         var switches = new ResourceSwitches(session);
         var requests = new ResourceRequests(session);
         return List.of(
@@ -47,43 +48,49 @@ final class ResourceLevel implements Level {
                 setting("stop", ResourceSwitches.TARGET_ROLE, "Stopped"),
                 setting("manage", ResourceSwitches.MANAGED, "true"),
                 setting("unmanage", ResourceSwitches.MANAGED, "false"),
-                Command.of("maintenance", "<rsc> [on|off]", Arity.of(1, 2), switches::maintenance),
-                Command.of("promote", "<rsc>", Arity.of(1, 1), words -> switches.role(words, "Promoted")),
-                Command.of("demote", "<rsc>", Arity.of(1, 1), words -> switches.role(words, "Unpromoted")),
-                Command.of("restart", RESOURCES, Arity.atLeast(1), requests::restart),
-                Command.of("move", RELOCATION, Arity.of(1, 6),
+                ShellCommand.of("maintenance", "<rsc> [on|off]", Arity.of(1, 2), switches::maintenance),
+                ShellCommand.of("promote", "<rsc>", Arity.of(1, 1),
+                        words -> switches.role(words, "Promoted")),
+                ShellCommand.of("demote", "<rsc>", Arity.of(1, 1),
+                        words -> switches.role(words, "Unpromoted")),
+                ShellCommand.of("restart", RESOURCES, Arity.atLeast(1), requests::restart),
+                ShellCommand.of("move", RELOCATION, Arity.of(1, 6),
                         words -> new ResourceConstraints(session, words).move()).alias("migrate"),
-                Command.of("ban", RELOCATION, Arity.of(1, 6),
+                ShellCommand.of("ban", RELOCATION, Arity.of(1, 6),
                         words -> new ResourceConstraints(session, words).ban()),
-                Command.of("clear", "<rsc>", Arity.of(1, 1),
+                ShellCommand.of("clear", "<rsc>", Arity.of(1, 1),
                         words -> new ResourceConstraints(session, words).clear())
                         .alias("unmigrate", "unmove", "unban"),
-                Command.of("cleanup", "[<rsc>] [<node>] [force]", Arity.of(0, 3),
+                ShellCommand.of("cleanup", "[<rsc>] [<node>] [force]", Arity.of(0, 3),
                         words -> requests.forget(words, "cleanup")),
-                Command.of("refresh", "[<rsc>] [<node>] [force]", Arity.of(0, 3),
+                ShellCommand.of("refresh", "[<rsc>] [<node>] [force]", Arity.of(0, 3),
                         words -> requests.forget(words, "refresh")).alias("reprobe"));
     }
 
-    private Command setting(String command, String name, String value) {
-        return Command.of(command, RESOURCES, Arity.atLeast(1),
+    private ShellCommand setting(String command, String name, String value) {
+        return ShellCommand.of(command, RESOURCES, Arity.atLeast(1),
                 words -> new ResourceSwitches(session).set(words.texts(), name, value));
     }
 
-    private List<Command> values() {
+    private List<ShellCommand> values() {
         var values = new ResourceValues(session);
         var tracing = new ResourceTracing(session);
         return List.of(
-                Command.of("failcount", "<rsc> show|set|delete <node> [<count>] [<op> [<interval>]]",
+                ShellCommand.of("failcount", "<rsc> show|set|delete <node> [<count>] [<op> [<interval>]]",
                         Arity.of(3, 6), new ResourceFailures(session)::failcount).withJson(),
-                Command.of("meta", "<rsc> show|set|delete [<name> [<value>]]", Arity.of(2, 4), values::meta)
+                ShellCommand
+                        .of("meta", "<rsc> show|set|delete [<name> [<value>]]", Arity.of(2, 4), values::meta)
                         .withJson(),
-                Command.of("param", "<rsc> show|set|delete [<name> [<value>]]", Arity.of(2, 4), values::param)
+                ShellCommand
+                        .of("param", "<rsc> show|set|delete [<name> [<value>]]", Arity.of(2, 4),
+                                values::param)
                         .withJson(),
-                Command.of("utilization", "<rsc> show|set|delete [<name> [<number>]]", Arity.of(2, 4),
+                ShellCommand.of("utilization", "<rsc> show|set|delete [<name> [<number>]]", Arity.of(2, 4),
                         values::utilization).withJson(),
-                Command.of("trace", "<rsc> [<op> [<interval>]] [<log-dir>]", Arity.of(1, 4), tracing::trace),
-                Command.of("untrace", "<rsc> [<op> [<interval>]]", Arity.of(1, 3), tracing::untrace),
-                Command.of("secret", "<rsc> set|stash|unstash|delete|show|check <param> [<value>]",
+                ShellCommand.of("trace", "<rsc> [<op> [<interval>]] [<log-dir>]", Arity.of(1, 4),
+                        tracing::trace),
+                ShellCommand.of("untrace", "<rsc> [<op> [<interval>]]", Arity.of(1, 3), tracing::untrace),
+                ShellCommand.of("secret", "<rsc> set|stash|unstash|delete|show|check <param> [<value>]",
                         Arity.of(3, 4), new ResourceSecrets(session)::secret));
     }
 }

@@ -99,9 +99,9 @@ final class ResourceQueries {
     void operations(Arguments arguments) {
         var configuration = Workspace.read(session).configuration();
         var wanted = arguments.maybe(0)
-                .map(id -> configuration.primitivesOf(Known.resource(configuration, id).id()).stream()
+                .map(id -> configuration.primitivesOf(KnownNames.resource(configuration, id).id()).stream()
                         .map(ResourceId::value).toList());
-        arguments.maybe(1).ifPresent(node -> Known.node(session.get("/v1/status"), node));
+        arguments.maybe(1).ifPresent(node -> KnownNames.node(session.get("/v1/status"), node));
         var operations = RecordedOperation.of(tools.nodeStates()).stream()
                 .filter(each -> wanted.isEmpty() || wanted.get().contains(each.resource()))
                 .filter(each -> arguments.maybe(1).orElse(each.node()).equals(each.node())).toList();
@@ -138,7 +138,7 @@ final class ResourceQueries {
     /** The constraints that name the resource, its containers or its members. */
     void constraints(Arguments arguments) {
         var configuration = Workspace.read(session).configuration();
-        var top = configuration.topOf(Known.resource(configuration, arguments.text(0)).id());
+        var top = configuration.topOf(KnownNames.resource(configuration, arguments.text(0)).id());
         var related = configuration.constraints().stream().filter(constraint -> constraint.resources()
                 .stream().anyMatch(id -> configuration.topOf(id).equals(top))).toList();
         if (arguments.wantsJson()) {

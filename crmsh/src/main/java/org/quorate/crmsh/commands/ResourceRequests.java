@@ -17,7 +17,7 @@ final class ResourceRequests {
 
     void restart(Arguments arguments) {
         var configuration = Workspace.read(session).configuration();
-        for (var resource : Known.resources(configuration, arguments.texts())) {
+        for (var resource : KnownNames.resources(configuration, arguments.texts())) {
             report(session.api().postWithin("/v1/resource/restart",
                     Json.object().put("resource", resource.value()),
                     session.options().limit()), "restarted");

@@ -27,7 +27,7 @@ final class ResourceStates {
     List<JsonAt> within(List<String> ids) {
         var known = new TreeSet<String>();
         byId.keySet().forEach(id -> known.addAll(withContainers(id)));
-        ids.forEach(id -> Known.check("resource", id, known));
+        ids.forEach(id -> KnownNames.check("resource", id, known));
         return byId.values().stream()
                 .filter(each -> ids.isEmpty() || !Collections.disjoint(ids, withContainers(id(each))))
                 .toList();

@@ -42,7 +42,7 @@ final class ResourceSwitches {
     /** Sets the highest role that the instances of a promotable clone may have. */
     void role(Arguments arguments, String role) {
         var configuration = Workspace.read(session).configuration();
-        var id = Known.resource(configuration, arguments.text(0)).id();
+        var id = KnownNames.resource(configuration, arguments.text(0)).id();
         var top = configuration.topOf(id);
         if (!(configuration.resource(top).orElseThrow() instanceof Resource.Clone clone
                 && clone.isPromotable())) {
@@ -56,7 +56,7 @@ final class ResourceSwitches {
 
     void set(List<String> ids, String name, String value) {
         var configuration = Workspace.read(session).configuration();
-        var targets = Known.resources(configuration, ids).stream()
+        var targets = KnownNames.resources(configuration, ids).stream()
                 .map(id -> configuration.groupOf(id).isPresent() ? id : configuration.topOf(id)).distinct()
                 .toList();
         var edits = new ArrayList<ConfigurationEdit>();
@@ -119,9 +119,9 @@ final class ResourceSwitches {
 
     /** A script never removes other attributes from a running cluster, not even with {@code -F}. */
     private boolean agrees(String question) {
-        return session.options().has(Options.Flag.PROMPT)
+        return session.options().has(ShellOptions.Flag.PROMPT)
                 ? session.confirms(question)
-                : session.isOnFile() && session.options().has(Options.Flag.FORCE);
+                : session.isOnFile() && session.options().has(ShellOptions.Flag.FORCE);
     }
 
     private static String value(Resource resource, String name) {
@@ -129,9 +129,9 @@ final class ResourceSwitches {
     }
 
     private static Resource withoutEmptySets(Resource resource) {
-        var tidied = resource.withMeta(resource.meta().stream().filter(set -> !set.saysNothing()).toList());
+        var tidied = resource.withMeta(resource.meta().stream().filter(set -> !set.isRedundant()).toList());
         return tidied instanceof Resource.Primitive primitive
-                ? primitive.withParams(primitive.params().stream().filter(set -> !set.saysNothing()).toList())
+                ? primitive.withParams(primitive.params().stream().filter(set -> !set.isRedundant()).toList())
                 : tidied;
     }
 }

@@ -82,7 +82,7 @@ final class ResourceTracing {
     }
 
     private Resource.Primitive primitive(String id) {
-        return Known.primitive(Workspace.read(session).configuration(), id);
+        return KnownNames.primitive(Workspace.read(session).configuration(), id);
     }
 
     /** The keys of the operations that the arguments select: all, by name, or by name and interval. */

@@ -20,7 +20,7 @@ final class ResourceValues {
 
     void meta(Arguments arguments) {
         var command = new ValueCommand(session, arguments);
-        var resource = Known.resource(Workspace.read(session).configuration(), arguments.text(0));
+        var resource = KnownNames.resource(Workspace.read(session).configuration(), arguments.text(0));
         switch (command.verb()) {
             case "show" -> command.show(ValueCommand.merged(resource.meta()));
             case "set" -> edit(new ConfigurationEdit.SetMeta(resource.id(), command.newValue().name(),
@@ -36,7 +36,7 @@ final class ResourceValues {
 
     void param(Arguments arguments) {
         var command = new ValueCommand(session, arguments);
-        var resource = Known.resource(Workspace.read(session).configuration(), arguments.text(0));
+        var resource = KnownNames.resource(Workspace.read(session).configuration(), arguments.text(0));
         var sets = switch (resource) {
             case Resource.Primitive primitive -> primitive.params();
             case Resource.Derived derived -> derived.params();
@@ -55,7 +55,7 @@ final class ResourceValues {
 
     void utilization(Arguments arguments) {
         var command = new ValueCommand(session, arguments);
-        var primitive = Known.primitive(Workspace.read(session).configuration(), arguments.text(0));
+        var primitive = KnownNames.primitive(Workspace.read(session).configuration(), arguments.text(0));
         if (command.verb().equals("show")) {
             command.show(ValueCommand.merged(primitive.utilization()));
             return;
@@ -69,7 +69,7 @@ final class ResourceValues {
     static List<NvSet> changedUtilization(ValueCommand command, List<NvSet> sets) {
         if (command.verb().equals("delete")) {
             var _ = command.valueIn(ValueCommand.merged(sets));
-            return without(sets, command.name()).stream().filter(set -> !set.saysNothing()).toList();
+            return without(sets, command.name()).stream().filter(set -> !set.isRedundant()).toList();
         }
         var wanted = command.newNumber();
         var changed = new ArrayList<>(sets.isEmpty() ? List.of(NvSet.of(Map.of())) : sets);
@@ -102,7 +102,7 @@ final class ResourceValues {
 
     private void change(Resource changed) {
         if (changed instanceof Resource.Primitive primitive
-                && !session.isOnFile() && !session.options().has(Options.Flag.FORCE)) {
+                && !session.isOnFile() && !session.options().has(ShellOptions.Flag.FORCE)) {
             var problems = new AgentChecks(session.agents()).problems(primitive);
             if (!problems.isEmpty()) {
                 throw Refusal.of(problems);

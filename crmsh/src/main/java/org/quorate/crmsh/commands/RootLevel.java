@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.demo.Demo;
 
 /** The top level of the shell: its own commands, and the table of all other levels. */
@@ -14,7 +14,7 @@ public final class RootLevel implements Level {
 
     private final Shell shell;
     private final Session session;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     RootLevel(Shell shell) {
         this.shell = shell;
@@ -22,12 +22,13 @@ public final class RootLevel implements Level {
         var status = new StatusCommand(session);
         var simulate = new SimulateCommand(session, java.time.Clock.systemUTC());
         commands = List.of(
-                Command.of("status", "[<form> ...] [--json|--watch]", Arity.ANY, status::run).alias("st"),
-                Command.of("verify", "[scores]", Arity.of(0, 1), this::verify),
-                Command.of("lint", "[<file>]", Arity.of(0, 1), new LintCommand(session)::run).withJson(),
-                Command.of("simulate", SimulateCommand.USAGE, Arity.ANY, simulate::run),
+                ShellCommand.of("status", "[<form> ...] [--json|--watch]", Arity.ANY, status::run)
+                        .alias("st"),
+                ShellCommand.of("verify", "[scores]", Arity.of(0, 1), this::verify),
+                ShellCommand.of("lint", "[<file>]", Arity.of(0, 1), new LintCommand(session)::run).withJson(),
+                ShellCommand.of("simulate", SimulateCommand.USAGE, Arity.ANY, simulate::run),
                 new AtCommand(session).command(), new ReportCommand(session).command(),
-                Command.of("demo", "[<option> ...]", Arity.ANY, this::demo));
+                ShellCommand.of("demo", "[<option> ...]", Arity.ANY, this::demo));
     }
 
     private static Set<String> levels() {
@@ -52,7 +53,7 @@ public final class RootLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 
@@ -86,7 +87,7 @@ public final class RootLevel implements Level {
         int code = Demo.run(arguments.texts());
         if (code != 0) {
             throw Refusal
-                    .alreadySaid(code == ExitStatus.USAGE.code() ? ExitStatus.USAGE : ExitStatus.REFUSED);
+                    .alreadyPrinted(code == ExitStatus.USAGE.code() ? ExitStatus.USAGE : ExitStatus.REFUSED);
         }
     }
 }

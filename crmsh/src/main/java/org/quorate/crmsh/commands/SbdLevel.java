@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import java.util.TreeMap;
 import org.quorate.codec.Json;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 
 /** {@code crm sbd}: how nodes fence themselves. The other commands name what replaces SBD. */
 final class SbdLevel implements Level {
@@ -12,16 +12,16 @@ final class SbdLevel implements Level {
             + " 'watchdog = auto' in quorated.conf resets one that hangs";
 
     private final Session session;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     SbdLevel(Session session) {
         this.session = session;
-        commands = List.of(Command.of("status", "", Arity.NONE, this::status).withJson(),
-                Command.replaced("configure",
+        commands = List.of(ShellCommand.of("status", "", Arity.NONE, this::status).withJson(),
+                ShellCommand.replaced("configure",
                         ADVICE + "; the timeouts follow the property failure-detection"),
-                Command.replaced("device",
+                ShellCommand.replaced("device",
                         "no shared disk is needed; an arbiter breaks ties: crm cluster add"),
-                Command.replaced("purge",
+                ShellCommand.replaced("purge",
                         "set 'watchdog = none' in quorated.conf, then: crm cluster restart"));
     }
 
@@ -31,7 +31,7 @@ final class SbdLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 

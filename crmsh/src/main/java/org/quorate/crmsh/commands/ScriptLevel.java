@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.crmsh.language.Parsed;
@@ -37,14 +37,15 @@ final class ScriptLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         var all = new ArrayList<>(staging.onLatest(List.of(
-                Command.of("list", "[all] [names]", Arity.of(0, 2), this::list),
-                Command.of("show", "<script> [all]", Arity.of(1, 2), this::show).alias("describe", "info"),
-                Command.of("verify", PARAMETERS, Arity.atLeast(1),
+                ShellCommand.of("list", "[all] [names]", Arity.of(0, 2), this::list),
+                ShellCommand.of("show", "<script> [all]", Arity.of(1, 2), this::show).alias("describe",
+                        "info"),
+                ShellCommand.of("verify", PARAMETERS, Arity.atLeast(1),
                         words -> print(filled(wizard(words), values(words)))),
-                Command.of("run", PARAMETERS, Arity.atLeast(1), this::run))));
-        all.add(Command.replaced("json",
+                ShellCommand.of("run", PARAMETERS, Arity.atLeast(1), this::run))));
+        all.add(ShellCommand.replaced("json",
                 "a program gets the same from: crm script list names, show, verify"));
         return all;
     }
@@ -59,7 +60,7 @@ final class ScriptLevel implements Level {
 
     private static Wizard wizard(Arguments arguments) {
         var names = Wizards.ALL.stream().map(Wizard::name).toList();
-        Known.check("script", arguments.text(0), names);
+        KnownNames.check("script", arguments.text(0), names);
         return Wizards.ALL.get(names.indexOf(arguments.text(0)));
     }
 

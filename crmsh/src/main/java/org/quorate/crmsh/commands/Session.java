@@ -22,7 +22,7 @@ import org.quorate.model.Secrets;
 public final class Session implements AutoCloseable {
 
     private final Screen screen;
-    private Options options;
+    private ShellOptions options;
     private final Map<String, String> environment;
     private final DaemonPlace place;
     private final ApiCalls api;
@@ -37,15 +37,15 @@ public final class Session implements AutoCloseable {
     private final Supplier<LocalAgents> machine;
     private @Nullable LocalAgents local;
 
-    public Session(Screen screen, Options options, DaemonPlace place) {
+    public Session(Screen screen, ShellOptions options, DaemonPlace place) {
         this(screen, options, place, () -> LocalAgents.ofThisMachine(place.run()));
     }
 
-    Session(Screen screen, Options options, DaemonPlace place, Supplier<LocalAgents> machine) {
+    Session(Screen screen, ShellOptions options, DaemonPlace place, Supplier<LocalAgents> machine) {
         this(screen, options, place, machine, System.getenv());
     }
 
-    Session(Screen screen, Options options, DaemonPlace place, Supplier<LocalAgents> machine,
+    Session(Screen screen, ShellOptions options, DaemonPlace place, Supplier<LocalAgents> machine,
             Map<String, String> environment) {
         this.environment = environment;
         this.machine = machine;
@@ -105,7 +105,7 @@ public final class Session implements AutoCloseable {
         return screen;
     }
 
-    public Options options() {
+    public ShellOptions options() {
         return options;
     }
 
@@ -176,17 +176,17 @@ public final class Session implements AutoCloseable {
      */
     void startLine(String typed) {
         line = typed;
-        if (options.has(Options.Flag.WAIT) && newFailures.isEmpty()) {
+        if (options.has(ShellOptions.Flag.WAIT) && newFailures.isEmpty()) {
             newFailures = Optional.of(NewFailures.beginning(this));
         }
     }
 
     /** Asks the user yes or no, unless a command-line option gives the answer. */
     boolean confirms(String question) {
-        if (options.has(Options.Flag.FORCE)) {
+        if (options.has(ShellOptions.Flag.FORCE)) {
             return true;
         }
-        if (options.has(Options.Flag.NO)) {
+        if (options.has(ShellOptions.Flag.NO)) {
             return false;
         }
         if (!screen.traits().hasKeyboard()) {
@@ -199,7 +199,7 @@ public final class Session implements AutoCloseable {
      * Whether commands come from a user at the prompt, who can be asked to confirm.
      */
     boolean isAtPrompt() {
-        return options.has(Options.Flag.PROMPT) && !options.has(Options.Flag.FORCE);
+        return options.has(ShellOptions.Flag.PROMPT) && !options.has(ShellOptions.Flag.FORCE);
     }
 
     /** Returns the status of the running cluster. Refuses if the shell works on a CIB file. */
@@ -231,7 +231,7 @@ public final class Session implements AutoCloseable {
 
     private void edit(List<ConfigurationEdit> edits, Json.Fields fields) {
         var reply = api.post("/v1/edit", fields.put("message", message())
-                .putUnlessEmpty("force", Json.of(options.has(Options.Flag.FORCE)))
+                .putUnlessEmpty("force", Json.of(options.has(ShellOptions.Flag.FORCE)))
                 .put("edits", org.quorate.codec.ConfigurationJson.editsJson(edits)));
         reply.maybe("warnings").map(org.quorate.codec.ConfigurationJson::readProblems)
                 .ifPresent(this::warn);
@@ -251,7 +251,7 @@ public final class Session implements AutoCloseable {
 
     /** Like {@link #waitIfAsked}, but returns the unrecovered failures instead of refusing. */
     List<Problem> waitAndListFailures() {
-        if (options.has(Options.Flag.WAIT)) {
+        if (options.has(ShellOptions.Flag.WAIT)) {
             api.waitUntil("settled", options.limit());
             var done = newFailures;
             newFailures = Optional.empty();

@@ -201,7 +201,7 @@ public final class Shell {
         }
     }
 
-    private void execute(Level level, Command command, Arguments arguments) {
+    private void execute(Level level, ShellCommand command, Arguments arguments) {
         if (arguments.size() > 0 && arguments.text(arguments.size() - 1).equals("--help")) {
             help(level, List.of(command.name()));
             return;

@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.cib.ConfigurationCib;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.drawing.ConfigurationGraph;
 import org.quorate.crmsh.drawing.DotDrawing;
 import org.quorate.crmsh.drawing.SvgDrawing;
@@ -24,14 +24,14 @@ final class ShowCommands {
         this.staging = staging;
     }
 
-    List<Command> commands() {
-        return List.of(Command.of("show", "[xml] [<selection> ...]", Arity.ANY, this::show),
-                Command.of("diff", "", Arity.NONE, _ -> diff()),
-                Command.of("get_property", "[-t|--true] [<name> ...]", Arity.ANY, this::property)
+    List<ShellCommand> commands() {
+        return List.of(ShellCommand.of("show", "[xml] [<selection> ...]", Arity.ANY, this::show),
+                ShellCommand.of("diff", "", Arity.NONE, _ -> diff()),
+                ShellCommand.of("get_property", "[-t|--true] [<name> ...]", Arity.ANY, this::property)
                         .alias("get-property", "show-property", "show_property"),
-                Command.of("graph", "[dot [<file> [dot|svg]]]", Arity.of(0, 3), this::graph),
-                Command.of("schema", "[<schema>]", Arity.of(0, 1), this::schema),
-                Command.of("upgrade", "[force]", Arity.of(0, 1), this::upgrade));
+                ShellCommand.of("graph", "[dot [<file> [dot|svg]]]", Arity.of(0, 3), this::graph),
+                ShellCommand.of("schema", "[<schema>]", Arity.of(0, 1), this::schema),
+                ShellCommand.of("upgrade", "[force]", Arity.of(0, 1), this::upgrade));
     }
 
     private void show(Arguments arguments) {

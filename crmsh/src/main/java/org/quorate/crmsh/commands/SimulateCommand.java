@@ -17,9 +17,9 @@ import org.quorate.crmsh.drawing.PlanGraph;
 import org.quorate.crmsh.drawing.SvgDrawing;
 import org.quorate.crmsh.simulate.Batch;
 import org.quorate.crmsh.simulate.InputFile;
-import org.quorate.crmsh.simulate.LiveCib;
-import org.quorate.crmsh.simulate.NoProof;
-import org.quorate.crmsh.simulate.OptionsReader;
+import org.quorate.crmsh.simulate.LiveInput;
+import org.quorate.crmsh.simulate.RecoveriesNeedingFencing;
+import org.quorate.crmsh.simulate.SimulateArguments;
 import org.quorate.crmsh.simulate.SimulateOptions;
 import org.quorate.crmsh.simulate.SimulateOptions.Format;
 import org.quorate.crmsh.simulate.SimulateOptions.Scores;
@@ -30,7 +30,7 @@ import org.quorate.policy.Policy;
 import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.Player.Failure;
 import org.quorate.policy.play.Simulation;
-import org.quorate.policy.play.Unchanged;
+import org.quorate.policy.play.AssumedDigests;
 import org.quorate.policy.play.WhatIf;
 
 /** {@code crm simulate}: shows the actions that a cluster would take, and the resulting state. */
@@ -63,15 +63,16 @@ final class SimulateCommand {
     /** Reads the live CIB with its status, or {@code CIB_file} if that is set; never a shadow CIB. */
     static Cib live(Session session, Instant now) {
         return session.place().cib().map(SimulateCommand::read).orElseGet(() -> session.api().onCluster(
-                () -> Unchanged.assume(
-                        LiveCib.of(session.get("/v1/cib").field("configuration"), session.get("/v1/status")),
+                () -> AssumedDigests.assume(
+                        LiveInput.of(session.get("/v1/cib").field("configuration"),
+                                session.get("/v1/status")),
                         now)));
     }
 
     private static SimulateOptions options(List<String> words) {
         try {
-            return OptionsReader.read(words);
-        } catch (OptionsReader.Wrong e) {
+            return SimulateArguments.read(words);
+        } catch (SimulateArguments.Wrong e) {
             throw Refusal.usage("simulate: " + e.getMessage());
         }
     }
@@ -100,8 +101,8 @@ final class SimulateCommand {
         var now = options.date().or(() -> Batch.recordedClock(cib)).orElseGet(clock::instant);
         check(options, cib, now);
         var asked = WhatIf.apply(cib, options.whatIfs(), now);
-        if (LiveCib.isLive(cib)) {
-            var unproven = NoProof.of(asked, now);
+        if (LiveInput.isLive(cib)) {
+            var unproven = RecoveriesNeedingFencing.of(asked, now);
             unproven.warnings().forEach(warning -> session.screen().errorLine("warning: " + warning));
             asked = unproven.cib();
         }
@@ -192,7 +193,7 @@ final class SimulateCommand {
             failures.forEach(failure -> session.screen()
                     .errorLine("error: " + failure.name() + ": " + failure.cause().getMessage()));
             if (!failures.isEmpty()) {
-                throw Refusal.alreadySaid(ExitStatus.REFUSED);
+                throw Refusal.alreadyPrinted(ExitStatus.REFUSED);
             }
         } catch (IOException e) {
             throw unreadable(inputs, e);

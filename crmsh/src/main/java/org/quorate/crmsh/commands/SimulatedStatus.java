@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.cib.Cib;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.drawing.PlanGraph;
 import org.quorate.crmsh.language.Token;
-import org.quorate.crmsh.simulate.OptionsReader;
+import org.quorate.crmsh.simulate.SimulateArguments;
 import org.quorate.crmsh.simulate.SimulationText;
 import org.quorate.crmsh.simulate.StatusOverlay;
 import org.quorate.model.Validation;
@@ -50,7 +50,7 @@ final class SimulatedStatus {
         return held.or(() -> session.shadow().map(name -> new Sourced(SHADOW + name, read(SHADOW + name)))
                 .filter(own -> !own.cib().nodeStates().isEmpty() || session.api().onCluster(
                         () -> session.api().tryGet("/v1/status",
-                                Options.LIMIT) instanceof Reply.Unreachable)))
+                                ShellOptions.LIMIT) instanceof CallResult.Unreachable)))
                 .orElseGet(() -> new Sourced(LIVE, read(LIVE)));
     }
 
@@ -114,7 +114,7 @@ final class SimulatedStatus {
                     + (changes.isEmpty() ? "" : ", after: " + String.join("; ", changes)));
         }
         var simulation = new SimulateCommand(session, InstantSource.system()).run(
-                OptionsReader
+                SimulateArguments
                         .read(arguments.has("scores") ? List.of("--live", "--scores") : List.of("--live")),
                 LIVE, cib());
         if (arguments.has("actions")) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.codec.Json;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
@@ -21,12 +21,13 @@ final class SiteLevel implements Level {
     private static final String STANDBY = "standby";
 
     private final Session session;
-    private final List<Command> commands;
+    private final List<ShellCommand> commands;
 
     SiteLevel(Session session) {
         this.session = session;
-        commands = List.of(Command.of("ticket", "grant|revoke|standby|activate|show|time|delete <ticket>",
-                Arity.of(2, 2), this::ticket).withJson());
+        commands = List
+                .of(ShellCommand.of("ticket", "grant|revoke|standby|activate|show|time|delete <ticket>",
+                        Arity.of(2, 2), this::ticket).withJson());
     }
 
     @Override
@@ -35,7 +36,7 @@ final class SiteLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
+    public List<ShellCommand> commands() {
         return commands;
     }
 
@@ -73,7 +74,7 @@ final class SiteLevel implements Level {
         }
         var tickets = tickets(Workspace.read(session).configuration());
         if (!verb.equals("grant")) {
-            Known.check("ticket", ticket, tickets.keySet());
+            KnownNames.check("ticket", ticket, tickets.keySet());
         }
         var state = tickets.getOrDefault(ticket, new TreeMap<>());
         switch (verb) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.quorate.crmsh.language.Parsed;
-import org.quorate.crmsh.language.Places;
+import org.quorate.crmsh.language.ProblemLocator;
 import org.quorate.crmsh.lint.Lint;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
@@ -58,9 +58,9 @@ final class Staging {
     }
 
     /** Makes each command start from the latest configuration while nothing is staged. */
-    List<Command> onLatest(List<Command> commands) {
+    List<ShellCommand> onLatest(List<ShellCommand> commands) {
         return commands.stream()
-                .map(command -> new Command(command.name(), command.aliases(), command.usage(),
+                .map(command -> new ShellCommand(command.name(), command.aliases(), command.usage(),
                         command.arity(), arguments -> {
                             if (!isChanged()) {
                                 discard();
@@ -85,7 +85,7 @@ final class Staging {
     }
 
     boolean isForced() {
-        return session.options().has(Options.Flag.FORCE);
+        return session.options().has(ShellOptions.Flag.FORCE);
     }
 
     /** Stages edits whose primitives fit their agents. They may name objects that are defined later. */
@@ -106,7 +106,7 @@ final class Staging {
             problems.removeAll(Validation.problems(now()));
         }
         if (!problems.isEmpty()) {
-            throw Refusal.of(Places.inOrder(problems.stream().map(located).toList()));
+            throw Refusal.of(ProblemLocator.inOrder(problems.stream().map(located).toList()));
         }
         workspace().stage(edits);
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Durations;
 import org.quorate.model.Suggestion;
 
@@ -46,7 +46,7 @@ final class StatusCommand {
             var reply = session.api().tryGetWithin(
                     "/v1/status?since=" + revision + "&limit=" + Durations.text(WATCH),
                     WATCH);
-            if (reply instanceof Reply.Interrupted) {
+            if (reply instanceof CallResult.Interrupted) {
                 session.say(""); // The terminal has already echoed ^C.
                 return;
             }
@@ -56,7 +56,7 @@ final class StatusCommand {
             }
         }
         if (!status.field("quorum").flag("quorate", false)) {
-            throw Refusal.alreadySaid(ExitStatus.NO_QUORUM);
+            throw Refusal.alreadyPrinted(ExitStatus.NO_QUORUM);
         }
     }
 

@@ -11,13 +11,15 @@ final class TemplateLevel implements Level {
     }
 
     @Override
-    public List<Command> commands() {
-        return List.of(Command.replaced("list", "list the wizards with: crm script list"),
-                Command.replaced("new", "make a draft with: crm script verify SCRIPT NAME=VALUE ... >FILE"),
-                Command.replaced("show", "see the result with: crm script verify SCRIPT NAME=VALUE ..."),
-                Command.replaced("edit", "a draft is a file or a shadow CIB: crm -c CIB configure edit"),
-                Command.replaced("load", "a draft is a file or a shadow CIB: crm cib use CIB"),
-                Command.replaced("delete", "a draft is a file or a shadow CIB: crm cib delete CIB"),
-                Command.replaced("apply", "use crm script run SCRIPT, or: crm configure load update FILE"));
+    public List<ShellCommand> commands() {
+        return List.of(ShellCommand.replaced("list", "list the wizards with: crm script list"),
+                ShellCommand.replaced("new",
+                        "make a draft with: crm script verify SCRIPT NAME=VALUE ... >FILE"),
+                ShellCommand.replaced("show", "see the result with: crm script verify SCRIPT NAME=VALUE ..."),
+                ShellCommand.replaced("edit", "a draft is a file or a shadow CIB: crm -c CIB configure edit"),
+                ShellCommand.replaced("load", "a draft is a file or a shadow CIB: crm cib use CIB"),
+                ShellCommand.replaced("delete", "a draft is a file or a shadow CIB: crm cib delete CIB"),
+                ShellCommand.replaced("apply",
+                        "use crm script run SCRIPT, or: crm configure load update FILE"));
     }
 }

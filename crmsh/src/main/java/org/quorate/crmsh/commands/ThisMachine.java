@@ -10,11 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.crmsh.lint.Machine;
+import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.model.IpAddress;
 
 /** The machine that the shell runs on. */
-final class ThisMachine implements Machine {
+final class ThisMachine implements MachineFacts {
 
     private static final long LARGEST_SCRIPT = 1_000_000;
 

@@ -22,7 +22,7 @@ final class Vocabulary {
 
         String name();
 
-        record Run(Level level, Command command) implements Meaning {
+        record Run(Level level, ShellCommand command) implements Meaning {
 
             @Override
             public String name() {

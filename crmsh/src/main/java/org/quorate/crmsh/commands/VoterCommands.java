@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.commands.Command.Arity;
+import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Suggestion;
@@ -23,12 +23,14 @@ final class VoterCommands {
         this.session = session;
     }
 
-    List<Command> commands() {
+    List<ShellCommand> commands() {
         return List.of(
-                Command.of("add", "<node> [arbiter] <log address> <heartbeat address>...", Arity.atLeast(3),
-                        this::add).withJson(),
-                Command.of("remove", "[-F] <node> ...", Arity.atLeast(1), this::remove).alias("delete"),
-                Command.of("replace", "<node> [<log address> <heartbeat address>...]", Arity.atLeast(1),
+                ShellCommand
+                        .of("add", "<node> [arbiter] <log address> <heartbeat address>...", Arity.atLeast(3),
+                                this::add)
+                        .withJson(),
+                ShellCommand.of("remove", "[-F] <node> ...", Arity.atLeast(1), this::remove).alias("delete"),
+                ShellCommand.of("replace", "<node> [<log address> <heartbeat address>...]", Arity.atLeast(1),
                         this::replace));
     }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.editing.Merge;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
@@ -125,7 +125,8 @@ final class Workspace {
             var reply = session.api().tryPost("/v1/edit", Json.object().put("baseVersion", base.version())
                     .put("message", message).putUnlessEmpty("force", Json.of(isForced))
                     .put("edits", ConfigurationJson.editsJson(edits)), LIMIT);
-            if (!(reply instanceof Reply.Refused refused && refused.status() == CONFLICT && mergeLatest())) {
+            if (!(reply instanceof CallResult.Refused refused && refused.status() == CONFLICT
+                    && mergeLatest())) {
                 session.api().accept(reply).maybe("warnings").map(ConfigurationJson::readProblems)
                         .ifPresent(session::warn);
                 return;

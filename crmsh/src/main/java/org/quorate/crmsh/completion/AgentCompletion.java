@@ -12,7 +12,7 @@ final class AgentCompletion {
         this.knowledge = knowledge;
     }
 
-    List<Candidate> complete(Position position) {
+    List<CandidateWord> complete(CursorPosition position) {
         var before = position.arguments();
         return switch (position.command()) {
             case "list" -> switch (before.size()) {
@@ -35,16 +35,16 @@ final class AgentCompletion {
         return knowledge.agents().stream().map(AgentName::standard).distinct().toList();
     }
 
-    private List<Candidate> agents(Position position) {
+    private List<CandidateWord> agents(CursorPosition position) {
         return new PrimitiveCompletion(knowledge).agents(position.word());
     }
 
-    private List<Candidate> types(String standard) {
+    private List<CandidateWord> types(String standard) {
         return Completion.plain(knowledge.agents().stream().filter(agent -> agent.standard().equals(standard))
                 .map(AgentName::type).distinct().toList());
     }
 
-    private List<Candidate> parameters(Position position) {
+    private List<CandidateWord> parameters(CursorPosition position) {
         return Completion.assignments(knowledge.metadata(position.arguments().getFirst())
                 .map(PrimitiveCompletion::parameters).orElse(List.of()), position);
     }

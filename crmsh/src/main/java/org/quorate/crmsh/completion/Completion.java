@@ -20,14 +20,14 @@ public final class Completion {
     }
 
     /** The candidates that begin with the typed text, in display order. */
-    public List<Candidate> complete(Position position) {
+    public List<CandidateWord> complete(CursorPosition position) {
         return at(resolved(position)).stream()
                 .filter(candidate -> candidate.text().startsWith(position.word()))
                 .filter(candidate -> !candidate.text().startsWith("_")).distinct().toList();
     }
 
     /** The hint to show when there is nothing to complete: the help of the parameter before an {@code =}. */
-    public String note(Position position) {
+    public String note(CursorPosition position) {
         var named = resolved(position);
         return named.before().contains("primitive") && named.word().endsWith("=")
                 ? new PrimitiveCompletion(knowledge).help(named)
@@ -35,25 +35,25 @@ public final class Completion {
     }
 
     /** Moves the position into the level that the line names, and expands the command to its full name. */
-    private Position resolved(Position position) {
+    private CursorPosition resolved(CursorPosition position) {
         if (position.before().isEmpty()) {
             return position;
         }
         var words = new ArrayList<>(position.before());
         words.set(0, knowledge.fullName(position.level(), position.command()));
-        var named = new Position(position.level(), words, position.word());
+        var named = new CursorPosition(position.level(), words, position.word());
         boolean isLevel = knowledge.levels().contains(named.command())
                 && (named.level().isEmpty()
                         || !knowledge.commands(named.level()).containsKey(named.command()));
         return isLevel ? resolved(named.descend()) : named;
     }
 
-    private List<Candidate> at(Position position) {
+    private List<CandidateWord> at(CursorPosition position) {
         if (position.before().isEmpty()) {
             return firstWord(position.level());
         }
         if (position.command().equals("help")) {
-            var topic = resolved(new Position(position.level(), position.arguments(), position.word()));
+            var topic = resolved(new CursorPosition(position.level(), position.arguments(), position.word()));
             return topic.before().isEmpty() ? firstWord(topic.level()) : List.of();
         }
         if (position.command().equals("cd")) {
@@ -68,12 +68,12 @@ public final class Completion {
         });
     }
 
-    private List<Candidate> byUsage(Position position) {
+    private List<CandidateWord> byUsage(CursorPosition position) {
         return new UsageCompletion(knowledge).complete(position);
     }
 
     /** Adds a line of help to resources and nodes: where a resource runs, or a node's resource count. */
-    private List<Candidate> described(List<Candidate> candidates) {
+    private List<CandidateWord> described(List<CandidateWord> candidates) {
         var resources = knowledge.resources();
         var help = new HashMap<String, String>();
         for (var node : knowledge.nodes()) {
@@ -83,11 +83,11 @@ public final class Completion {
         resources.forEach(
                 (id, on) -> help.put(id, on.isEmpty() ? "not running" : "on " + String.join(" ", on)));
         return candidates.stream().map(candidate -> candidate.help().isEmpty()
-                ? new Candidate(candidate.text(), help.getOrDefault(candidate.text(), ""))
+                ? new CandidateWord(candidate.text(), help.getOrDefault(candidate.text(), ""))
                 : candidate).toList();
     }
 
-    private List<Candidate> firstWord(String level) {
+    private List<CandidateWord> firstWord(String level) {
         var words = new TreeMap<>(knowledge.commands(level));
         if (level.isEmpty()) {
             knowledge.levels().forEach(name -> words.putIfAbsent(name, ""));
@@ -96,19 +96,21 @@ public final class Completion {
         }
         words.put("help", "Explains a level or a command.");
         words.put("quit", "Leaves the shell.");
-        return words.entrySet().stream().map(word -> new Candidate(word.getKey(), word.getValue())).toList();
+        return words.entrySet().stream().map(word -> new CandidateWord(word.getKey(), word.getValue()))
+                .toList();
     }
 
-    static List<Candidate> plain(Collection<String> words) {
-        return words.stream().map(Candidate::of).toList();
+    static List<CandidateWord> plain(Collection<String> words) {
+        return words.stream().map(CandidateWord::of).toList();
     }
 
     /** Omits the words that are already on the line. */
-    static List<Candidate> unused(Collection<String> words, Position position) {
-        return words.stream().filter(word -> !position.before().contains(word)).map(Candidate::of).toList();
+    static List<CandidateWord> unused(Collection<String> words, CursorPosition position) {
+        return words.stream().filter(word -> !position.before().contains(word)).map(CandidateWord::of)
+                .toList();
     }
 
-    private List<Candidate> node(Position position) {
+    private List<CandidateWord> node(CursorPosition position) {
         int at = position.arguments().size();
         return switch (position.command()) {
             case "standby" -> {
@@ -136,7 +138,7 @@ public final class Completion {
                 .flatMap(entry -> entry.attributes().values().keySet().stream()).toList();
     }
 
-    private List<Candidate> resource(Position position) {
+    private List<CandidateWord> resource(CursorPosition position) {
         var resources = knowledge.resources();
         int at = position.arguments().size();
         return switch (position.command()) {
@@ -181,41 +183,41 @@ public final class Completion {
                 .map(resource -> resource.id().value()).toList();
     }
 
-    private List<Candidate> values(Position position) {
+    private List<CandidateWord> values(CursorPosition position) {
         var arguments = position.arguments();
         return switch (arguments.size()) {
             case 0 -> plain(knowledge.resources().keySet());
             case 1 -> plain(SHOW_SET_DELETE);
             case 2 -> position.command().equals("meta")
                     ? knowledge.metaAttributes().stream()
-                            .map(option -> new Candidate(option.name(), option.meaning())).toList()
+                            .map(option -> new CandidateWord(option.name(), option.meaning())).toList()
                     : parameters(arguments.getFirst());
             case 3 -> position.command().equals("meta")
                     ? knowledge.metaAttributes().stream().filter(o -> o.name().equals(arguments.get(2)))
-                            .flatMap(option -> option.values().stream()).map(Candidate::of).toList()
+                            .flatMap(option -> option.values().stream()).map(CandidateWord::of).toList()
                     : List.of();
             default -> List.of();
         };
     }
 
-    private List<Candidate> parameters(String resource) {
+    private List<CandidateWord> parameters(String resource) {
         return knowledge.configuration().primitives().stream()
                 .filter(primitive -> primitive.id().value().equals(resource))
                 .flatMap(primitive -> knowledge.metadata(primitive.agent().toString()).stream())
                 .flatMap(metadata -> metadata.parameters().stream())
-                .map(parameter -> new Candidate(parameter.name(), parameter.shortText())).toList();
+                .map(parameter -> new CandidateWord(parameter.name(), parameter.shortText())).toList();
     }
 
     /** Offers {@code name=}; once that is typed, offers {@code name=value} for each allowed value. */
-    static List<Candidate> assignments(List<Knowledge.Option> options, Position position) {
-        var words = new ArrayList<Candidate>();
+    static List<CandidateWord> assignments(List<Knowledge.Option> options, CursorPosition position) {
+        var words = new ArrayList<CandidateWord>();
         for (var option : options) {
             var head = option.name() + "=";
             boolean isTyped = position.before().stream().anyMatch(word -> word.startsWith(head));
             if (position.word().startsWith(head)) {
-                option.values().forEach(value -> words.add(Candidate.of(head + value)));
+                option.values().forEach(value -> words.add(CandidateWord.of(head + value)));
             } else if (!isTyped) {
-                words.add(new Candidate(head, option.meaning()));
+                words.add(new CandidateWord(head, option.meaning()));
             }
         }
         return words;

@@ -28,7 +28,7 @@ final class ConfigureCompletion {
         this.knowledge = knowledge;
     }
 
-    List<Candidate> complete(Position position) {
+    List<CandidateWord> complete(CursorPosition position) {
         int at = position.arguments().size();
         return switch (position.command()) {
             case "primitive" -> new PrimitiveCompletion(knowledge).complete(position);
@@ -61,7 +61,7 @@ final class ConfigureCompletion {
                 yield words;
             }
             case "get_property" -> knowledge.options(Completion.section("property")).stream()
-                    .map(option -> new Candidate(option.name(), option.meaning())).toList();
+                    .map(option -> new CandidateWord(option.name(), option.meaning())).toList();
             case "unset" ->
                 at == 0 ? plain(SECTIONS) : unused(setNames(position.arguments().getFirst()), position);
             default -> new UsageCompletion(knowledge).complete(position);
@@ -90,7 +90,7 @@ final class ConfigureCompletion {
     }
 
     /** Offers the primitives that are not yet in a group, or meta attributes after {@code meta}. */
-    private List<Candidate> group(Position position) {
+    private List<CandidateWord> group(CursorPosition position) {
         if (position.before().contains("meta")) {
             return Completion.assignments(knowledge.metaAttributes(), position);
         }
@@ -104,7 +104,7 @@ final class ConfigureCompletion {
                 .map(Resource.Primitive::id).filter(id -> !taken.contains(id)).map(ResourceId::value).sorted()
                 .toList(), position));
         if (position.arguments().size() > 1) {
-            words.add(Candidate.of("meta"));
+            words.add(CandidateWord.of("meta"));
         }
         return words;
     }
@@ -120,7 +120,7 @@ final class ConfigureCompletion {
                 .toList();
     }
 
-    private List<Candidate> cloneOf(Position position) {
+    private List<CandidateWord> cloneOf(CursorPosition position) {
         return switch (position.arguments().size()) {
             case 0 -> List.of();
             case 1 -> plain(free(true));
@@ -129,7 +129,7 @@ final class ConfigureCompletion {
         };
     }
 
-    private List<Candidate> bundle(Position position) {
+    private List<CandidateWord> bundle(CursorPosition position) {
         var arguments = position.arguments();
         if (arguments.isEmpty()) {
             return List.of();
@@ -143,15 +143,15 @@ final class ConfigureCompletion {
                         "primitive"), position);
     }
 
-    private List<Candidate> ticket(Position position) {
+    private List<CandidateWord> ticket(CursorPosition position) {
         var words = new ArrayList<>(unused(resources(), position));
         words.addAll(plain(List.of("loss-policy=stop", "loss-policy=demote", "loss-policy=fence",
                 "loss-policy=freeze")));
         return words;
     }
 
-    private List<Candidate> fencing(Position position) {
-        var words = new ArrayList<Candidate>(plain(knowledge.nodes().stream().map(node -> node + ":")
+    private List<CandidateWord> fencing(CursorPosition position) {
+        var words = new ArrayList<CandidateWord>(plain(knowledge.nodes().stream().map(node -> node + ":")
                 .toList()));
         words.addAll(unused(knowledge.configuration().primitives().stream()
                 .filter(Resource.Primitive::isFenceDevice).map(device -> device.id().value()).toList(),
@@ -159,7 +159,7 @@ final class ConfigureCompletion {
         return words;
     }
 
-    private List<Candidate> modgroup(Position position) {
+    private List<CandidateWord> modgroup(CursorPosition position) {
         var arguments = position.arguments();
         var group = arguments.isEmpty()
                 ? Optional.<Resource>empty()
@@ -178,7 +178,7 @@ final class ConfigureCompletion {
         };
     }
 
-    private List<Candidate> location(Position position) {
+    private List<CandidateWord> location(CursorPosition position) {
         var arguments = position.arguments();
         return switch (arguments.size()) {
             case 0 -> List.of();
@@ -190,7 +190,8 @@ final class ConfigureCompletion {
                 }
                 var last = arguments.getLast();
                 if (last.equals("rule") || (last.endsWith(":") && !last.contains("="))) {
-                    var words = new ArrayList<Candidate>(plain(List.of("#uname", "defined", "not_defined")));
+                    var words = new ArrayList<CandidateWord>(
+                            plain(List.of("#uname", "defined", "not_defined")));
                     if (last.equals("rule")) {
                         words.addAll(plain(List.of("inf:", "-inf:")));
                     }
@@ -209,13 +210,13 @@ final class ConfigureCompletion {
         };
     }
 
-    private List<Candidate> order(Position position) {
+    private List<CandidateWord> order(CursorPosition position) {
         int at = position.arguments().size();
         if (at == 0) {
             return List.of();
         }
         boolean hasKind = position.arguments().stream().skip(1).limit(1).anyMatch(word -> word.endsWith(":"));
-        var words = new ArrayList<Candidate>();
+        var words = new ArrayList<CandidateWord>();
         if (at == 1) {
             words.addAll(plain(List.of("Mandatory:", "Optional:", "Serialize:")));
         }

@@ -24,7 +24,7 @@ final class PrimitiveCompletion {
         this.knowledge = knowledge;
     }
 
-    List<Candidate> complete(Position position) {
+    List<CandidateWord> complete(CursorPosition position) {
         var arguments = position.arguments();
         if (arguments.isEmpty()) {
             return List.of();
@@ -33,7 +33,7 @@ final class PrimitiveCompletion {
             return agents(position.word());
         }
         var metadata = knowledge.metadata(arguments.get(1));
-        var words = new ArrayList<Candidate>();
+        var words = new ArrayList<CandidateWord>();
         var keyword = lastKeyword(arguments);
         switch (keyword) {
             case "params" -> words.addAll(Completion.assignments(
@@ -61,7 +61,7 @@ final class PrimitiveCompletion {
     }
 
     /** One segment at a time: {@code ocf:}, then {@code ocf:quorate:}, then the types. */
-    List<Candidate> agents(String word) {
+    List<CandidateWord> agents(String word) {
         var words = new TreeSet<String>();
         for (var agent : knowledge.agents()) {
             var name = agent.toString();
@@ -90,8 +90,8 @@ final class PrimitiveCompletion {
                 .toList();
     }
 
-    private static List<Candidate> operation(Optional<AgentMetadata> metadata, List<String> arguments,
-            Position position) {
+    private static List<CandidateWord> operation(Optional<AgentMetadata> metadata, List<String> arguments,
+            CursorPosition position) {
         var actions = metadata.map(AgentMetadata::actions).orElse(List.of());
         if (arguments.getLast().equals("op")) {
             var names = new TreeSet<String>();
@@ -99,15 +99,15 @@ final class PrimitiveCompletion {
             return Completion.plain(names.isEmpty() ? List.of("start", "stop", "monitor") : names);
         }
         var name = arguments.get(arguments.lastIndexOf("op") + 1);
-        var since = new Position(position.level(), arguments.subList(arguments.lastIndexOf("op"),
+        var since = new CursorPosition(position.level(), arguments.subList(arguments.lastIndexOf("op"),
                 arguments.size()), position.word());
-        var words = new ArrayList<Candidate>();
+        var words = new ArrayList<CandidateWord>();
         actions.stream().filter(action -> action.name().equals(name)).findFirst().ifPresent(action -> {
             if (action.timeout().isPositive()) {
-                words.add(Candidate.of("timeout=" + Durations.text(action.timeout())));
+                words.add(CandidateWord.of("timeout=" + Durations.text(action.timeout())));
             }
             if (action.interval().isPositive()) {
-                words.add(Candidate.of("interval=" + Durations.text(action.interval())));
+                words.add(CandidateWord.of("interval=" + Durations.text(action.interval())));
             }
         });
         words.removeIf(word -> since.before().stream()
@@ -121,7 +121,7 @@ final class PrimitiveCompletion {
     }
 
     /** The long help of the parameter whose {@code =} was just typed. */
-    String help(Position position) {
+    String help(CursorPosition position) {
         if (position.arguments().size() < 2) {
             return "";
         }

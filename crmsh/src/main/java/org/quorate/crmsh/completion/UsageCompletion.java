@@ -13,13 +13,13 @@ final class UsageCompletion {
         this.knowledge = knowledge;
     }
 
-    List<Candidate> complete(Position position) {
+    List<CandidateWord> complete(CursorPosition position) {
         var usage = knowledge.usage(position.level(), position.command());
         return Completion.unused(Usage.next(usage, position.arguments()).stream()
                 .flatMap(expected -> words(expected, position).stream()).toList(), position);
     }
 
-    private Collection<String> words(String expected, Position position) {
+    private Collection<String> words(String expected, CursorPosition position) {
         return switch (expected) {
             case "<rsc>", "<resource>" -> knowledge.resources().keySet();
             case "<node>" -> knowledge.nodes();

@@ -31,7 +31,7 @@ final class ClientWatch {
             if (answer.ok()) {
                 good(answer);
             } else if (lastGood != 0 && !isOutageReported
-                    && answer.nanos() - lastGood > service.hiccup().toNanos()) {
+                    && answer.nanos() - lastGood > service.noiseLimit().toNanos()) {
                 isOutageReported = true;
                 events.accept("client", "no answer: " + answer.text());
             }
@@ -41,7 +41,7 @@ final class ClientWatch {
     private void good(Poller.Answer answer) {
         answers++;
         var silence = Duration.ofNanos(lastGood == 0 ? 0 : answer.nanos() - lastGood);
-        if (silence.compareTo(service.hiccup()) > 0) {
+        if (silence.compareTo(service.noiseLimit()) > 0) {
             events.accept("client",
                     answer.text() + " answers, after " + silence.toMillis() + " ms of silence");
         } else if (!answer.text().equals(servedBy)) {
@@ -57,7 +57,7 @@ final class ClientWatch {
     String summary(long now) {
         var state = lastGood == 0
                 ? "no answer yet"
-                : now - lastGood > service.hiccup().toNanos()
+                : now - lastGood > service.noiseLimit().toNanos()
                         ? "silence for " + (now - lastGood) / 1_000_000 + " ms"
                         : servedBy + " answers";
         return service.place() + "  " + state + "  (" + answers + " answers, longest silence "

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.quorate.crmsh.client.ApiClient;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
@@ -57,7 +57,7 @@ final class ClusterWatch implements AutoCloseable {
         try (var api = new ApiClient(cluster.socket(node))) {
             var query = "/v1/status";
             while (!isClosed && cluster.isUp(node)
-                    && api.get(query, PATIENCE.plusSeconds(1)) instanceof Reply.Done(var status)) {
+                    && api.get(query, PATIENCE.plusSeconds(1)) instanceof CallResult.Done(var status)) {
                 query = "/v1/status?since=" + status.whole("revision", 0) + "&limit=" + PATIENCE.toSeconds()
                         + "s";
                 var next = View.of(status);

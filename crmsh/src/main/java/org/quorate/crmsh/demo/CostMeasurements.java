@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.ApiClient;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 
 /** Measures the duration of commands and commits, and the daemons' resource use when idle. */
 final class CostMeasurements {
@@ -62,7 +62,7 @@ final class CostMeasurements {
                 var body = Json.object().put("key", UUID.randomUUID().toString())
                         .put("edits", new Json.Arr(List.of(edit))).done();
                 var begun = System.nanoTime();
-                if (!(api.post("/v1/edit", body, LIMIT) instanceof Reply.Done)) {
+                if (!(api.post("/v1/edit", body, LIMIT) instanceof CallResult.Done)) {
                     throw new IOException("a configuration change was refused");
                 }
                 samples = samples.and(Duration.ofNanos(System.nanoTime() - begun));

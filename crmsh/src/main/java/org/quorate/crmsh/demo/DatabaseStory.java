@@ -143,7 +143,7 @@ final class DatabaseStory {
         stage.cluster().startDaemon(lost);
         stage.await(lost.name() + " is a member again", LIMIT,
                 () -> stage.view().isMember(lost.name()) && stage.view().isSettled());
-        stage.await("both disks are alike", LIMIT, () -> MysqlDrbd.isAlike((MachineNode) serves));
+        stage.await("both disks are alike", LIMIT, () -> MysqlDrbd.isInSync((MachineNode) serves));
         display.event(lost.name(), "has every row on its disk again");
         if (!stage.active().equals(serves)) {
             throw new IOException("the database moved from " + serves.name() + " without a reason");

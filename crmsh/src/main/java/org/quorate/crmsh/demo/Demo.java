@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.quorate.crmsh.lab.Isolation;
+import org.quorate.crmsh.lab.NamespaceSupport;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabPlan;
 
@@ -132,7 +132,7 @@ public final class Demo {
             var service = WebVip.of(home, lab);
             List<String> summary;
             try (var stage = new Stage(display, cluster, service)) {
-                var story = new Story(display, stage, isLive ? PAUSE_MS : 0);
+                var story = new WebStory(display, stage, isLive ? PAUSE_MS : 0);
                 story.tell();
                 summary = story.summary();
             }
@@ -143,12 +143,12 @@ public final class Demo {
         }
     }
 
-    private static void introduce(Display display, Isolation isolation) {
+    private static void introduce(Display display, NamespaceSupport isolation) {
         switch (isolation) {
-            case Isolation.Namespaces namespaces ->
+            case NamespaceSupport.Namespaces namespaces ->
                 display.event("lab", "a bridge, three nodes and a client in "
                         + "namespaces" + (namespaces.asRoot() ? "" : ", without root"));
-            case Isolation.LoopbackOnly(var reason) -> {
+            case NamespaceSupport.LoopbackOnly(var reason) -> {
                 display.say(reason);
                 display.say(
                         "So the nodes are processes on loopback ports, and a Dummy stands in for "

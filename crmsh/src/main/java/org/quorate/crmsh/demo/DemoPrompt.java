@@ -21,7 +21,7 @@ final class DemoPrompt {
 
     /** The node on which the prompt runs. */
     static LabNode node(LabCluster cluster) {
-        return cluster.seats().getFirst();
+        return cluster.shellNodes().getFirst();
     }
 
     static void open(LabCluster cluster) throws IOException {

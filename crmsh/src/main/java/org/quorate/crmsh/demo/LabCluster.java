@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.ApiClient;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.lab.LabCommand;
-import org.quorate.crmsh.lab.Isolation;
+import org.quorate.crmsh.lab.NamespaceSupport;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabProcess;
@@ -118,8 +118,8 @@ public final class LabCluster {
 
     private boolean isOnLoopback() {
         return switch (lab.isolation()) {
-            case Isolation.Namespaces _ -> false;
-            case Isolation.LoopbackOnly _ -> true;
+            case NamespaceSupport.Namespaces _ -> false;
+            case NamespaceSupport.LoopbackOnly _ -> true;
         };
     }
 
@@ -181,7 +181,7 @@ public final class LabCluster {
     }
 
     /** Like {@link #up}, with virtual machines last, because commands take seconds there. */
-    public List<LabNode> seats() {
+    public List<LabNode> shellNodes() {
         return up().stream().sorted(Comparator.comparing(MachineNode.class::isInstance)).toList();
     }
 
@@ -207,14 +207,14 @@ public final class LabCluster {
 
     public Optional<JsonAt> get(LabNode node, String path) {
         try (var api = new ApiClient(socket(node))) {
-            return api.get(path, STATUS_LIMIT) instanceof Reply.Done(var body)
+            return api.get(path, STATUS_LIMIT) instanceof CallResult.Done(var body)
                     ? Optional.of(body)
                     : Optional.empty();
         }
     }
 
     /** The last lines of a node's log, for error messages. */
-    public String lastWords(LabNode node, int lines) {
+    public String logTail(LabNode node, int lines) {
         try {
             var all = Files.readAllLines(node.seenFromHere(log(node)));
             return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));

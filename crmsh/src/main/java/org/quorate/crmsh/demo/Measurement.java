@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import org.quorate.crmsh.lab.Isolation;
+import org.quorate.crmsh.lab.NamespaceSupport;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabPlan;
 
@@ -22,7 +22,7 @@ final class Measurement {
         var disks = home.toAbsolutePath().resolveSibling("measure");
         delete(disks);
         try (var lab = Lab.open(LabPlan.of("n1", "n2", "n3").withDisksUnder(disks))) {
-            if (lab.isolation() instanceof Isolation.LoopbackOnly(var reason)) {
+            if (lab.isolation() instanceof NamespaceSupport.LoopbackOnly(var reason)) {
                 throw new IOException("measuring needs namespaces: " + reason);
             }
             var cluster = LabCluster.setUp(lab,

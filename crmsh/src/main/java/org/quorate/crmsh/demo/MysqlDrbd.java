@@ -139,7 +139,7 @@ public final class MysqlDrbd implements Service {
     }
 
     @Override
-    public Duration hiccup() {
+    public Duration noiseLimit() {
         return Duration.ofSeconds(1);
     }
 
@@ -178,7 +178,7 @@ public final class MysqlDrbd implements Service {
     }
 
     /** Whether the serving machine reports DRBD as connected, with both disks up to date. */
-    public static boolean isAlike(MachineNode serves) throws IOException {
+    public static boolean isInSync(MachineNode serves) throws IOException {
         return serves.exec("cat", "/proc/drbd").text()
                 .contains("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate ");
     }

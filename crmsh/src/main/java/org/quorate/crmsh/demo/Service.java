@@ -17,7 +17,7 @@ interface Service {
     String place();
 
     /** Outages shorter than this are noise from a busy machine and are not reported. */
-    Duration hiccup();
+    Duration noiseLimit();
 
     /** Starts a client that polls the service. */
     Poller poll(Lab lab) throws IOException;

@@ -66,8 +66,8 @@ final class Stage implements AutoCloseable {
     /** A running node without the service. The demo runs its commands there. */
     LabNode bystander() {
         var serves = view().places().getOrDefault(service.server(), "");
-        return cluster.seats().stream().filter(node -> !node.name().equals(serves)).findFirst()
-                .orElseGet(() -> cluster.seats().getFirst());
+        return cluster.shellNodes().stream().filter(node -> !node.name().equals(serves)).findFirst()
+                .orElseGet(() -> cluster.shellNodes().getFirst());
     }
 
     /** Shows a command and runs it on a bystander. */
@@ -102,18 +102,18 @@ final class Stage implements AutoCloseable {
         while (!condition.holds()) {
             if (System.nanoTime() > deadline) {
                 throw new IOException(
-                        "waited " + limit.toSeconds() + " s in vain until " + what + lastWords());
+                        "waited " + limit.toSeconds() + " s in vain until " + what + logTail());
             }
             pause(POLL_MS);
         }
     }
 
-    private String lastWords() {
+    private String logTail() {
         var words = new StringBuilder();
         for (var node : lab().nodes()) {
             if (Files.exists(node.seenFromHere(cluster.log(node)))) {
                 words.append("\nLast log lines of quorated on ").append(node.name()).append(":\n")
-                        .append(cluster.lastWords(node, 8));
+                        .append(cluster.logTail(node, 8));
             }
         }
         return words.toString();

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.quorate.crmsh.lab.Isolation;
+import org.quorate.crmsh.lab.NamespaceSupport;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
@@ -24,8 +24,9 @@ public record WebVip(String address, int port, String configuration) implements 
     public static WebVip of(Path home, Lab lab) throws IOException {
         var text = Files.readString(home.resolve(FILE)).replace(INSTALLED, home.toAbsolutePath() + "/");
         return switch (lab.isolation()) {
-            case Isolation.Namespaces _ -> new WebVip(ADDRESS, 80, text);
-            case Isolation.LoopbackOnly _ -> new WebVip(LOOPBACK_ADDRESS, LOOPBACK_PORT, onLoopback(text));
+            case NamespaceSupport.Namespaces _ -> new WebVip(ADDRESS, 80, text);
+            case NamespaceSupport.LoopbackOnly _ ->
+                new WebVip(LOOPBACK_ADDRESS, LOOPBACK_PORT, onLoopback(text));
         };
     }
 
@@ -46,7 +47,7 @@ public record WebVip(String address, int port, String configuration) implements 
     }
 
     @Override
-    public Duration hiccup() {
+    public Duration noiseLimit() {
         return Duration.ofMillis(60);
     }
 

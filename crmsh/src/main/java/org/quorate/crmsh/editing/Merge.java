@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.Configuration;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
 
@@ -138,12 +138,12 @@ public final class Merge {
         return node.withAttributes(NvSet.of(Map.of()));
     }
 
-    private Foreign section(Sides<Foreign> sides) {
+    private OpaqueElement section(Sides<OpaqueElement> sides) {
         return pick(name(sides.ours()), sides.map(one -> one.withChildren(List.of())))
-                .withChildren(objects(sides.map(Foreign::children), Merge::name));
+                .withChildren(objects(sides.map(OpaqueElement::children), Merge::name));
     }
 
-    private static String name(Foreign element) {
+    private static String name(OpaqueElement element) {
         return element.attribute("id").orElse(element.name());
     }
 }

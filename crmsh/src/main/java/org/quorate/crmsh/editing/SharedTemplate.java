@@ -64,6 +64,6 @@ public final class SharedTemplate {
         for (var name : shared.keySet()) {
             own = own.without(name);
         }
-        return own.saysNothing() ? List.of() : List.of(own);
+        return own.isRedundant() ? List.of() : List.of(own);
     }
 }

@@ -170,7 +170,7 @@ final class Primitives {
                 read.length(parts[1], width);
             }
             for (int i = 2; i < parts.length; i++) {
-                if (i == parts.length - 1 && IpAddress.isMeant(parts[i])) {
+                if (i == parts.length - 1 && IpAddress.looksLikeAddress(parts[i])) {
                     IpAddress.problem(parts[i]).ifPresent(read.problems::add);
                     read.parameters.put("broadcast", parts[i]);
                 } else if (i == 2) {

@@ -22,7 +22,7 @@ record ResourceItem(Word word, String script, List<String> arguments) {
     static ResourceItem of(Word word) {
         var text = word.text();
         int slash = text.indexOf('/');
-        if (IpAddress.isMeant(slash < 0 ? text : text.substring(0, slash))) {
+        if (IpAddress.looksLikeAddress(slash < 0 ? text : text.substring(0, slash))) {
             return new ResourceItem(word, ADDRESS, List.of(text));
         }
         int end = text.indexOf(SEPARATOR);

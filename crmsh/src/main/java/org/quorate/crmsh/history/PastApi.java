@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.Api;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Problem;
 
 /**
@@ -16,11 +16,11 @@ import org.quorate.model.Problem;
 public record PastApi(Api source, String moment) implements Api {
 
     private static final Pattern RECORDED = Pattern.compile("/v1/(status|cib|why)(?:\\?(resource=.*))?");
-    private static final Reply REFUSED = new Reply.Refused(409, List.of(new Problem("",
+    private static final CallResult REFUSED = new CallResult.Refused(409, List.of(new Problem("",
             "this cannot be done in the past; use status, configure show or resource why")));
 
     @Override
-    public Reply get(String pathAndQuery, Duration limit) {
+    public CallResult get(String pathAndQuery, Duration limit) {
         var call = RECORDED.matcher(pathAndQuery);
         if (!call.matches()) {
             return REFUSED;
@@ -30,7 +30,7 @@ public record PastApi(Api source, String moment) implements Api {
     }
 
     @Override
-    public Reply post(String path, Json body, Duration limit) {
+    public CallResult post(String path, Json body, Duration limit) {
         return REFUSED;
     }
 

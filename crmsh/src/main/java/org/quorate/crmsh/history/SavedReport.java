@@ -19,7 +19,7 @@ import org.quorate.codec.HistoryJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Api;
-import org.quorate.crmsh.client.Reply;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Problem;
 
 /** Answers history queries from a saved report instead of a daemon. */
@@ -42,7 +42,7 @@ public record SavedReport(SortedMap<String, String> files) implements Api {
     }
 
     @Override
-    public Reply get(String pathAndQuery, Duration limit) {
+    public CallResult get(String pathAndQuery, Duration limit) {
         var parts = pathAndQuery.split("[?&]", -1);
         boolean isOfEvents = parts[0].endsWith("/events") || parts[0].endsWith("/incidents");
         var name = fileOf(isOfEvents ? "/v1/history/events" : pathAndQuery);
@@ -53,13 +53,13 @@ public record SavedReport(SortedMap<String, String> files) implements Api {
         try {
             var saved = JsonAt.root(Json.read(text.getBytes(StandardCharsets.UTF_8)));
             if (!isOfEvents) {
-                return new Reply.Done(saved);
+                return new CallResult.Done(saved);
             }
             var query = new EventQuery(
                     (_, reader) -> saved.list("events", HistoryJson::event).forEach(reader),
                     query(parts));
             var answer = parts[0].endsWith("/events") ? query.events() : query.incidents();
-            return new Reply.Done(JsonAt.root(answer));
+            return new CallResult.Done(JsonAt.root(answer));
         } catch (CodecException e) {
             return refused(name + " in the report is damaged: " + e.getMessage());
         }
@@ -74,12 +74,12 @@ public record SavedReport(SortedMap<String, String> files) implements Api {
     }
 
     @Override
-    public Reply post(String path, Json body, Duration limit) {
+    public CallResult post(String path, Json body, Duration limit) {
         return refused("a report cannot be changed");
     }
 
-    private static Reply refused(String why) {
-        return new Reply.Refused(404, List.of(new Problem("", why)));
+    private static CallResult refused(String why) {
+        return new CallResult.Refused(404, List.of(new Problem("", why)));
     }
 
     @Override

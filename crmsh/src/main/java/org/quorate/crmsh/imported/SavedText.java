@@ -2,7 +2,7 @@ package org.quorate.crmsh.imported;
 
 import java.util.Collection;
 import java.util.regex.Pattern;
-import org.quorate.crmsh.language.Places;
+import org.quorate.crmsh.language.ProblemLocator;
 import org.quorate.model.Problem;
 
 /** An input file: its name for messages, and its text with LF line ends. */
@@ -10,7 +10,7 @@ public record SavedText(String name, String text) {
 
     /** Adds the source line to a problem, if some line contains the word that the problem names. */
     public static Problem locate(Problem problem, Collection<SavedText> files) {
-        var blamed = Places.blamed(problem);
+        var blamed = ProblemLocator.blamed(problem);
         if (blamed.isEmpty()) {
             return problem;
         }

@@ -17,7 +17,7 @@ record Address(Word word, String ip, String length, String device, String label,
     private static final Map<String, String> NEEDLESS = Map.of("scope", "", "use_vmac", "", "no_track", "");
 
     /** Parses an address. An invalid one is reported and gives an empty result. */
-    static Optional<Address> read(Statement line, Findings findings) {
+    static Optional<Address> read(Statement line, ImportProblems findings) {
         var parts = line.keyword().text().split("/", 2);
         var wrong = IpAddress.problem(parts[0]);
         if (wrong.isPresent()) {

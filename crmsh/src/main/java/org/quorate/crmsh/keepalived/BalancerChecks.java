@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.quorate.crmsh.imported.Word;
 
 /** Translates a check that the balancer can run itself: the same port or page on all real servers. */
-record BalancerChecks(Findings findings) {
+record BalancerChecks(ImportProblems findings) {
 
     private static final int LONGEST = 60;
 
@@ -30,7 +30,7 @@ record BalancerChecks(Findings findings) {
     }
 
     /** The failure threshold: the first failure plus the retries. */
-    static Optional<String> fall(Statement check, Findings findings) {
+    static Optional<String> fall(Statement check, ImportProblems findings) {
         var retries = check.has("nb_get_retry") ? "nb_get_retry" : "retry";
         return check.last(retries).map(_ -> Integer.toString(findings.whole(check, retries, 1, 0, 999) + 1));
     }

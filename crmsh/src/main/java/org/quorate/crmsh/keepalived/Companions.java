@@ -30,10 +30,10 @@ final class Companions {
             "src", "source", "table", "table", "to", "destination");
 
     private final List<NodeConf> machines;
-    private final Drafts drafts;
-    private final Findings findings;
+    private final ImportedObjects drafts;
+    private final ImportProblems findings;
 
-    Companions(List<NodeConf> machines, Drafts drafts, Findings findings) {
+    Companions(List<NodeConf> machines, ImportedObjects drafts, ImportProblems findings) {
         this.machines = machines;
         this.drafts = drafts;
         this.findings = findings;

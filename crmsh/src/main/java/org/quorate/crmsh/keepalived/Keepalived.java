@@ -32,21 +32,21 @@ public final class Keepalived {
     private static final String NOPREEMPT_STICKINESS = "10000";
 
     private final List<NodeConf> machines;
-    private final Findings findings = new Findings();
-    private final Drafts drafts = new Drafts();
+    private final ImportProblems findings = new ImportProblems();
+    private final ImportedObjects drafts = new ImportedObjects();
     private final Preferences preferences;
-    private final Checks checks;
+    private final TrackingChecks checks;
     private final VirtualAddresses virtualAddresses;
 
     private Keepalived(List<NodeConf> machines) {
         this.machines = machines;
-        checks = new Checks(machines, drafts, findings);
+        checks = new TrackingChecks(machines, drafts, findings);
         preferences = new Preferences(drafts, checks);
         virtualAddresses = new VirtualAddresses(machines, drafts, findings);
     }
 
     /** Returns the equivalent configuration. */
-    public static Imported read(Confs confs) {
+    public static Imported read(NodeConfs confs) {
         var reader = new Keepalived(confs.machines());
         if (confs.problems().isEmpty()) {
             reader.all();

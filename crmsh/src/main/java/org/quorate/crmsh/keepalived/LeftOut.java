@@ -79,7 +79,7 @@ final class LeftOut {
         }
     }
 
-    static void report(NodeConf machine, Findings findings) {
+    static void report(NodeConf machine, ImportProblems findings) {
         var lines = new LinkedHashMap<String, List<Word>>();
         for (var statement : machine.statements()) {
             note(statement, lines);

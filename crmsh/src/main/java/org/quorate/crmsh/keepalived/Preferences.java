@@ -28,10 +28,10 @@ final class Preferences {
     /** A score above any sum of priorities and weights. */
     private static final Score STEADY = new Score(10_000);
 
-    private final Drafts drafts;
-    private final Checks checks;
+    private final ImportedObjects drafts;
+    private final TrackingChecks checks;
 
-    Preferences(Drafts drafts, Checks checks) {
+    Preferences(ImportedObjects drafts, TrackingChecks checks) {
         this.drafts = drafts;
         this.checks = checks;
     }

@@ -12,7 +12,7 @@ public final class RouterIds {
     private RouterIds() {}
 
     /** Each repeated id, with both lines. */
-    public static List<Problem> findings(Confs confs) {
+    public static List<Problem> findings(NodeConfs confs) {
         var findings = new ArrayList<Problem>();
         var routers = new TreeMap<String, Word>();
         for (var machine : confs.machines()) {

@@ -22,13 +22,14 @@ final class ServerChecks {
             "misc_path",
             "misc_timeout", "user", "payload", "require_reply", "name", "type", "track_file");
 
-    private final Drafts drafts;
-    private final Findings findings;
-    private final Checks tracked;
+    private final ImportedObjects drafts;
+    private final ImportProblems findings;
+    private final TrackingChecks tracked;
     private final Statement service;
     private final Statement server;
 
-    ServerChecks(Drafts drafts, Findings findings, Checks tracked, Statement service, Statement server) {
+    ServerChecks(ImportedObjects drafts, ImportProblems findings, TrackingChecks tracked, Statement service,
+            Statement server) {
         this.drafts = drafts;
         this.findings = findings;
         this.tracked = tracked;

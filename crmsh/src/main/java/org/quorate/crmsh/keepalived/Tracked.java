@@ -38,7 +38,7 @@ record Tracked(Kind kind, Word name, int weight, Sense sense) {
     }
 
     /** The objects that an instance or sync group tracks. An undefined name is an error. */
-    static List<Tracked> in(Statement block, NodeConf machine, Findings findings) {
+    static List<Tracked> in(Statement block, NodeConf machine, ImportProblems findings) {
         var tracked = new ArrayList<Tracked>();
         for (var kind : Kind.values()) {
             for (var line : block.all(kind.list).flatMap(list -> list.block().stream()).toList()) {
@@ -62,7 +62,7 @@ record Tracked(Kind kind, Word name, int weight, Sense sense) {
     }
 
     /** Applies the weight given after the name in the list. */
-    private static Tracked of(Kind kind, Statement line, Tracked usual, Findings findings) {
+    private static Tracked of(Kind kind, Statement line, Tracked usual, ImportProblems findings) {
         int at = line.arguments().stream().map(Word::text).toList().indexOf("weight");
         if (at < 0) {
             return usual;

@@ -12,7 +12,7 @@ import org.quorate.crmsh.imported.Word;
 import org.quorate.model.ResourceId;
 
 /** Reads the addresses of VRRP instances and creates their primitives. */
-record VirtualAddresses(List<NodeConf> machines, Drafts drafts, Findings findings) {
+record VirtualAddresses(List<NodeConf> machines, ImportedObjects drafts, ImportProblems findings) {
 
     private static final String MONITOR_INTERVAL = "1s";
 
@@ -39,8 +39,8 @@ record VirtualAddresses(List<NodeConf> machines, Drafts drafts, Findings finding
                         ip + " is set on some nodes only; here every node of '"
                                 + router.name() + "' can have it");
             }
-            boolean isAlike = all.stream().allMatch(one -> one.nic().equals(first.nic()));
-            placed.add(new Placed(first.address(), isAlike ? first.nic() : ""));
+            boolean isInSync = all.stream().allMatch(one -> one.nic().equals(first.nic()));
+            placed.add(new Placed(first.address(), isInSync ? first.nic() : ""));
         });
         return placed;
     }

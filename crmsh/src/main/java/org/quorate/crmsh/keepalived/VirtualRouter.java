@@ -22,7 +22,7 @@ record VirtualRouter(String name, SequencedMap<NodeName, Statement> onNodes) {
                 .filter(word -> word.text().equals(wanted)).isPresent();
     }
 
-    static List<VirtualRouter> all(List<NodeConf> machines, Findings findings) {
+    static List<VirtualRouter> all(List<NodeConf> machines, ImportProblems findings) {
         var routers = new ArrayList<VirtualRouter>();
         for (var machine : machines) {
             machine.all("vrrp_instance").forEach(instance -> {

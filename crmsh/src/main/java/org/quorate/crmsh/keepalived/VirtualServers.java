@@ -36,17 +36,18 @@ final class VirtualServers {
             "nat_mask",
             "persistence_granularity", "uthreshold", "lthreshold");
 
-    private final Drafts drafts;
-    private final Findings findings;
-    private final Checks checks;
+    private final ImportedObjects drafts;
+    private final ImportProblems findings;
+    private final TrackingChecks checks;
 
-    private VirtualServers(Drafts drafts, Findings findings, Checks checks) {
+    private VirtualServers(ImportedObjects drafts, ImportProblems findings, TrackingChecks checks) {
         this.checks = checks;
         this.drafts = drafts;
         this.findings = findings;
     }
 
-    static void take(List<NodeConf> machines, Drafts drafts, Findings findings, Checks checks) {
+    static void take(List<NodeConf> machines, ImportedObjects drafts, ImportProblems findings,
+            TrackingChecks checks) {
         var reader = new VirtualServers(drafts, findings, checks);
         var byService = new LinkedHashMap<String, Statement>();
         for (var machine : machines) {

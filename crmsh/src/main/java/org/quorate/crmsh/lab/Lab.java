@@ -11,8 +11,8 @@ import java.util.List;
 public sealed interface Lab extends AutoCloseable permits NamespaceLab, LoopbackLab {
 
     /** Detects the isolation that this host allows. It takes milliseconds and changes nothing. */
-    static Isolation detect() {
-        return Isolation.detect();
+    static NamespaceSupport detect() {
+        return NamespaceSupport.detect();
     }
 
     /**
@@ -23,16 +23,16 @@ public sealed interface Lab extends AutoCloseable permits NamespaceLab, Loopback
      */
     static Lab open(LabPlan plan) throws IOException {
         return switch (detect()) {
-            case Isolation.Namespaces namespaces -> NamespaceLab.open(plan, namespaces);
-            case Isolation.LoopbackOnly loopback when plan.machines().isEmpty() ->
+            case NamespaceSupport.Namespaces namespaces -> NamespaceLab.open(plan, namespaces);
+            case NamespaceSupport.LoopbackOnly loopback when plan.machines().isEmpty() ->
                 LoopbackLab.open(plan, loopback);
-            case Isolation.LoopbackOnly(var reason) ->
+            case NamespaceSupport.LoopbackOnly(var reason) ->
                 throw new IOException("machines with a kernel of their own need namespaces; " + reason);
         };
     }
 
     /** How this lab's nodes are separated from the host. */
-    Isolation isolation();
+    NamespaceSupport isolation();
 
     /** The nodes, in the plan's order. */
     List<LabNode> nodes();

@@ -15,13 +15,13 @@ public final class LoopbackLab implements Lab {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private final Isolation isolation;
+    private final NamespaceSupport isolation;
     private final List<LabNode> nodes = new ArrayList<>();
     private final LoopbackNode client;
     /** Removes the disks on request or when this JVM exits. Null if the disks are to be kept. */
     private final @Nullable Process janitor;
 
-    private LoopbackLab(LabPlan plan, Isolation isolation) throws IOException {
+    private LoopbackLab(LabPlan plan, NamespaceSupport isolation) throws IOException {
         this.isolation = isolation;
         var chosen = plan.disks();
         var disks = chosen == null ? Files.createTempDirectory("quorate-lab-") : chosen;
@@ -35,12 +35,12 @@ public final class LoopbackLab implements Lab {
                 Files.createDirectories(disks.resolve("client")));
     }
 
-    static LoopbackLab open(LabPlan plan, Isolation isolation) throws IOException {
+    static LoopbackLab open(LabPlan plan, NamespaceSupport isolation) throws IOException {
         return new LoopbackLab(plan, isolation);
     }
 
     @Override
-    public Isolation isolation() {
+    public NamespaceSupport isolation() {
         return isolation;
     }
 

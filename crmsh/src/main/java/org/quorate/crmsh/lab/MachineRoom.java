@@ -20,10 +20,10 @@ final class MachineRoom {
     private static final long BLOCK_DEVICE_BYTES = 256L << 20;
     private static final int MEMORY_MIB = 1024;
 
-    private final World holder;
+    private final NamespaceSet holder;
     private final LabPlan.Init init;
 
-    MachineRoom(World holder, LabPlan.Init init) {
+    MachineRoom(NamespaceSet holder, LabPlan.Init init) {
         this.holder = holder;
         this.init = init;
     }

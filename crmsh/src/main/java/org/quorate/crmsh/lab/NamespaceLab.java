@@ -8,20 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A lab whose nodes are namespaces. One outer {@link World}, the holder, contains the bridge, the memory
- * disks and a nested world per node. The holder's PID 1 exits with this JVM.
+ * A lab whose nodes are namespaces. One outer {@link NamespaceSet}, the holder, contains the bridge, the
+ * memory disks and a nested world per node. The holder's PID 1 exits with this JVM.
  */
 public final class NamespaceLab implements Lab {
 
     static final int CLIENT_NUMBER = 200;
     private static final Duration STEP = Duration.ofSeconds(10);
 
-    private final Isolation.Namespaces isolation;
-    private final World holder;
+    private final NamespaceSupport.Namespaces isolation;
+    private final NamespaceSet holder;
     private final List<LabNode> nodes = new ArrayList<>();
     private final NamespaceNode client;
 
-    private NamespaceLab(LabPlan plan, Isolation.Namespaces isolation, World holder) throws IOException {
+    private NamespaceLab(LabPlan plan, NamespaceSupport.Namespaces isolation, NamespaceSet holder)
+            throws IOException {
         this.isolation = isolation;
         this.holder = holder;
         var machines = new ArrayList<MachineNode>();
@@ -59,10 +60,10 @@ public final class NamespaceLab implements Lab {
         }
     }
 
-    static NamespaceLab open(LabPlan plan, Isolation.Namespaces isolation) throws IOException {
+    static NamespaceLab open(LabPlan plan, NamespaceSupport.Namespaces isolation) throws IOException {
         var command = new ArrayList<>(isolation.unshare());
         command.addAll(List.of("sh", "-c", BundledScript.of(Lab.class, "holder.sh")));
-        var holder = World.begin("the laboratory", command, 1);
+        var holder = NamespaceSet.begin("the laboratory", command, 1);
         try {
             return new NamespaceLab(plan, isolation, holder);
         } catch (IOException e) {
@@ -72,7 +73,7 @@ public final class NamespaceLab implements Lab {
     }
 
     @Override
-    public Isolation isolation() {
+    public NamespaceSupport isolation() {
         return isolation;
     }
 
@@ -113,16 +114,16 @@ public final class NamespaceLab implements Lab {
     }
 
     /** Starts a world nested in this lab, as a child of the holder's PID 1. */
-    World beginNode(String name, List<String> arguments) throws IOException {
+    NamespaceSet beginNode(String name, List<String> arguments) throws IOException {
         var command = new ArrayList<>(
                 List.of("unshare", "--net", "--mount", "--uts", "--ipc", "--pid", "--fork",
                         "--kill-child", "--mount-proc", "sh", "-c", BundledScript.of(Lab.class, "node.sh"),
                         "sh"));
         command.addAll(arguments);
-        return World.begin("node " + name, holder.enter(isRoot(), command), 2);
+        return NamespaceSet.begin("node " + name, holder.enter(isRoot(), command), 2);
     }
 
-    World holder() {
+    NamespaceSet holder() {
         return holder;
     }
 

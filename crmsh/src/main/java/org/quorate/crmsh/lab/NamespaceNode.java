@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** A node that is a nested set of namespaces on the host's kernel. */
 public final class NamespaceNode extends PluggedNode {
 
-    private @Nullable World world;
+    private @Nullable NamespaceSet world;
 
     NamespaceNode(NamespaceLab lab, Place place) {
         super(lab, place);
@@ -98,7 +98,7 @@ public final class NamespaceNode extends PluggedNode {
         return world().enter(lab().isRoot(), command);
     }
 
-    private World world() {
+    private NamespaceSet world() {
         if (world == null) {
             throw new IllegalStateException("node " + name() + " is dead");
         }

@@ -13,7 +13,7 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdit.PutForeign;
 import org.quorate.model.ConfigurationEdit.PutResource;
 import org.quorate.model.Extras;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -33,7 +33,7 @@ final class Additions {
     }
 
     /** Adds an alert or ACL object to its section. Any other element is kept unchanged. */
-    void keep(Foreign element) {
+    void keep(OpaqueElement element) {
         var whole = KeptObjects.section(element).map(name -> KeptObjects.with(section(name), element))
                 .orElse(element);
         put(new PutForeign(whole), edit -> edit instanceof PutForeign(var other)
@@ -57,13 +57,13 @@ final class Additions {
         return false;
     }
 
-    private Foreign section(String name) {
+    private OpaqueElement section(String name) {
         return Stream
                 .concat(edits.stream().filter(PutForeign.class::isInstance)
                         .map(edit -> ((PutForeign) edit).element()),
                         base.get().extras().elements().stream())
                 .filter(one -> one.name().equals(name)).findFirst()
-                .orElse(Foreign.of(name));
+                .orElse(OpaqueElement.of(name));
     }
 
     /** {@code monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]}. */

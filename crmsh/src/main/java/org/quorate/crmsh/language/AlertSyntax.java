@@ -12,7 +12,7 @@ import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
 import org.quorate.cib.ForeignCib;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.NvSet;
 
 /** Parses and prints the {@code alert} statement. */
@@ -31,14 +31,14 @@ final class AlertSyntax {
         this.id = id;
     }
 
-    static Optional<Foreign> read(Cursor cursor) {
+    static Optional<OpaqueElement> read(Cursor cursor) {
         return cursor.takeId("an id").map(id -> new AlertSyntax(cursor, id.value()).alert());
     }
 
-    private Foreign alert() {
+    private OpaqueElement alert() {
         var alert = KeptObjects.described(cursor,
-                Foreign.of("alert", "id", id, "path", cursor.takeWord("the path of a program")));
-        var children = new ArrayList<Foreign>();
+                OpaqueElement.of("alert", "id", id, "path", cursor.takeWord("the path of a program")));
+        var children = new ArrayList<OpaqueElement>();
         int recipients = 0;
         while (cursor.peekIsOneOf(KEYWORDS) && !cursor.peekIs("}")) {
             if (cursor.takeIf("to")) {
@@ -51,11 +51,11 @@ final class AlertSyntax {
         return alert.withChildren(children);
     }
 
-    private Foreign recipient(String name) {
+    private OpaqueElement recipient(String name) {
         boolean isBraced = cursor.takeIf("{");
         var recipient = KeptObjects.described(cursor,
-                Foreign.of("recipient", "id", name, "value", cursor.takeWord("a recipient")));
-        var sets = new ArrayList<Foreign>();
+                OpaqueElement.of("recipient", "id", name, "value", cursor.takeWord("a recipient")));
+        var sets = new ArrayList<OpaqueElement>();
         while (cursor.peekIsOneOf(SETS.keySet())) {
             sets.add(set(name, sets));
         }
@@ -71,7 +71,7 @@ final class AlertSyntax {
         }
     }
 
-    private Foreign set(String owner, List<Foreign> before) {
+    private OpaqueElement set(String owner, List<OpaqueElement> before) {
         var kind = SETS.getOrDefault(cursor.take().text().toLowerCase(Locale.ROOT), "");
         // The generated id depends on the owner's earlier sets.
         var sets = new ArrayList<NvSet>();
@@ -87,32 +87,32 @@ final class AlertSyntax {
     }
 
     /** Unless a brace follows, {@code attributes} starts the parameters. */
-    private Foreign selection() {
-        var kinds = new ArrayList<Foreign>();
+    private OpaqueElement selection() {
+        var kinds = new ArrayList<OpaqueElement>();
         while (cursor.peekIsOneOf(EVENTS) || (cursor.peekIs("attributes") && cursor.rest().size() > 1
                 && cursor.rest().get(1).is("{"))) {
             var kind = cursor.take().text().toLowerCase(Locale.ROOT);
-            var names = new ArrayList<Foreign>();
+            var names = new ArrayList<OpaqueElement>();
             if (!EVENTS.contains(kind) && cursor.takeIf("{")) {
                 while (!cursor.atEnd() && !cursor.peekIs("}")) {
-                    names.add(Foreign.of("attribute", "id", id + "-" + names.size(), "name",
+                    names.add(OpaqueElement.of("attribute", "id", id + "-" + names.size(), "name",
                             cursor.take().text()));
                 }
                 closeBrace();
             }
-            kinds.add(Foreign.of("select_" + kind).withChildren(names));
+            kinds.add(OpaqueElement.of("select_" + kind).withChildren(names));
         }
         if (kinds.isEmpty()) {
             cursor.expected("nodes, fencing, resources or attributes { NAME ... }");
         }
-        return Foreign.of("select").withChildren(kinds);
+        return OpaqueElement.of("select").withChildren(kinds);
     }
 
     /**
      * Prints the head line, then one line per part. A recipient gets braces if the alert's own sets follow
      * it.
      */
-    static List<String> lines(Foreign alert, Predicate<String> isReferred) {
+    static List<String> lines(OpaqueElement alert, Predicate<String> isReferred) {
         var lines = new ArrayList<>(KeptObjects.head(
                 "alert " + KeptObjects.id(alert) + " " + Words.value(alert.attribute("path").orElse("")),
                 alert));
@@ -127,11 +127,11 @@ final class AlertSyntax {
         return lines;
     }
 
-    private static String word(Foreign element, String attribute) {
+    private static String word(OpaqueElement element, String attribute) {
         return Words.value(element.attribute(attribute).orElse("")) + KeptObjects.description(element);
     }
 
-    private static String text(Foreign part, Predicate<String> isReferred) {
+    private static String text(OpaqueElement part, Predicate<String> isReferred) {
         var inside = part.children().stream().map(child -> " " + text(child, isReferred))
                 .collect(Collectors.joining());
         return switch (part.name()) {
@@ -144,7 +144,7 @@ final class AlertSyntax {
         };
     }
 
-    private static String values(Foreign set, Predicate<String> isReferred) {
+    private static String values(OpaqueElement set, Predicate<String> isReferred) {
         var element = ForeignCib.element(set);
         var ids = element.tree().map(Element::id).filter(isReferred).collect(Collectors.toSet());
         return SetPrinter.print(ConfigurationReader.set(element, ids), isReferred);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Extras;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.Layouts;
 import org.quorate.model.NodeEntry;
@@ -124,7 +124,7 @@ public final class CrmLanguage {
         edits.add(comments.isEmpty() ? edit : commented().in(edit));
     }
 
-    private void keep(Foreign object) {
+    private void keep(OpaqueElement object) {
         additions.keep(object.withLayout(Layout.NONE.withComments(comments)));
     }
 
@@ -242,7 +242,7 @@ public final class CrmLanguage {
         var id = cursor.takeNewId();
         var parser = new SetParser(cursor, Set.of());
         var set = source == Source.TYPED ? parser.readValues() : parser.read();
-        if (set.saysNothing()) {
+        if (set.isRedundant()) {
             // crmsh prints only the id of an empty set.
             if (id.isEmpty()) {
                 cursor.expected("NAME=VALUE");

@@ -19,7 +19,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.Constraint;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.Layouts;
 import org.quorate.model.NodeEntry;
@@ -58,12 +58,12 @@ final class ObjectPrinter {
         return referred.contains(id);
     }
 
-    private Entry checked(String id, Layout layout, Lines lines, Predicate<Parsed> isMeant,
+    private Entry checked(String id, Layout layout, Lines lines, Predicate<Parsed> looksLikeAddress,
             Supplier<Element> element) {
         var full = joined(lines.with(_ -> true));
         var keyword = full.split(" ", 2)[0];
         var parsed = CrmLanguage.parseAlone(full);
-        if (!parsed.problems().isEmpty() || !isMeant.test(parsed)) {
+        if (!parsed.problems().isEmpty() || !looksLikeAddress.test(parsed)) {
             return xml(id, keyword, element.get());
         }
         return new Entry(id, keyword, comments(layout)
@@ -162,7 +162,7 @@ final class ObjectPrinter {
     }
 
     /** One entry for each alert or ACL object. Any other section is printed as XML. */
-    List<Entry> kept(Foreign section) {
+    List<Entry> kept(OpaqueElement section) {
         boolean hasObjects = KeptObjects.SECTIONS.contains(section.name()) && section.attributes().isEmpty()
                 && section.children().stream()
                         .allMatch(one -> KeptObjects.section(one).equals(Optional.of(section.name())));
@@ -172,7 +172,7 @@ final class ObjectPrinter {
                         ForeignCib.element(section)));
     }
 
-    private Entry keptObject(Foreign object) {
+    private Entry keptObject(OpaqueElement object) {
         return checked(KeptObjects.id(object), object.layout(),
                 ids -> object.name().equals("alert")
                         ? AlertSyntax.lines(object, this::isReferred)

@@ -8,7 +8,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Extras;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
 import org.quorate.model.OptionSets;
@@ -63,7 +63,7 @@ public record Parsed(List<NodeEntry> nodes, List<ConfigurationEdit> edits, List<
         var rscDefaults = new ArrayList<NvSet>();
         var opDefaults = new ArrayList<NvSet>();
         var fencing = new ArrayList<FencingLevel>();
-        var kept = new ArrayList<Foreign>();
+        var kept = new ArrayList<OpaqueElement>();
         for (var edit : edits) {
             switch (edit) {
                 case ConfigurationEdit.PutResource(var resource) -> resources.add(resource);

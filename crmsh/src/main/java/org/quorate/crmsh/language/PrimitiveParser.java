@@ -15,7 +15,7 @@ import org.quorate.crmsh.language.CrmLanguage.Source;
 import org.quorate.model.AgentName;
 import org.quorate.model.Durations;
 import org.quorate.model.Extras;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -160,7 +160,7 @@ final class PrimitiveParser {
         }
         var text = cursor.take().text();
         var name = text.startsWith("$id-ref=") ? "id-ref" : "id";
-        extras = extras.with(Foreign.of("operations", name, text.substring(text.indexOf('=') + 1)));
+        extras = extras.with(OpaqueElement.of("operations", name, text.substring(text.indexOf('=') + 1)));
     }
 
     private void operation() {

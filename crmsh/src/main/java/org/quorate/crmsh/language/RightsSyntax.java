@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 
 /** Parses and prints {@code role}, {@code user}, {@code acl_target} and {@code acl_group}. */
 final class RightsSyntax {
@@ -43,26 +43,27 @@ final class RightsSyntax {
 
     private final Cursor cursor;
     private final String id;
-    private final List<Foreign> children = new ArrayList<>();
+    private final List<OpaqueElement> children = new ArrayList<>();
 
     private RightsSyntax(Cursor cursor, String id) {
         this.cursor = cursor;
         this.id = id;
     }
 
-    static Optional<Foreign> read(Cursor cursor) {
+    static Optional<OpaqueElement> read(Cursor cursor) {
         return cursor.takeId("an id").map(id -> new RightsSyntax(cursor, id.value()).object());
     }
 
-    private Foreign object() {
+    private OpaqueElement object() {
         var kind = cursor.keyword().text().toLowerCase(Locale.ROOT).replace("acl_", "");
-        var object = KeptObjects.described(cursor, Foreign.of("acl_" + kind, "id", id));
+        var object = KeptObjects.described(cursor, OpaqueElement.of("acl_" + kind, "id", id));
         while (!cursor.atEnd()) {
             if (kind.equals("target") || kind.equals("group")) {
                 cursor.takeId("the id of a role")
-                        .ifPresent(role -> children.add(Foreign.of("role", "id", role.value())));
+                        .ifPresent(role -> children.add(OpaqueElement.of("role", "id", role.value())));
             } else if (kind.equals("user") && cursor.peek().text().startsWith("role:")) {
-                children.add(Foreign.of("role_ref", "id", cursor.take().text().substring("role:".length())));
+                children.add(
+                        OpaqueElement.of("role_ref", "id", cursor.take().text().substring("role:".length())));
             } else if (cursor.peekIsOneOf(RIGHTS)) {
                 permissions();
             } else {
@@ -75,7 +76,7 @@ final class RightsSyntax {
 
     /** Adds one permission for each subject. A type and an attribute form one subject. */
     private void permissions() {
-        var right = Foreign.of("acl_permission", "kind", cursor.take().text().toLowerCase(Locale.ROOT));
+        var right = OpaqueElement.of("acl_permission", "kind", cursor.take().text().toLowerCase(Locale.ROOT));
         var own = cursor.takeNewId();
         var permission = KeptObjects.described(cursor, own.isEmpty() ? right : right.with("id", own));
         if (cursor.atEnd() || cursor.peekIsOneOf(RIGHTS)) {
@@ -95,7 +96,7 @@ final class RightsSyntax {
         add(permission);
     }
 
-    private void add(Foreign permission) {
+    private void add(OpaqueElement permission) {
         children.add(permission.with("id", permission.attribute("id").orElse(id + "-" + children.size())));
     }
 
@@ -127,7 +128,7 @@ final class RightsSyntax {
     }
 
     /** The head line, then one for each role or permission. */
-    static List<String> lines(Foreign object, Predicate<String> showsId) {
+    static List<String> lines(OpaqueElement object, Predicate<String> showsId) {
         var id = KeptObjects.id(object);
         var lines = new ArrayList<>(
                 KeptObjects.head(object.name().replaceFirst("acl_(role|user)", "$1") + " " + id, object));
@@ -147,7 +148,7 @@ final class RightsSyntax {
         return lines;
     }
 
-    private static String subjects(Foreign permission) {
+    private static String subjects(OpaqueElement permission) {
         return permission.attribute("xpath").flatMap(path -> SHORT.entrySet().stream()
                 .flatMap(one -> rewritten(path, one.getValue(), " " + one.getKey())).findFirst())
                 .orElseGet(() -> Stream.of("xpath", "attr", "type", "ref")

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.quorate.cib.Spellings;
 import org.quorate.model.Extras;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 import org.quorate.model.ResourceId;
@@ -24,7 +24,7 @@ final class SetParser {
     private final Set<String> terminators;
     private final TreeMap<String, String> values = new TreeMap<>();
     private final TreeMap<String, String> pairIds = new TreeMap<>();
-    private final List<Foreign> references = new ArrayList<>();
+    private final List<OpaqueElement> references = new ArrayList<>();
     private final List<String> order = new ArrayList<>();
 
     SetParser(Cursor cursor, Set<String> terminators) {
@@ -81,7 +81,7 @@ final class SetParser {
             pairIds.put(text.substring(1, equals), text.substring(1, equals));
             put(token, text.substring(1, equals), text.substring(equals + 1));
         } else if (isName(text, terminators)) {
-            references.add(Foreign.of("nvpair", "name", text));
+            references.add(OpaqueElement.of("nvpair", "name", text));
             order.add(text);
         } else if (equals <= 0 || text.startsWith("$")) {
             cursor.problem(token, cursor.keyword() + ": expected NAME=VALUE, got '" + token + "'"
@@ -111,7 +111,7 @@ final class SetParser {
         var words = List.copyOf(cursor.rest());
         var set = read();
         for (var word : words.subList(0, words.size() - cursor.rest().size())) {
-            if (references.contains(Foreign.of("nvpair", "name", word.text()))
+            if (references.contains(OpaqueElement.of("nvpair", "name", word.text()))
                     && !mayStandAlone.test(word.text())) {
                 cursor.problem(word, cursor.keyword() + ": expected NAME=VALUE, got '" + word + "'");
             }
@@ -122,8 +122,8 @@ final class SetParser {
     private void reference(String text) {
         int colon = text.indexOf(':');
         references.add(colon < 0
-                ? Foreign.of("nvpair", "id-ref", text)
-                : Foreign.of("nvpair", "id-ref", text.substring(0, colon), "name",
+                ? OpaqueElement.of("nvpair", "id-ref", text)
+                : OpaqueElement.of("nvpair", "id-ref", text.substring(0, colon), "name",
                         text.substring(colon + 1)));
     }
 

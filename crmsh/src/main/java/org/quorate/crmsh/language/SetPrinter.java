@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.quorate.cib.Spellings;
-import org.quorate.model.Foreign;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
 
@@ -46,7 +46,7 @@ final class SetPrinter {
     }
 
     /** Prints a pair without a value: a reference to another pair, or a bare name. */
-    private static String withoutValue(Foreign pair) {
+    private static String withoutValue(OpaqueElement pair) {
         var name = pair.attribute("name");
         return pair.attribute("id-ref").map(id -> "@" + id + name.map(own -> ":" + own).orElse(""))
                 .orElse(name.orElse(""));

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.quorate.crmsh.lint.Machine.Interface;
+import org.quorate.crmsh.lint.MachineFacts.Interface;
 import org.quorate.model.Configuration;
 import org.quorate.model.IpAddress;
 import org.quorate.model.Problem;
@@ -31,11 +31,11 @@ final class AddressRules {
 
     private AddressRules(Primitive primitive, List<Interface> interfaces) {
         this.primitive = primitive;
-        this.parameters = Parameters.of(primitive);
+        this.parameters = PlainParameters.of(primitive);
         this.interfaces = interfaces;
     }
 
-    static List<Problem> findings(Configuration configuration, Machine machine) {
+    static List<Problem> findings(Configuration configuration, MachineFacts machine) {
         var findings = new ArrayList<Problem>();
         var interfaces = configuration.primitives().isEmpty()
                 ? List.<Interface>of()
@@ -53,7 +53,7 @@ final class AddressRules {
     }
 
     private void found(String parameter, String message) {
-        findings.add(Parameters.problem(primitive, parameter, message));
+        findings.add(PlainParameters.problem(primitive, parameter, message));
     }
 
     private void spelling() {
@@ -62,7 +62,7 @@ final class AddressRules {
                 for (var word : value.split("[\\s,]+", -1)) {
                     int slash = word.indexOf('/');
                     var address = slash < 0 ? word : word.substring(0, slash);
-                    if (IpAddress.isMeant(address)) {
+                    if (IpAddress.looksLikeAddress(address)) {
                         IpAddress.problem(address).ifPresent(message -> found(name, message));
                     }
                 }
@@ -105,7 +105,8 @@ final class AddressRules {
                     + "), so nobody there reaches it; for a standalone address, set cidr_netmask="
                     + ip.width());
         }
-        length.or(() -> own.map(Machine.Network::prefixLength)).ifPresent(number -> reserved(ip, number));
+        length.or(() -> own.map(MachineFacts.Network::prefixLength))
+                .ifPresent(number -> reserved(ip, number));
     }
 
     private static boolean isLoopback(IpAddress address) {

@@ -20,10 +20,10 @@ final class DuplicateRules {
         var findings = new ArrayList<Problem>();
         var seen = new TreeMap<String, ResourceId>();
         for (var primitive : configuration.primitives()) {
-            if (Parameters.isConditional(primitive.params())) {
+            if (PlainParameters.isConditional(primitive.params())) {
                 continue;
             }
-            var parameters = Parameters.of(primitive);
+            var parameters = PlainParameters.of(primitive);
             for (var name : IDENTITIES) {
                 var value = parameters.getOrDefault(name, "");
                 // Services may share an IP address, because it has many ports. Routes may share a device,
@@ -34,8 +34,9 @@ final class DuplicateRules {
                         ? seen.putIfAbsent(name + " " + value, primitive.id())
                         : null;
                 if (before != null) {
-                    findings.add(Parameters.problem(primitive, name, "'" + value + "' is that of " + before
-                            + " too; one resource is enough, or one of the two is mistyped"));
+                    findings.add(
+                            PlainParameters.problem(primitive, name, "'" + value + "' is that of " + before
+                                    + " too; one resource is enough, or one of the two is mistyped"));
                 }
             }
         }

@@ -14,7 +14,7 @@ public final class Lint {
     private Lint() {}
 
     /** All findings, each with its object and a fix. */
-    public static List<Problem> findings(Configuration configuration, Machine machine) {
+    public static List<Problem> findings(Configuration configuration, MachineFacts machine) {
         var findings = new ArrayList<Problem>();
         findings.addAll(AddressRules.findings(configuration, machine));
         findings.addAll(DuplicateRules.findings(configuration));
@@ -26,7 +26,7 @@ public final class Lint {
     }
 
     /** The findings that a change introduces. */
-    public static List<Problem> added(Configuration before, Configuration after, Machine machine) {
+    public static List<Problem> added(Configuration before, Configuration after, MachineFacts machine) {
         var added = new ArrayList<>(findings(after, machine));
         if (!added.isEmpty()) {
             added.removeAll(findings(before, machine));

@@ -3,7 +3,7 @@ package org.quorate.crmsh.lint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.quorate.crmsh.lint.Machine.Look;
+import org.quorate.crmsh.lint.MachineFacts.Look;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
@@ -22,19 +22,19 @@ final class ScriptRules {
     private static final String CHECKED = "target";
     private static final int SHORTEST_HINTED = 5;
 
-    private final Machine machine;
+    private final MachineFacts machine;
     private final List<String> mounted;
     private final List<Problem> findings = new ArrayList<>();
 
-    private ScriptRules(Machine machine, List<String> mounted) {
+    private ScriptRules(MachineFacts machine, List<String> mounted) {
         this.machine = machine;
         this.mounted = mounted;
     }
 
-    static List<Problem> findings(Configuration configuration, Machine machine) {
+    static List<Problem> findings(Configuration configuration, MachineFacts machine) {
         // Files on a cluster-managed file system are visible only on the node that mounts it.
         var mounted = configuration.primitives().stream()
-                .map(primitive -> Parameters.of(primitive).getOrDefault("directory", ""))
+                .map(primitive -> PlainParameters.of(primitive).getOrDefault("directory", ""))
                 .filter(directory -> directory.startsWith("/")).map(directory -> directory + "/").toList();
         var rules = new ScriptRules(machine, mounted);
         configuration.primitives().forEach(rules::check);
@@ -45,7 +45,7 @@ final class ScriptRules {
         if (primitive.agent().standard().equals("lsb")) {
             status(primitive);
         }
-        var parameters = Parameters.of(primitive);
+        var parameters = PlainParameters.of(primitive);
         boolean isCheck = parameters.getOrDefault("kind", "").equals("script");
         parameters.forEach((name, value) -> {
             boolean isHook = HOOKS.matcher(name).matches() || (isCheck && name.equals(CHECKED));
@@ -60,13 +60,13 @@ final class ScriptRules {
             return;
         }
         switch (machine.look(path)) {
-            case Look.Missing(var siblings) -> findings.add(Parameters.problem(primitive, parameter,
+            case Look.Missing(var siblings) -> findings.add(PlainParameters.problem(primitive, parameter,
                     "there is no file '" + path + "' on this node"
                             + hint(path.substring(path.lastIndexOf('/') + 1), siblings)));
             case Look.Found(var script) -> {
                 if ((parameter.startsWith("monitor") || parameter.equals(CHECKED))
                         && script.filter(ShellText::onlySucceeds).isPresent()) {
-                    findings.add(Parameters.problem(primitive, parameter, "'" + path
+                    findings.add(PlainParameters.problem(primitive, parameter, "'" + path
                             + "' always ends with 0, so it never reports a failure; "
                             + "let it exit 1 when that does not work"));
                 }

@@ -20,7 +20,7 @@ import org.quorate.codec.JsonAt;
 import org.quorate.codec.SavedFile;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.language.CrmLanguage;
-import org.quorate.crmsh.language.Places;
+import org.quorate.crmsh.language.ProblemLocator;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
@@ -91,11 +91,11 @@ public final class InputFile {
         var parsed = CrmLanguage.parse(text, AgentKnowledge.NONE);
         var problems = new ArrayList<>(parsed.problems());
         if (problems.isEmpty()) {
-            var places = Places.of(text);
+            var places = ProblemLocator.of(text);
             Validation.problems(parsed.configuration()).forEach(one -> problems.add(places.locate(one)));
         }
         if (!problems.isEmpty()) {
-            throw new Unreadable(Places.inOrder(problems));
+            throw new Unreadable(ProblemLocator.inOrder(problems));
         }
         return parsed.configuration();
     }

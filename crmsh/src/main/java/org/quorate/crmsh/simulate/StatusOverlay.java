@@ -17,8 +17,8 @@ public final class StatusOverlay {
             return AssumedStatus.allMembers(ConfigurationCib.element(configuration));
         }
         return withConfiguration(status, ConfigurationCib.element(
-                LiveCib.isLive(status)
-                        ? LiveCib.inForce(configuration, status.nodeStates())
+                LiveInput.isLive(status)
+                        ? LiveInput.inForce(configuration, status.nodeStates())
                         : configuration));
     }
 

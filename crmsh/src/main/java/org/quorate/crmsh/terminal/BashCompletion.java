@@ -7,7 +7,7 @@ import org.quorate.crmsh.commands.LiveKnowledge;
 import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.Shell;
 import org.quorate.crmsh.completion.Completion;
-import org.quorate.crmsh.completion.Position;
+import org.quorate.crmsh.completion.CursorPosition;
 
 /** {@code crm --compgen LINE}: prints the completions for the end of a bash command line, one per line. */
 final class BashCompletion {
@@ -27,7 +27,7 @@ final class BashCompletion {
             var shell = new Shell(session);
             var status = Crm.useShadow(line, shell);
             new Completion(new LiveKnowledge(session, shell))
-                    .complete(new Position("", line.words(), words.getLast())).stream()
+                    .complete(new CursorPosition("", line.words(), words.getLast())).stream()
                     .filter(candidate -> candidate.text().matches("[-\\p{L}\\d_.,:=/@+]+"))
                     .forEach(candidate -> screen.line(candidate.text() + (candidate.isWhole() ? " " : "")));
             return status;

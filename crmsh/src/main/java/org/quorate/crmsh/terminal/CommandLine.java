@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.quorate.crmsh.commands.Options;
-import org.quorate.crmsh.commands.Options.Flag;
+import org.quorate.crmsh.commands.ShellOptions;
+import org.quorate.crmsh.commands.ShellOptions.Flag;
 import org.quorate.crmsh.commands.Preference;
 import org.quorate.crmsh.commands.Refusal;
 import org.quorate.crmsh.commands.UserPreferences;
@@ -22,7 +22,7 @@ import org.quorate.model.Suggestion;
  * @param shadow the shadow CIB to work on; empty: the cluster
  * @param history the report that {@code history} reads; empty: the cluster
  */
-record CommandLine(Options options, String script, Colours colours, String shadow, String history,
+record CommandLine(ShellOptions options, String script, Colours colours, String shadow, String history,
         List<String> words) {
 
     private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -46,10 +46,11 @@ record CommandLine(Options options, String script, Colours colours, String shado
         record Wrong(String message) implements Result {}
     }
 
-    Options atPrompt() {
+    ShellOptions atPrompt() {
         var flags = EnumSet.of(Flag.PROMPT);
         flags.addAll(options.flags());
-        return new Options(flags, options.limit(), options.message(), options.settings(), options.socket(),
+        return new ShellOptions(flags, options.limit(), options.message(), options.settings(),
+                options.socket(),
                 options.preferences());
     }
 
@@ -70,7 +71,7 @@ record CommandLine(Options options, String script, Colours colours, String shado
 
         private final List<String> arguments;
         private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
-        private Duration limit = Options.LIMIT;
+        private Duration limit = ShellOptions.LIMIT;
         private String message = "";
         private String script = "";
         private UserPreferences preferences;
@@ -98,7 +99,8 @@ record CommandLine(Options options, String script, Colours colours, String shado
                 }
             }
             return new Result.Run(
-                    new CommandLine(new Options(flags, limit, message, settings, socket, preferences), script,
+                    new CommandLine(new ShellOptions(flags, limit, message, settings, socket, preferences),
+                            script,
                             colours(), shadow, history,
                             List.copyOf(arguments.subList(at, arguments.size()))));
         }

@@ -8,7 +8,7 @@ import org.jline.reader.ParsedLine;
 import org.quorate.crmsh.commands.LiveKnowledge;
 import org.quorate.crmsh.commands.Shell;
 import org.quorate.crmsh.completion.Completion;
-import org.quorate.crmsh.completion.Position;
+import org.quorate.crmsh.completion.CursorPosition;
 import org.quorate.model.Printable;
 
 /** Connects jline's TAB key to {@link Completion}. */
@@ -32,7 +32,7 @@ final class TabCompleter implements Completer {
         var before = line.words().subList(0, Math.max(0, line.wordIndex())).stream()
                 .filter(word -> !word.isEmpty()).toList();
         var word = line.word().substring(0, Math.min(line.wordCursor(), line.word().length()));
-        var position = new Position(shell.level().name(), before, word);
+        var position = new CursorPosition(shell.level().name(), before, word);
         var found = completion.complete(position);
         for (var candidate : found) {
             candidates.add(new Candidate(candidate.text(), candidate.text(), null,

@@ -22,10 +22,10 @@ class ApiClientTest {
         try (var daemon = FakeDaemon.start(request -> FakeDaemon.Answer.ok("{\"is\":\"" + request
                 .line() + "\"}"));
                 var client = new ApiClient(daemon.socket())) {
-            assertThat(client.get("/v1/a", LIMIT)).isInstanceOfSatisfying(Reply.Done.class,
+            assertThat(client.get("/v1/a", LIMIT)).isInstanceOfSatisfying(CallResult.Done.class,
                     done -> assertThat(done.body().text("is")).isEqualTo("GET /v1/a"));
             assertThat(client.post("/v1/b", Json.object().put("x", "\u00e9").done(), LIMIT))
-                    .isInstanceOf(Reply.Done.class);
+                    .isInstanceOf(CallResult.Done.class);
 
             assertThat(daemon.posted("/v1/b")).containsExactly("{\"x\":\"\u00e9\"}");
         }
@@ -34,7 +34,7 @@ class ApiClientTest {
     @Test
     void reportsAnUnreachableDaemon(@TempDir Path folder) {
         try (var client = new ApiClient(folder.resolve("nothing"))) {
-            assertThat(client.get("/v1/a", LIMIT)).isInstanceOf(Reply.Unreachable.class);
+            assertThat(client.get("/v1/a", LIMIT)).isInstanceOf(CallResult.Unreachable.class);
         }
     }
 
@@ -43,10 +43,12 @@ class ApiClientTest {
         var body = "{\"v\":1,\"problems\":[{\"path\":\"a\",\"message\":\"b\"},{\"message\":\"c\"}]}";
         try (var daemon = FakeDaemon.start(_ -> new FakeDaemon.Answer(422, body));
                 var client = new ApiClient(daemon.socket())) {
-            assertThat(client.get("/v1/a", LIMIT)).isInstanceOfSatisfying(Reply.Refused.class, refused -> {
-                assertThat(refused.status()).isEqualTo(422);
-                assertThat(refused.problems()).extracting(Object::toString).containsExactly("a: b", "c");
-            });
+            assertThat(client.get("/v1/a", LIMIT)).isInstanceOfSatisfying(CallResult.Refused.class,
+                    refused -> {
+                        assertThat(refused.status()).isEqualTo(422);
+                        assertThat(refused.problems()).extracting(Object::toString).containsExactly("a: b",
+                                "c");
+                    });
         }
     }
 
@@ -56,8 +58,8 @@ class ApiClientTest {
         try (var daemon = FakeDaemon.start(_ -> count.incrementAndGet() == 2
                 ? new FakeDaemon.Answer(0, "")
                 : FakeDaemon.Answer.ok("{}")); var client = new ApiClient(daemon.socket())) {
-            assertThat(client.get("/v1/a", LIMIT)).isInstanceOf(Reply.Done.class);
-            assertThat(client.get("/v1/b", LIMIT)).isInstanceOf(Reply.Done.class);
+            assertThat(client.get("/v1/a", LIMIT)).isInstanceOf(CallResult.Done.class);
+            assertThat(client.get("/v1/b", LIMIT)).isInstanceOf(CallResult.Done.class);
 
             assertThat(daemon.requests()).extracting(FakeDaemon.Request::line)
                     .containsExactly("GET /v1/a", "GET /v1/b", "GET /v1/b");
@@ -76,7 +78,7 @@ class ApiClientTest {
             return FakeDaemon.Answer.ok("{}");
         }); var client = new ApiClient(daemon.socket())) {
             assertThat(client.get("/v1/a", Duration.ofMillis(50)))
-                    .isEqualTo(new Reply.Broken("no answer in time"));
+                    .isEqualTo(new CallResult.Broken("no answer in time"));
         } finally {
             never.countDown();
         }

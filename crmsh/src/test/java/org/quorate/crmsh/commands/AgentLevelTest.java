@@ -58,11 +58,11 @@ class AgentLevelTest {
         session = session(Set.of());
     }
 
-    private Session session(Set<Options.Flag> flags) {
+    private Session session(Set<ShellOptions.Flag> flags) {
         var folders = new Folders(folder.resolve("ocf"), folder.resolve("ours"), folder.resolve("helpers"),
                 folder.resolve("sbin"), folder.resolve("unused"), folder.resolve("unused"),
                 folder.resolve("etc"));
-        return new Session(screen, new Options(flags, Options.LIMIT, "", null, null),
+        return new Session(screen, new ShellOptions(flags, ShellOptions.LIMIT, "", null, null),
                 DaemonPlace.find(Optional.empty(), Optional.of(Path.of("/none")), Map.of()),
                 () -> LocalAgents.in(folders));
     }
@@ -195,7 +195,7 @@ class AgentLevelTest {
                 .noneMatch(line -> line.contains("  start"));
         screen.out.clear();
         session.close();
-        session = session(Set.of(Options.Flag.FORCE));
+        session = session(Set.of(ShellOptions.Flag.FORCE));
         run("ra lsb-check web");
 
         assertThat(screen.out).contains("  WRONG  status when killed", "  WRONG  status after stop");

@@ -104,7 +104,7 @@ class ChangingCommandsTest {
 
     @Test
     void forceRemovesAConflictingAttributeOnlyInAFile() throws IOException {
-        crm.flags.add(Options.Flag.FORCE);
+        crm.flags.add(ShellOptions.Flag.FORCE);
         var lines = "resource unmanage ip\nresource maintenance ip\nresource meta ip show";
         assertThat(crm.ok(lines)).isEqualTo("is-managed=false\nmaintenance=true");
 

@@ -27,7 +27,7 @@ class CibLevelTest {
     private Session session = session(Path.of("unset"));
 
     private Session session(Path cib) {
-        return new Session(screen, Options.NONE,
+        return new Session(screen, ShellOptions.NONE,
                 DaemonPlace.find(Optional.empty(), Optional.empty(), Map.of("CIB_file", cib.toString())),
                 () -> ShellOnFile.agents(folder), Map.of("CIB_shadow_dir", String.valueOf(folder)));
     }
@@ -84,7 +84,7 @@ class CibLevelTest {
     void aShadowUsesTheClustersAgents() throws IOException {
         try (var daemon = FakeDaemon.start(request -> FakeDaemon.Answer.ok(request.line()
                 .equals("GET /v1/agents") ? "{\"v\":1,\"agents\":[\"ocf:quorate:Dummy\"]}" : "{\"v\":1}"))) {
-            session = new Session(screen, Options.NONE,
+            session = new Session(screen, ShellOptions.NONE,
                     new DaemonPlace(Path.of("/none"), daemon.socket(), Path.of("/none")),
                     () -> ShellOnFile.agents(folder), Map.of("CIB_shadow_dir", folder.toString()));
             cib("new next empty");

@@ -47,8 +47,9 @@ class CommitCommandsTest {
         daemon.close();
     }
 
-    private ExitStatus configure(String lines, Options.Flag... flags) {
-        try (var session = new Session(screen, new Options(Set.of(flags), Options.LIMIT, "", null, null),
+    private ExitStatus configure(String lines, ShellOptions.Flag... flags) {
+        try (var session = new Session(screen,
+                new ShellOptions(Set.of(flags), ShellOptions.LIMIT, "", null, null),
                 new DaemonPlace(Path.of("/none"), daemon.socket(), Path.of("/none")))) {
             return new Shell(session).runAll("configure\n" + lines);
         }
@@ -58,7 +59,8 @@ class CommitCommandsTest {
     void asksAtThePromptWhenAClientWouldNotice() {
         screen.answering("n");
 
-        assertThat(configure("delete l\ncommit -m why", Options.Flag.PROMPT)).isEqualTo(ExitStatus.REFUSED);
+        assertThat(configure("delete l\ncommit -m why", ShellOptions.Flag.PROMPT))
+                .isEqualTo(ExitStatus.REFUSED);
 
         assertThat(screen.err).contains("plan: a: stop on n1, start on n2; interrupted for at least 2s");
         assertThat(daemon.posted("/v1/edit")).isEmpty();

@@ -88,7 +88,8 @@ class ConversationsTest {
             return Optional.empty();
         }
         for (var script : notes(id, "after")) {
-            if (crm.run(located(crm, script.replace("; ", "\n")), Options.Flag.FORCE) != ExitStatus.DONE) {
+            if (crm.run(located(crm, script.replace("; ", "\n")),
+                    ShellOptions.Flag.FORCE) != ExitStatus.DONE) {
                 return Optional.of(id + ": cannot prepare: " + crm.errors());
             }
         }
@@ -107,7 +108,7 @@ class ConversationsTest {
         var title = located(crm, conversation.text("title"));
         if (title.matches("[a-z-]\\w* .*")) {
             var status = title.startsWith("-F ")
-                    ? crm.run(title.substring(3), Options.Flag.FORCE)
+                    ? crm.run(title.substring(3), ShellOptions.Flag.FORCE)
                     : crm.run(title);
             compare(crm, title, status, conversation).ifPresent(differences::add);
         }

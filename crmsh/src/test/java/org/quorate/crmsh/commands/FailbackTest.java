@@ -32,7 +32,7 @@ class FailbackTest {
         screen.out.clear();
         var line = new java.util.ArrayList<>(List.of("simulate"));
         line.addAll(List.of(words));
-        assertThat(new Shell(new Session(screen, Options.NONE,
+        assertThat(new Shell(new Session(screen, ShellOptions.NONE,
                 DaemonPlace.find(Optional.empty(), Optional.of(Path.of("/none")), Map.of())))
                 .run(Lexer.words(line))).as("%s", screen.err).isEqualTo(ExitStatus.DONE);
     }

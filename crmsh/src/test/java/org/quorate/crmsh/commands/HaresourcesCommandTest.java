@@ -47,11 +47,11 @@ class HaresourcesCommandTest {
         }
     }
 
-    private ExitStatus crm(Options options, String... words) {
+    private ExitStatus crm(ShellOptions options, String... words) {
         return crm(Path.of("/none"), options, words);
     }
 
-    private ExitStatus crm(Path socket, Options options, String... words) {
+    private ExitStatus crm(Path socket, ShellOptions options, String... words) {
         screen.out.clear();
         screen.err.clear();
         var folders = new Folders(folder.resolve("ocf"), folder.resolve("ours"), folder.resolve("helpers"),
@@ -74,12 +74,12 @@ class HaresourcesCommandTest {
      * @param more statements to add to the imported configuration
      */
     private String importAndStart(String haresources, String haCf, String more) throws IOException {
-        assertThat(crm(Options.NONE, "import", "haresources", file("haresources", haresources),
+        assertThat(crm(ShellOptions.NONE, "import", "haresources", file("haresources", haresources),
                 file("ha.cf", haCf))).isEqualTo(ExitStatus.DONE);
         var configuration = String.join("\n", screen.out) + "\nproperty fencing-enabled=false\n"
                 + more;
         var started = folder.resolve("started.xml").toString();
-        assertThat(crm(Options.NONE, "simulate", "--input", file("taken.crm", configuration), "--save",
+        assertThat(crm(ShellOptions.NONE, "simulate", "--input", file("taken.crm", configuration), "--save",
                 started)).isEqualTo(ExitStatus.DONE);
         return started;
     }
@@ -91,9 +91,9 @@ class HaresourcesCommandTest {
         assertThat(screen.out).contains("  httpd                Started on VM1");
 
         var moved = folder.resolve("moved.xml").toString();
-        crm(Options.NONE, "simulate", "--input", started, "--node-standby", "VM1", "--save", moved);
+        crm(ShellOptions.NONE, "simulate", "--input", started, "--node-standby", "VM1", "--save", moved);
         assertThat(screen.out).contains("  httpd                Started on VM2");
-        crm(Options.NONE, "simulate", "--input", moved, "--node-online", "VM1");
+        crm(ShellOptions.NONE, "simulate", "--input", moved, "--node-online", "VM1");
 
         assertThat(screen.out).contains("  httpd                Started on " + expected);
     }
@@ -107,23 +107,23 @@ class HaresourcesCommandTest {
         assertThat(screen.out).contains("  mysqld               Started on VM1");
 
         var moved = folder.resolve("moved.xml").toString();
-        crm(Options.NONE, "simulate", "--input", started, "--node-standby", "VM1", "--save", moved);
+        crm(ShellOptions.NONE, "simulate", "--input", started, "--node-standby", "VM1", "--save", moved);
         assertThat(screen.out).contains("  drbd-r0              Promoted on VM2",
                 "  mysqld               Started on VM2");
-        crm(Options.NONE, "simulate", "--input", moved, "--node-online", "VM1");
+        crm(ShellOptions.NONE, "simulate", "--input", moved, "--node-online", "VM1");
 
         assertThat(screen.out).contains("  mysqld               Started on " + expected);
     }
 
     @Test
     void aGroupGoesWhereMoreHostsAnswer() throws IOException {
-        crm(Options.NONE, "import", "haresources", file("haresources", WEB), file("ha.cf",
+        crm(ShellOptions.NONE, "import", "haresources", file("haresources", WEB), file("ha.cf",
                 "node VM1 VM2\nping_group gates 10.0.0.1 10.0.0.2\nrespawn root /usr/lib/ipfail\n"));
         var configuration = String.join("\n", screen.out)
                 .replace("node VM1", "node VM1 attributes pingd=10000")
                 .replace("node VM2", "node VM2 attributes pingd=20000");
 
-        crm(Options.NONE, "simulate", "--input",
+        crm(ShellOptions.NONE, "simulate", "--input",
                 file("taken.crm", configuration + "\nproperty fencing-enabled=false\n"));
 
         assertThat(screen.out).contains("  httpd                Started on VM2");
@@ -131,10 +131,10 @@ class HaresourcesCommandTest {
 
     @Test
     void readsWindowsTextFiles() throws IOException {
-        crm(Options.NONE, "import", "haresources", file("haresources", WEB));
+        crm(ShellOptions.NONE, "import", "haresources", file("haresources", WEB));
         var expected = List.copyOf(screen.out);
 
-        crm(Options.NONE, "import", "haresources",
+        crm(ShellOptions.NONE, "import", "haresources",
                 file("haresources", "\ufeff" + WEB.replace("\n", "\r\n").replace(" ", "\t")));
 
         assertThat(screen.out).isEqualTo(expected);
@@ -143,7 +143,7 @@ class HaresourcesCommandTest {
     @Test
     void commitsTheImportedConfiguration() throws IOException {
         try (var daemon = FakeDaemon.start(_ -> FakeDaemon.Answer.ok("{\"v\":1,\"agents\":[]}"))) {
-            assertThat(crm(daemon.socket(), Options.NONE, "import", "haresources",
+            assertThat(crm(daemon.socket(), ShellOptions.NONE, "import", "haresources",
                     file("haresources", WEB), "--load")).isEqualTo(ExitStatus.DONE);
 
             assertThat(screen.out).isEmpty();
@@ -155,13 +155,14 @@ class HaresourcesCommandTest {
     void printsNothingOfAFileWithMistakesUnlessForced() throws IOException {
         var haresources = file("haresources", WEB + "VM2 10.0.0.256\nVM2\n");
 
-        assertThat(crm(Options.NONE, "import", "haresources", haresources)).isEqualTo(ExitStatus.REFUSED);
+        assertThat(crm(ShellOptions.NONE, "import", "haresources", haresources))
+                .isEqualTo(ExitStatus.REFUSED);
         assertThat(screen.out).isEmpty();
         assertThat(screen.err).filteredOn(line -> line.startsWith("error: ")).containsExactly(
                 "error: " + haresources + ", line 2: '10.0.0.256' is no address: 256 is above 255",
                 "error: " + haresources + ", line 3: 'VM2' has no resource: a line is NODE RESOURCE ...");
 
-        var forced = new Options(Set.of(Options.Flag.FORCE), Options.LIMIT, "", null, null);
+        var forced = new ShellOptions(Set.of(ShellOptions.Flag.FORCE), ShellOptions.LIMIT, "", null, null);
         assertThat(crm(forced, "import", "haresources", haresources)).isEqualTo(ExitStatus.DONE);
         assertThat(String.join("\n", screen.out)).contains("httpd").doesNotContain("256");
         assertThat(screen.err).hasSize(3).allMatch(line -> line.startsWith("warning: "));

@@ -36,7 +36,7 @@ class KeepalivedCommandTest {
     private ExitStatus crm(String... words) {
         screen.out.clear();
         screen.err.clear();
-        return new Shell(new Session(screen, Options.NONE,
+        return new Shell(new Session(screen, ShellOptions.NONE,
                 DaemonPlace.find(Optional.empty(), Optional.of(Path.of("/none")), Map.of())))
                 .run(Lexer.words(List.of(words)));
     }

@@ -29,7 +29,8 @@ class LanguageCorpusTest {
     /** The cases were recorded on a CIB with these nodes. */
     private static final String NODES = "<nodes><node id='ha-one' uname='ha-one'/>"
             + "<node id='ha-two' uname='ha-two'/><node id='ha-three' uname='ha-three'/></nodes>";
-    private static final Options FORCE = new Options(Set.of(Options.Flag.FORCE), Options.LIMIT, "", null,
+    private static final ShellOptions FORCE = new ShellOptions(Set.of(ShellOptions.Flag.FORCE),
+            ShellOptions.LIMIT, "", null,
             null);
 
     /** No cluster could run these, so they load only with -F. */
@@ -62,7 +63,7 @@ class LanguageCorpusTest {
             pair.get("context").forEach(line -> context.append(line.asString()).append('\n'));
             var shell = new LoadedCib(folder, NODES);
             var load = shell.loading(context + pair.get("input").asString());
-            if (!shell.run(Options.NONE, load)) {
+            if (!shell.run(ShellOptions.NONE, load)) {
                 forced.add(id);
                 shell.run(FORCE, load);
             }

@@ -27,7 +27,7 @@ class LintCommandTest {
     private ExitStatus lint(String name, String text) throws IOException {
         screen.out.clear();
         var file = Files.writeString(folder.resolve(name), text).toString();
-        return new Shell(new Session(screen, Options.NONE,
+        return new Shell(new Session(screen, ShellOptions.NONE,
                 DaemonPlace.find(Optional.empty(), Optional.of(Path.of("/none")), Map.of())))
                 .run(Lexer.words(List.of("lint", file)));
     }

@@ -22,7 +22,7 @@ final class LoadedCib {
                 + "<configuration>" + sections + "</configuration><status/></cib>");
     }
 
-    boolean run(Options options, String line) {
+    boolean run(ShellOptions options, String line) {
         screen = new Transcript();
         var place = DaemonPlace.find(Optional.empty(), Optional.empty(), Map.of("CIB_file", file.toString()));
         var shell = new Shell(new Session(screen, options, place));
@@ -31,7 +31,7 @@ final class LoadedCib {
 
     /** The output of a command that must succeed. */
     String crm(String line) {
-        boolean isDone = run(Options.NONE, line);
+        boolean isDone = run(ShellOptions.NONE, line);
         assertThat(isDone).as("%s: %s", line, errors()).isTrue();
         return String.join("\n", screen.out) + "\n";
     }

@@ -19,14 +19,14 @@ class ManualTest {
     private static final Set<String> CONTROLS = Set.of("help", "cd", "up", "ls", "quit");
 
     private final Transcript screen = new Transcript();
-    private final Shell shell = new Shell(new Session(screen, Options.NONE,
+    private final Shell shell = new Shell(new Session(screen, ShellOptions.NONE,
             DaemonPlace.find(Optional.empty(), Optional.of(Path.of("/none")), Map.of())));
 
     static Stream<String> levels() {
         return Stream.concat(Stream.of(""), RootLevel.LEVELS.stream());
     }
 
-    private List<Command> described(String level) {
+    private List<ShellCommand> described(String level) {
         return (level.isEmpty() ? shell.root() : shell.level(level)).commands().stream()
                 .filter(command -> command.advice().isEmpty()).toList();
     }
@@ -35,7 +35,7 @@ class ManualTest {
     @MethodSource("levels")
     void describesEveryCommandAndNoOther(String level) {
         var commands = new TreeSet<String>();
-        described(level).stream().map(Command::name)
+        described(level).stream().map(ShellCommand::name)
                 .forEach(commands::add);
         if (level.isEmpty()) {
             commands.addAll(CONTROLS);

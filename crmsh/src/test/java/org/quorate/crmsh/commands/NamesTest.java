@@ -37,7 +37,7 @@ class NamesTest {
     /** Commands added since the release must not change the meaning of an abbreviation. */
     @Test
     void releasedAbbreviationsKeepTheirMeaning() {
-        var shell = new Shell(new Session(new Transcript(), Options.NONE,
+        var shell = new Shell(new Session(new Transcript(), ShellOptions.NONE,
                 new DaemonPlace(Path.of("/none"), Path.of("/none"), Path.of("/none"))));
         for (var level : ReleasedWords.levels()) {
             var released = ReleasedWords.of(level);

@@ -99,7 +99,7 @@ class PastCommandsTest {
         screen.err.clear();
         var place = new DaemonPlace(folder.resolve("conf"), daemon.socket(), folder.resolve("log"));
         var environment = Map.of("PATH", folder.toString(), "XDG_STATE_HOME", folder.toString());
-        try (var session = new Session(screen, Options.NONE, place,
+        try (var session = new Session(screen, ShellOptions.NONE, place,
                 () -> LocalAgents.ofThisMachine(folder), environment)) {
             var status = new Shell(session).runAll(lines.replace(';', '\n').replace("~", folder.toString()));
             return status.code() + " " + String.join("\n", screen.out) + String.join("\n", screen.err);

@@ -35,7 +35,7 @@ class ResourceSecretsTest {
     }
 
     private ExitStatus crm(String line) {
-        var shell = new Shell(new Session(screen, Options.NONE,
+        var shell = new Shell(new Session(screen, ShellOptions.NONE,
                 new DaemonPlace(Path.of("/none"), daemon.socket(), Path.of("/var/log/q.log"))));
         return shell.run(Lexer.lex(line).lines().getFirst());
     }

@@ -64,7 +64,7 @@ final class ShellFixture implements AutoCloseable {
     final Path folder;
     final Path settings;
     final Map<String, String> environment = new HashMap<>();
-    final Set<Options.Flag> flags = EnumSet.noneOf(Options.Flag.class);
+    final Set<ShellOptions.Flag> flags = EnumSet.noneOf(ShellOptions.Flag.class);
     /** Reply bodies by path, which override the default replies. */
     final Map<String, String> answers = new HashMap<>();
     volatile String status = """
@@ -157,7 +157,7 @@ final class ShellFixture implements AutoCloseable {
     ExitStatus run(Function<Shell, ExitStatus> work) {
         screen.out.clear();
         screen.err.clear();
-        var options = new Options(flags, Options.LIMIT, "", null, null,
+        var options = new ShellOptions(flags, ShellOptions.LIMIT, "", null, null,
                 UserPreferences.in(folder.resolve("crm.conf")));
         var place = new DaemonPlace(settings, daemon.socket(), folder.resolve("log"),
                 Optional.ofNullable(environment.get("CIB_file")).map(Path::of));

@@ -91,15 +91,15 @@ abstract class ShellOnFakeDaemon {
         daemon.close();
     }
 
-    Shell shell(Options.Flag... flags) {
-        var set = flags.length == 0 ? Set.<Options.Flag>of() : EnumSet.copyOf(List.of(flags));
-        var options = new Options(set, Options.LIMIT, "", null, null);
+    Shell shell(ShellOptions.Flag... flags) {
+        var set = flags.length == 0 ? Set.<ShellOptions.Flag>of() : EnumSet.copyOf(List.of(flags));
+        var options = new ShellOptions(set, ShellOptions.LIMIT, "", null, null);
         return new Shell(new Session(screen, options,
                 new DaemonPlace(Path.of("/none"), daemon.socket(), Path.of("/var/log/q.log"))));
     }
 
     /** Runs a line as a one-shot command. */
-    ExitStatus oneShot(String line, Options.Flag... flags) {
+    ExitStatus oneShot(String line, ShellOptions.Flag... flags) {
         var shell = shell(flags);
         var status = shell.run(Lexer.lex(line).lines().getFirst());
         return status.and(shell.leave());

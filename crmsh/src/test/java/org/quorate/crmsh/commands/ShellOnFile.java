@@ -70,16 +70,16 @@ final class ShellOnFile implements AutoCloseable {
         }
     }
 
-    Shell open(Options.Flag... flags) {
+    Shell open(ShellOptions.Flag... flags) {
         var none = Optional.of(folder.resolve("none"));
-        var options = new Options(Set.of(flags), Options.LIMIT, "", null, null);
+        var options = new ShellOptions(Set.of(flags), ShellOptions.LIMIT, "", null, null);
         sessions.add(new Session(screen, options.withPreferences(UserPreferences.of(environment)),
                 DaemonPlace.find(none, none, environment), () -> agents(folder), environment));
         return new Shell(sessions.getLast());
     }
 
     /** Runs a script in a new shell. */
-    ExitStatus run(String script, Options.Flag... flags) {
+    ExitStatus run(String script, ShellOptions.Flag... flags) {
         screen.out.clear();
         screen.err.clear();
         var shell = open(flags);

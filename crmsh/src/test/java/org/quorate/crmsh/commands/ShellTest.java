@@ -85,7 +85,7 @@ class ShellTest extends ShellOnFakeDaemon {
         configuration = configuration.replace("state=x", "state=x meta target-role=Stopped");
 
         assertThat(oneShot("resource stop a")).isEqualTo(ExitStatus.DONE);
-        assertThat(oneShot("resource start g", Options.Flag.WAIT)).isEqualTo(ExitStatus.DONE);
+        assertThat(oneShot("resource start g", ShellOptions.Flag.WAIT)).isEqualTo(ExitStatus.DONE);
 
         assertThat(edits(0)).hasToString("[SetMeta[resource=a, name=target-role, value=Stopped]]");
         assertThat(edits(1)).hasToString("[SetMeta[resource=g, name=target-role, value=Started], "
@@ -154,7 +154,7 @@ class ShellTest extends ShellOnFakeDaemon {
 
     @Test
     void goesUpDownAndSidewaysBetweenLevels() {
-        var shell = shell(Options.Flag.PROMPT);
+        var shell = shell(ShellOptions.Flag.PROMPT);
 
         assertThat(shell.prompt(java.util.Optional.of("n1"))).isEqualTo("crm(live/n1)# ");
         shell.runAll("configure");
@@ -185,7 +185,7 @@ class ShellTest extends ShellOnFakeDaemon {
             "resource meta a set is-managed=false,'name=is-managed, value=false'",
             "node attribute n1 set rack=,'name=rack, value='"})
     void setsAValueWithAndWithoutAnEqualsSign(String line, String set) {
-        assertThat(oneShot(line, Options.Flag.FORCE)).isEqualTo(ExitStatus.DONE);
+        assertThat(oneShot(line, ShellOptions.Flag.FORCE)).isEqualTo(ExitStatus.DONE);
 
         assertThat(edits(0)).singleElement().asString().contains(set);
     }

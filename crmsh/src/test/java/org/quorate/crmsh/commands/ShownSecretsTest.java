@@ -47,7 +47,7 @@ class ShownSecretsTest {
     }
 
     private String shown(String line) {
-        var options = new Options(Set.of(), Options.LIMIT, "", null, null);
+        var options = new ShellOptions(Set.of(), ShellOptions.LIMIT, "", null, null);
         new Shell(new Session(screen, options,
                 new DaemonPlace(Path.of("/none"), daemon.socket(), Path.of("/var/log/q.log")))).runAll(line);
         return String.join("\n", screen.out);

@@ -39,7 +39,7 @@ class ShownTextTest {
     }
 
     private String shown(String line) {
-        new Shell(new Session(screen, Options.NONE,
+        new Shell(new Session(screen, ShellOptions.NONE,
                 new DaemonPlace(Path.of("/none"), daemon.socket(), Path.of("/var/log/q.log")))).runAll(line);
         return String.join("\n", screen.out);
     }

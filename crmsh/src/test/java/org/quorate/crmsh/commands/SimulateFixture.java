@@ -61,7 +61,7 @@ abstract class SimulateFixture {
         screen.out.clear();
         var line = new ArrayList<>(List.of("simulate"));
         line.addAll(List.of(words));
-        var shell = new Shell(new Session(screen, Options.NONE,
+        var shell = new Shell(new Session(screen, ShellOptions.NONE,
                 DaemonPlace.find(Optional.empty(), Optional.of(socket), Map.of())));
         return shell.run(Lexer.words(line));
     }

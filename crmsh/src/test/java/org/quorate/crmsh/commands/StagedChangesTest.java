@@ -39,7 +39,7 @@ class StagedChangesTest extends ShellOnFakeDaemon {
     @Test
     void asksAtThePromptWhatToDoWithUncommittedChanges() {
         screen.answering("cancel", "no");
-        var shell = shell(Options.Flag.PROMPT);
+        var shell = shell(ShellOptions.Flag.PROMPT);
         shell.runAll("configure\nproperty a=b\nup");
 
         assertThat(shell.isBelowRoot()).isTrue();
@@ -52,7 +52,7 @@ class StagedChangesTest extends ShellOnFakeDaemon {
     @Test
     void commitsASingleCommandAtTheRootPromptAtOnce() {
         screen.answering();
-        var shell = shell(Options.Flag.PROMPT);
+        var shell = shell(ShellOptions.Flag.PROMPT);
 
         shell.runAll("configure property a=b");
 
@@ -125,7 +125,8 @@ class StagedChangesTest extends ShellOnFakeDaemon {
 
         var file = Files.writeString(folder.resolve("x.crm"),
                 "primitive c ocf:quorate:Dummy op monitor interval=1s\n");
-        assertThat(oneShot("configure load update " + file, Options.Flag.WAIT)).isEqualTo(ExitStatus.REFUSED);
+        assertThat(oneShot("configure load update " + file, ShellOptions.Flag.WAIT))
+                .isEqualTo(ExitStatus.REFUSED);
 
         assertThat(screen.err).containsExactly(
                 "error: c: start on n1: exit 1, no disk; see crm resource why c");

@@ -43,7 +43,7 @@ class WorkOnAFileTest {
         screen.out.clear();
         screen.err.clear();
         var place = DaemonPlace.find(Optional.empty(), Optional.empty(), Map.of("CIB_file", file.toString()));
-        var shell = new Shell(new Session(screen, Options.NONE, place));
+        var shell = new Shell(new Session(screen, ShellOptions.NONE, place));
         return shell.run(Lexer.lex(line).lines().getFirst()).and(shell.leave());
     }
 

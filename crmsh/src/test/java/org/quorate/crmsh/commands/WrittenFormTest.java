@@ -166,7 +166,8 @@ class WrittenFormTest {
     @Test
     void warnsOfAWordWithoutValueAndRefusesAMistypedKeyword() throws IOException {
         assertThat(shell.errors()).contains("'lanplus' has no value");
-        assertThat(shell.run(Options.NONE, shell.loading("primitive p Dummy params a=1 mtea b=2"))).isFalse();
+        assertThat(shell.run(ShellOptions.NONE, shell.loading("primitive p Dummy params a=1 mtea b=2")))
+                .isFalse();
         assertThat(shell.errors()).contains("did you mean 'meta'?");
     }
 

@@ -103,13 +103,13 @@ class CompletionTest {
     };
 
     /** The cursor is at the end of the line. */
-    private static Position at(String level, String line) {
+    private static CursorPosition at(String level, String line) {
         var words = Arrays.asList(line.split(" ", -1));
-        return new Position(level, words.subList(0, words.size() - 1), words.getLast());
+        return new CursorPosition(level, words.subList(0, words.size() - 1), words.getLast());
     }
 
     private static List<String> offered(String level, String line) {
-        return new Completion(KNOWLEDGE).complete(at(level, line)).stream().map(Candidate::text).toList();
+        return new Completion(KNOWLEDGE).complete(at(level, line)).stream().map(CandidateWord::text).toList();
     }
 
     @ParameterizedTest
@@ -152,10 +152,10 @@ class CompletionTest {
 
     @Test
     void leavesRoomForTheValueAfterAnEqualsSign() {
-        assertThat(new Candidate("ip=", "").isWhole()).isFalse();
-        assertThat(new Candidate("ocf:quorate:", "").isWhole()).isFalse();
-        assertThat(new Candidate("ocf:quorate:Dummy", "").isWhole()).isTrue();
-        assertThat(new Candidate("inf:", "").isWhole()).isTrue();
+        assertThat(new CandidateWord("ip=", "").isWhole()).isFalse();
+        assertThat(new CandidateWord("ocf:quorate:", "").isWhole()).isFalse();
+        assertThat(new CandidateWord("ocf:quorate:Dummy", "").isWhole()).isTrue();
+        assertThat(new CandidateWord("inf:", "").isWhole()).isTrue();
     }
 
     @Test

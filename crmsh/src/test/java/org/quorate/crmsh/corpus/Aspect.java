@@ -3,18 +3,19 @@ package org.quorate.crmsh.corpus;
 /** The aspects in which two outcomes are compared. */
 enum Aspect {
 
-    FINAL_ROLES(Level.PLACEMENT), CORE_ACTIONS(Level.DECISION), CORE_ORDER(Level.DECISION), ACTIONS(
-            Level.FULL), ORDER(Level.FULL), CURRENT_ROLES(Level.EXACT), FINAL_NODES(
-                    Level.EXACT), NO_MORE_ORDER(Level.EXACT), SUMMARY(Level.EXACT);
+    FINAL_ROLES(MatchLevel.PLACEMENT), CORE_ACTIONS(MatchLevel.DECISION), CORE_ORDER(
+            MatchLevel.DECISION), ACTIONS(
+                    MatchLevel.FULL), ORDER(MatchLevel.FULL), CURRENT_ROLES(MatchLevel.EXACT), FINAL_NODES(
+                            MatchLevel.EXACT), NO_MORE_ORDER(MatchLevel.EXACT), SUMMARY(MatchLevel.EXACT);
 
-    private final Level since;
+    private final MatchLevel since;
 
-    Aspect(Level since) {
+    Aspect(MatchLevel since) {
         this.since = since;
     }
 
     /** The lowest level that requires this aspect to match. */
-    Level since() {
+    MatchLevel since() {
         return since;
     }
 }

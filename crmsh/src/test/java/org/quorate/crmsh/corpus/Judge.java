@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.quorate.crmsh.corpus.Action.Name;
+import org.quorate.crmsh.corpus.CorpusAction.Name;
 
 /** Compares an outcome with the recorded one. Pseudo-actions count only for the ordering that they imply. */
-record Judge(Outcome expected, Outcome got) {
+record Judge(CorpusOutcome expected, CorpusOutcome got) {
 
     /** The highest level that is reached; empty for none. */
-    Optional<Level> level() {
+    Optional<MatchLevel> level() {
         var wrong = differences();
-        Level highest = null;
-        for (var level : Level.values()) {
+        MatchLevel highest = null;
+        for (var level : MatchLevel.values()) {
             if (wrong.stream().noneMatch(level::asksFor)) {
                 highest = level;
             }
@@ -30,12 +30,13 @@ record Judge(Outcome expected, Outcome got) {
         note(wrong, Aspect.FINAL_ROLES, haveSameRoles(expected.roles(), got.roles()));
         note(wrong, Aspect.FINAL_NODES, expected.nodes().equals(got.nodes()));
         note(wrong, Aspect.SUMMARY, expected.summary().equals(got.summary()));
-        note(wrong, Aspect.CORE_ACTIONS, haveSame(Action::isCore));
-        note(wrong, Aspect.ACTIONS, haveSame(Action::isReal));
-        note(wrong, Aspect.CORE_ORDER, !wrong.contains(Aspect.CORE_ACTIONS) && keepsOrder(Action::isCore));
-        note(wrong, Aspect.ORDER, !wrong.contains(Aspect.ACTIONS) && keepsOrder(Action::isReal));
+        note(wrong, Aspect.CORE_ACTIONS, haveSame(CorpusAction::isCore));
+        note(wrong, Aspect.ACTIONS, haveSame(CorpusAction::isReal));
+        note(wrong, Aspect.CORE_ORDER,
+                !wrong.contains(Aspect.CORE_ACTIONS) && keepsOrder(CorpusAction::isCore));
+        note(wrong, Aspect.ORDER, !wrong.contains(Aspect.ACTIONS) && keepsOrder(CorpusAction::isReal));
         note(wrong, Aspect.NO_MORE_ORDER, !wrong.contains(Aspect.ORDER)
-                && order(expected, Action::isReal).equals(order(got, Action::isReal)));
+                && order(expected, CorpusAction::isReal).equals(order(got, CorpusAction::isReal)));
         return wrong;
     }
 
@@ -56,25 +57,25 @@ record Judge(Outcome expected, Outcome got) {
         });
     }
 
-    private boolean haveSame(Predicate<Action> wanted) {
+    private boolean haveSame(Predicate<CorpusAction> wanted) {
         return count(expected, wanted).equals(count(got, wanted));
     }
 
-    private static Map<Name, Integer> count(Outcome outcome, Predicate<Action> wanted) {
+    private static Map<Name, Integer> count(CorpusOutcome outcome, Predicate<CorpusAction> wanted) {
         var counts = new HashMap<Name, Integer>();
         outcome.actions().stream().filter(wanted)
                 .forEach(action -> counts.merge(action.name(), 1, Integer::sum));
         return counts;
     }
 
-    private boolean keepsOrder(Predicate<Action> wanted) {
+    private boolean keepsOrder(Predicate<CorpusAction> wanted) {
         var needed = order(expected, wanted);
         var given = order(got, wanted);
         return given.isPresent() && needed.isPresent()
                 && given.get().pairs().containsAll(needed.get().pairs());
     }
 
-    private static Optional<Order> order(Outcome outcome, Predicate<Action> wanted) {
-        return Order.of(outcome.actions(), outcome.precedence(), wanted);
+    private static Optional<ActionPrecedence> order(CorpusOutcome outcome, Predicate<CorpusAction> wanted) {
+        return ActionPrecedence.of(outcome.actions(), outcome.precedence(), wanted);
     }
 }

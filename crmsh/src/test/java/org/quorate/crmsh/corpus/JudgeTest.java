@@ -24,32 +24,32 @@ class JudgeTest {
 
     private static Judge judge(String recorded, String got) {
         var json = new ObjectMapper();
-        return new Judge(Outcome.of(json.readTree(recorded)), Outcome.of(json.readTree(got)));
+        return new Judge(CorpusOutcome.of(json.readTree(recorded)), CorpusOutcome.of(json.readTree(got)));
     }
 
     @Test
     void anyActiveRoleIsAsGoodAsActive() {
-        assertThat(judge(RECORDED, RECORDED.replace(ACTIVE, STARTED)).level()).contains(Level.EXACT);
+        assertThat(judge(RECORDED, RECORDED.replace(ACTIVE, STARTED)).level()).contains(MatchLevel.EXACT);
     }
 
     @Test
     void extraOrderingIsNotAnExactMatch() {
         var withoutMonitorsOrder = RECORDED.replace(", [\"3\", \"4\"]", "");
 
-        assertThat(judge(withoutMonitorsOrder, RECORDED).level()).contains(Level.FULL);
-        assertThat(judge(RECORDED, withoutMonitorsOrder).level()).contains(Level.DECISION);
+        assertThat(judge(withoutMonitorsOrder, RECORDED).level()).contains(MatchLevel.FULL);
+        assertThat(judge(RECORDED, withoutMonitorsOrder).level()).contains(MatchLevel.DECISION);
     }
 
     @Test
     void missingCoreOrderingReachesOnlyPlacementLevel() {
         assertThat(judge(RECORDED, RECORDED.replace("[\"1\", \"2\"], ", "")).level())
-                .contains(Level.PLACEMENT);
+                .contains(MatchLevel.PLACEMENT);
     }
 
     @Test
     void aCycleReachesOnlyPlacementLevel() {
         assertThat(judge(RECORDED, RECORDED.replace("[\"3\", \"4\"]", "[\"3\", \"4\"], [\"4\", \"1\"]"))
-                .level()).contains(Level.PLACEMENT);
+                .level()).contains(MatchLevel.PLACEMENT);
     }
 
     @Test
@@ -60,9 +60,9 @@ class JudgeTest {
 
     @Test
     void statesAndSummaryCountForExact() {
-        assertThat(judge(RECORDED, RECORDED.replace("standby", "online")).level()).contains(Level.FULL);
-        assertThat(judge(RECORDED, RECORDED.replace("Move", "Restart")).level()).contains(Level.FULL);
+        assertThat(judge(RECORDED, RECORDED.replace("standby", "online")).level()).contains(MatchLevel.FULL);
+        assertThat(judge(RECORDED, RECORDED.replace("Move", "Restart")).level()).contains(MatchLevel.FULL);
         assertThat(judge(RECORDED, RECORDED.replace("{\"n1\": \"Started\"}", "{}")).level())
-                .contains(Level.FULL);
+                .contains(MatchLevel.FULL);
     }
 }

@@ -47,7 +47,7 @@ class SchedulerCorpusTest {
         Assumptions.assumeTrue(folder.isPresent(), "no recorded decisions: shared/corpus/scheduler is not"
                 + " beside this checkout, and QUORATE_SCHEDULER_CORPUS does not name it");
         var passed = Passed.read();
-        var now = new TreeMap<String, Level>();
+        var now = new TreeMap<String, MatchLevel>();
         var lost = new ArrayList<String>();
         for (var entry : JSON.readTree(Files.readString(folder.get().resolve("index.json")))) {
             var name = entry.path("name").asString();
@@ -75,7 +75,7 @@ class SchedulerCorpusTest {
         var cib = CibXml.read(Files.readAllBytes(folder.resolve("xml/" + name + ".xml")));
         var now = date(recorded).or(() -> Batch.recordedClock(cib)).orElse(ANY_TIME);
         var json = SimulationJson.json(name, Simulation.of(cib, now)).bytes();
-        return new Judge(Outcome.of(recorded.path("expected")), Outcome.of(JSON.readTree(json)));
+        return new Judge(CorpusOutcome.of(recorded.path("expected")), CorpusOutcome.of(JSON.readTree(json)));
     }
 
     private static Optional<Instant> date(JsonNode recorded) {
@@ -97,14 +97,14 @@ class SchedulerCorpusTest {
 
         private Passed() {}
 
-        static SortedMap<String, Level> read() throws IOException {
-            var passed = new TreeMap<String, Level>();
+        static SortedMap<String, MatchLevel> read() throws IOException {
+            var passed = new TreeMap<String, MatchLevel>();
             try (var in = SchedulerCorpusTest.class.getResourceAsStream("passed.txt")) {
                 assertThat(in).isNotNull();
-                var level = Level.PLACEMENT;
+                var level = MatchLevel.PLACEMENT;
                 for (var word : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\\s+", -1)) {
                     if (word.endsWith(":")) {
-                        level = Level.valueOf(word.substring(0, word.length() - 1));
+                        level = MatchLevel.valueOf(word.substring(0, word.length() - 1));
                     } else if (!word.isEmpty()) {
                         passed.put(word, level);
                     }
@@ -113,9 +113,9 @@ class SchedulerCorpusTest {
             return passed;
         }
 
-        static List<String> lines(Map<String, Level> passed) {
+        static List<String> lines(Map<String, MatchLevel> passed) {
             var lines = new ArrayList<String>();
-            for (var level : Level.values()) {
+            for (var level : MatchLevel.values()) {
                 lines.add(level + ":");
                 var line = new StringBuilder();
                 for (var entry : passed.entrySet()) {

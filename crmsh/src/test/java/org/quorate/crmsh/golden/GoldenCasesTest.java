@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.cib.Cib;
 import org.quorate.crmsh.simulate.SimulationText;
 import org.quorate.policy.play.Simulation;
-import org.quorate.policy.play.Unchanged;
+import org.quorate.policy.play.AssumedDigests;
 
 /**
  * Each file in {@code cases} holds a cluster, a line of dashes, and the expected output.
@@ -61,6 +61,6 @@ class GoldenCasesTest {
     }
 
     private static Cib cib(List<String> cluster) {
-        return Unchanged.assume(CaseCib.of(Outline.read(cluster)), NOW);
+        return AssumedDigests.assume(CaseCib.of(Outline.read(cluster)), NOW);
     }
 }

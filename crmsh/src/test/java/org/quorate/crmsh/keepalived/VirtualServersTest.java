@@ -46,7 +46,7 @@ class VirtualServersTest {
         for (int i = 1; i <= confs.length; i++) {
             all.put(new NodeName("n" + i), new SavedText("n" + i + ".conf", confs[i - 1]));
         }
-        return Keepalived.read(Confs.read(all, (_, _) -> List.of()));
+        return Keepalived.read(NodeConfs.read(all, (_, _) -> List.of()));
     }
 
     private static String text(Imported imported) {

@@ -37,15 +37,18 @@ class LabIT {
             }
             """);
 
-    static Stream<Isolation.Namespaces> isolations() {
-        assertThat(Lab.detect()).as("what this machine allows").isInstanceOf(Isolation.Namespaces.class);
-        var allowed = (Isolation.Namespaces) Lab.detect();
-        return allowed.asRoot() ? Stream.of(allowed, new Isolation.Namespaces(false)) : Stream.of(allowed);
+    static Stream<NamespaceSupport.Namespaces> isolations() {
+        assertThat(Lab.detect()).as("what this machine allows")
+                .isInstanceOf(NamespaceSupport.Namespaces.class);
+        var allowed = (NamespaceSupport.Namespaces) Lab.detect();
+        return allowed.asRoot()
+                ? Stream.of(allowed, new NamespaceSupport.Namespaces(false))
+                : Stream.of(allowed);
     }
 
     @ParameterizedTest
     @MethodSource("isolations")
-    void nodesReachEachOtherUnderTheirOwnNames(Isolation.Namespaces isolation) throws IOException {
+    void nodesReachEachOtherUnderTheirOwnNames(NamespaceSupport.Namespaces isolation) throws IOException {
         try (var lab = NamespaceLab.open(LabPlan.of("n1", "n2"), isolation)) {
             assertThat(lab.node("n2").exec("uname", "-n").text()).isEqualTo("n2\n");
             assertThat(connect(lab.node("n1"), lab.node("n2"))).isTrue();
@@ -55,7 +58,7 @@ class LabIT {
 
     @ParameterizedTest
     @MethodSource("isolations")
-    void killsEverythingOfANodeAtOnceAndRevivesItWithItsDisk(Isolation.Namespaces isolation)
+    void killsEverythingOfANodeAtOnceAndRevivesItWithItsDisk(NamespaceSupport.Namespaces isolation)
             throws IOException {
         try (var lab = NamespaceLab.open(LabPlan.of("n1", "n2"), isolation)) {
             var node = lab.node("n1");
@@ -82,7 +85,7 @@ class LabIT {
     /** Agents test a service with {@code kill -0}, which also succeeds for a zombie. */
     @ParameterizedTest
     @MethodSource("isolations")
-    void reapsOrphanedProcesses(Isolation.Namespaces isolation) throws IOException {
+    void reapsOrphanedProcesses(NamespaceSupport.Namespaces isolation) throws IOException {
         try (var lab = NamespaceLab.open(LabPlan.of("n1"), isolation)) {
             var pid = lab.node("n1").exec("sh", "-c", "setsid sleep 0 >/dev/null & echo $!").text().strip();
 
@@ -92,7 +95,7 @@ class LabIT {
 
     @ParameterizedTest
     @MethodSource("isolations")
-    void cutsALinkAndOneDirection(Isolation.Namespaces isolation) throws IOException {
+    void cutsALinkAndOneDirection(NamespaceSupport.Namespaces isolation) throws IOException {
         try (var lab = NamespaceLab.open(LabPlan.of("n1", "n2", "n3"), isolation)) {
             lab.node("n1").cutLink();
             assertThat(connect(lab.node("n2"), lab.node("n1"))).isFalse();
@@ -109,7 +112,8 @@ class LabIT {
 
     @ParameterizedTest
     @MethodSource("isolations")
-    void machinesHaveAKernelOfTheirOwnAndLoseTheirPower(Isolation.Namespaces isolation) throws IOException {
+    void machinesHaveAKernelOfTheirOwnAndLoseTheirPower(NamespaceSupport.Namespaces isolation)
+            throws IOException {
         var plan = LabPlan.of("m1", "m2", "n3").withMachines("m1", "m2");
         try (var lab = NamespaceLab.open(plan, isolation)) {
             var machine = (MachineNode) lab.node("m1");
@@ -219,7 +223,7 @@ class LabIT {
     @Test
     void killingALoopbackNodeKillsAllDescendants(@TempDir Path folder) throws IOException {
         var plan = LabPlan.of("n1").withDisksUnder(folder);
-        try (var lab = LoopbackLab.open(plan, new Isolation.LoopbackOnly("for the test"))) {
+        try (var lab = LoopbackLab.open(plan, new NamespaceSupport.LoopbackOnly("for the test"))) {
             var node = lab.node("n1");
             var program = node
                     .start(LabCommand

@@ -279,7 +279,7 @@ class CrmLanguageTest {
         var text = file.replace("%s", "primitive a Dummy");
 
         assertThat(good(text)).isEqualTo(good("primitive a Dummy"));
-        assertThat(Places.of(text).locate(new Problem("primitive a", "'Dummy' is odd")).path())
+        assertThat(ProblemLocator.of(text).locate(new Problem("primitive a", "'Dummy' is odd")).path())
                 .matches("line [12], column \\d+");
     }
 

@@ -26,7 +26,7 @@ class RoundTripPropertyTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void readsWhatItPrints(long seed) {
-        var configuration = new RandomConfigurations(new Random(seed)).configuration();
+        var configuration = new RandomCrmConfigurations(new Random(seed)).configuration();
 
         var text = new Printer(AgentKnowledge.NONE).print(configuration, Printer.Arrangement.AS_DEFINED);
         var parsed = CrmLanguage.parse(text, AgentKnowledge.NONE);
@@ -54,8 +54,8 @@ class RoundTripPropertyTest {
     @MethodSource("seeds")
     void applyingADifferenceYieldsTheTarget(long seed) {
         var random = new Random(seed);
-        var from = new RandomConfigurations(random).configuration();
-        var to = new RandomConfigurations(random).configuration();
+        var from = new RandomCrmConfigurations(random).configuration();
+        var to = new RandomCrmConfigurations(random).configuration();
 
         var edits = Difference.between(from, to);
 

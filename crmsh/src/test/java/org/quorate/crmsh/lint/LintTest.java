@@ -19,7 +19,7 @@ class LintTest {
     private static final String WEB = "primitive web ocf:quorate:Dummy" + MONITOR;
 
     /** A fake machine. It has the given files, which count as siblings, and eth0 with 192.168.18.5/24. */
-    private record FakeMachine(Map<String, String> files) implements Machine {
+    private record FakeMachine(Map<String, String> files) implements MachineFacts {
 
         @Override
         public List<Interface> interfaces() {

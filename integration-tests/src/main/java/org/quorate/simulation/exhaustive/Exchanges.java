@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.quorate.membership.Standing;
 import org.quorate.membership.lease.Message;
-import org.quorate.simulation.exhaustive.Hosts.Sent;
+import org.quorate.simulation.exhaustive.HostStepCache.Sent;
 
 /** The possible exchanges between a host and a voter at one time, cached for each pair. */
 final class Exchanges {
@@ -22,10 +22,10 @@ final class Exchanges {
     /** An exchange, with both hosts after it. */
     record Exchange(Supplier<String> what, Host asker, Host voter, Arrival arrival) {}
 
-    private final Hosts hosts;
+    private final HostStepCache hosts;
     private final Map<Meeting, List<Exchange>> known = new HashMap<>();
 
-    Exchanges(Hosts hosts) {
+    Exchanges(HostStepCache hosts) {
         this.hosts = hosts;
     }
 

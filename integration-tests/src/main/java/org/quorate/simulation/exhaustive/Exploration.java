@@ -17,19 +17,19 @@ public final class Exploration {
     private record Open(int number, SearchState whole) {}
 
     private final Instance instance;
-    private final Hosts hosts;
-    private final Moves moves;
+    private final HostStepCache hosts;
+    private final NextSteps moves;
     private final SearchState beginning;
     private final Visited visited = new Visited();
     private long steps;
 
     private Exploration(Instance instance, Seams seams) {
         this.instance = instance;
-        this.hosts = new Hosts(instance, seams);
-        var journal = new Journal(seams, Collections.unmodifiableSortedSet(
+        this.hosts = new HostStepCache(instance, seams);
+        var journal = new LogTree(seams, Collections.unmodifiableSortedSet(
                 new TreeSet<>(instance.machines().keySet())));
         var empty = journal.empty();
-        var calm = new Moves(instance.with(NONE), seams, hosts, journal, empty);
+        var calm = new NextSteps(instance.with(NONE), seams, hosts, journal, empty);
         var begun = new InitialState(instance, hosts, journal, calm, empty);
         var atRest = begun.whole();
         beginning = switch (instance.opening()) {
@@ -38,7 +38,7 @@ public final class Exploration {
             case MOVING -> begun.moving(atRest);
             case RESTARTING -> begun.restarting(atRest);
         };
-        moves = new Moves(instance, seams, hosts, journal, atRest.newest());
+        moves = new NextSteps(instance, seams, hosts, journal, atRest.newest());
     }
 
     /**

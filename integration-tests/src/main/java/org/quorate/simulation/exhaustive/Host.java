@@ -55,7 +55,7 @@ final class Host {
     final Agreed applied;
     final DaemonState daemon;
     final Post post;
-    /** Identifies equivalent hosts. Set once by {@link Hosts}. */
+    /** Identifies equivalent hosts. Set once by {@link HostStepCache}. */
     int number = -1;
 
     Host(Identity identity, MachineState machine, Agreed applied, DaemonState daemon, Post post) {

@@ -33,7 +33,7 @@ import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Host.Health;
 import org.quorate.simulation.exhaustive.Host.DaemonState;
 import org.quorate.simulation.exhaustive.Host.Post;
-import org.quorate.simulation.exhaustive.Hosts.Sent;
+import org.quorate.simulation.exhaustive.HostStepCache.Sent;
 import org.quorate.state.ActionId;
 import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
@@ -285,13 +285,13 @@ final class HostStep extends HostSite {
 
     /** Only the life that started the agent receives its result. */
     private void ends(MachineState.Agent agent, LocalEvent.Ending ending) {
-        boolean isWell = ending == LocalEvent.Ending.WELL;
+        boolean isHealthy = ending == LocalEvent.Ending.WELL;
         machine = machine.without(agent.action());
-        if (isWell || agent.does() == AgentAction.PROMOTE) {
+        if (isHealthy || agent.does() == AgentAction.PROMOTE) {
             machine = machine.after(agent.does(), instance.owned());
         }
         if (health == Health.UP && agent.life() == life) {
-            ended(agent.action(), isWell ? ExitCode.OK : ExitCode.ERROR);
+            ended(agent.action(), isHealthy ? ExitCode.OK : ExitCode.ERROR);
         }
     }
 

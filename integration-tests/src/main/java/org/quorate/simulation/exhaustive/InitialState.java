@@ -33,12 +33,12 @@ final class InitialState {
     private static final int MOST_ROUNDS = 60;
 
     private final Instance instance;
-    private final Hosts hosts;
-    private final Journal journal;
-    private final Moves moves;
+    private final HostStepCache hosts;
+    private final LogTree journal;
+    private final NextSteps moves;
     private final Agreed empty;
 
-    InitialState(Instance instance, Hosts hosts, Journal journal, Moves moves, Agreed empty) {
+    InitialState(Instance instance, HostStepCache hosts, LogTree journal, NextSteps moves, Agreed empty) {
         this.instance = instance;
         this.hosts = hosts;
         this.journal = journal;
@@ -72,7 +72,7 @@ final class InitialState {
                 whole.with(journal.append(whole.newest(), new Agreed.Token(owner.name, owner.life + 1))),
                 owner.name);
         var former = Objects.requireNonNull(whole.newest().state().nodes().get(owner.name)).incarnation();
-        whole = agreed(whole, new Command.NodeLost(owner.name, former, "", Moves.AT));
+        whole = agreed(whole, new Command.NodeLost(owner.name, former, "", NextSteps.AT));
         whole = agreed(whole, moves.decided(whole.newest()).orElseThrow());
         whole = caughtUp(next(whole, owner.name, moves::offers), owner.name);
         return agreed(whole, moves.decided(whole.newest()).orElseThrow());
@@ -82,7 +82,7 @@ final class InitialState {
     SearchState moving(SearchState atRest) {
         var from = first(atRest, Host::isActive);
         var to = first(atRest, host -> !host.isActive() && instance.kind(host.name) == NodeStatus.Kind.NODE);
-        var whole = agreed(atRest, Moves.move(to, 0));
+        var whole = agreed(atRest, NextSteps.move(to, 0));
         whole = agreed(whole, moves.decided(whole.newest()).orElseThrow());
         whole = caughtUp(whole, from);
         whole = next(whole, from, moves::agents);
@@ -110,12 +110,12 @@ final class InitialState {
 
     private interface Steps {
 
-        void find(SearchState whole, Host host, List<Moves.Next> found);
+        void find(SearchState whole, Host host, List<NextSteps.Next> found);
     }
 
     /** Takes the first of these steps that is possible for the host. */
     private static SearchState next(SearchState whole, NodeName name, Steps steps) {
-        var found = new ArrayList<Moves.Next>();
+        var found = new ArrayList<NextSteps.Next>();
         steps.find(whole, whole.host(name), found);
         return found.getFirst().whole();
     }
@@ -145,20 +145,20 @@ final class InitialState {
     private SearchState round(SearchState from) {
         var whole = from;
         for (int i = 0; i < whole.hosts().size(); i++) {
-            var offered = new ArrayList<Moves.Next>();
+            var offered = new ArrayList<NextSteps.Next>();
             moves.offers(whole, whole.hosts().get(i), offered);
             if (!offered.isEmpty()) {
                 whole = offered.getFirst().whole();
             }
             whole = whole.with(hosts.react(whole.hosts().get(i), 0,
                     new LocalEvent.CatchUp(whole.newest())).after());
-            var ending = new ArrayList<Moves.Next>();
+            var ending = new ArrayList<NextSteps.Next>();
             moves.agents(whole, whole.hosts().get(i), ending);
             if (!ending.isEmpty()) {
                 whole = ending.getFirst().whole();
             }
             for (int v = 0; v < whole.hosts().size(); v++) {
-                var exchanged = new ArrayList<Moves.Next>();
+                var exchanged = new ArrayList<NextSteps.Next>();
                 moves.exchange(whole, whole.hosts().get(i), whole.hosts().get(v), exchanged);
                 if (!exchanged.isEmpty()) {
                     whole = exchanged.getFirst().whole();
@@ -182,7 +182,7 @@ final class InitialState {
         if (instance.owned() != Owned.STARTED) {
             edits.addAll(promotable(db));
         }
-        return new Command.EditConfiguration("db", Moves.AT, new Origin("root", "n1", "search"), "", -1,
+        return new Command.EditConfiguration("db", NextSteps.AT, new Origin("root", "n1", "search"), "", -1,
                 edits);
     }
 

@@ -1,0 +1,54 @@
+package org.quorate.daemon;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.membership.HostPort;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.assembly.PeerSettings;
+import org.quorate.membership.assembly.MemberRole;
+import org.quorate.state.ClusterState;
+import org.quorate.state.NodeStatus.Kind;
+import org.quorate.state.Voter;
+
+/** The voters and their addresses. They come from the log, or from the settings until the log has them. */
+final class VoterAddresses {
+
+    private final SortedMap<NodeName, PeerSettings> atSetUp;
+
+    VoterAddresses(SortedMap<NodeName, PeerSettings> atSetUp) {
+        this.atSetUp = atSetUp;
+    }
+
+    SortedSet<NodeName> voters(ClusterState state) {
+        return state.voters().areKnown() ? state.voters().names() : new TreeSet<>(atSetUp.keySet());
+    }
+
+    /** The voters from the settings, each with voter number 1. */
+    List<Voter> atSetUp() {
+        return atSetUp.entrySet().stream().map(peer -> new Voter(peer.getKey(), kind(peer.getValue().role()),
+                1, peer.getValue().raft().toString(),
+                peer.getValue().links().stream().map(HostPort::toString).toList())).toList();
+    }
+
+    static Kind kind(MemberRole role) {
+        return switch (role) {
+            case NODE -> Kind.NODE;
+            case ARBITER -> Kind.ARBITER;
+        };
+    }
+
+    /** The heartbeat addresses of all voters, including an awaited one. */
+    SortedMap<NodeName, List<HostPort>> heartbeats(ClusterState state) {
+        var places = new TreeMap<NodeName, List<HostPort>>();
+        if (!state.voters().areKnown()) {
+            atSetUp.forEach((name, peer) -> places.put(name, peer.links()));
+        }
+        for (var voter : state.voters().all()) {
+            places.put(voter.name(), voter.heartbeats().stream().map(HostPort::parse).toList());
+        }
+        return places;
+    }
+}

@@ -1,0 +1,250 @@
+package org.quorate.history;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.agent.ExitCode;
+import org.quorate.decision.Explain;
+import org.quorate.history.HistoryEvent.Fact;
+import org.quorate.history.HistoryEvent.Kind;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Durations;
+import org.quorate.model.EnumWords;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Action;
+import org.quorate.state.Activity;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.ConfigurationChange;
+import org.quorate.state.OpRecord;
+import org.quorate.state.Owners;
+import org.quorate.state.Progress;
+import org.quorate.state.Transition;
+import org.quorate.state.VoterChange;
+import org.quorate.state.Work;
+
+/** Turns a log entry into events. Every node applies the same log, so every node gets the same events. */
+public final class EntryEvents {
+
+    private final AppliedEntry entry;
+    private final int mostActions;
+    private final List<HistoryEvent> events = new ArrayList<>();
+
+    private EntryEvents(AppliedEntry entry, int mostActions) {
+        this.entry = entry;
+        this.mostActions = mostActions;
+    }
+
+    /**
+     * The events of an entry; none if it had no effect.
+     *
+     * @param mostActions how many actions of a transition are listed
+     */
+    public static List<HistoryEvent> of(AppliedEntry entry, int mostActions) {
+        var chronicle = new EntryEvents(entry, mostActions);
+        if (entry.isAccepted()) {
+            chronicle.tell(entry.command());
+        }
+        return chronicle.events;
+    }
+
+    private void tell(Command command) {
+        switch (command) {
+            case Command.EditConfiguration edit -> events.add(event(Kind.CONFIGURATION,
+                    "configuration " + entry.after().cib().version() + ", by " + who(edit.origin())));
+            case Command.NodeJoined(var node, var incarnation, _, _, _) ->
+                node(node, "joined (incarnation " + incarnation + ")");
+            case Command.NodeLost lost -> lost(lost);
+            case Command.NodeLeaving(var node, _, _) ->
+                node(node, "is leaving: what runs there is moved away first");
+            case Command.NodeRestarting(var node, _, var window, _) -> node(node,
+                    "restarts its daemon, and what runs there runs on; it has " + Durations.text(window));
+            case Command.NodeLeft(var node, _, _) -> node(node, "left");
+            case Command.ConfirmDead dead ->
+                node(dead.node(), "is off, as " + who(dead.origin()) + " confirmed");
+            case Command.AdoptTransition(var transition, _) -> adopted(transition);
+            case Command.ActionResult result -> entry.before().progress().transition().action(result.action())
+                    .ifPresent(action -> ended(action, result.result()));
+            case Command.ActionResults(var results, _) -> results.stream()
+                    .filter(result -> isEndedBy(result, entry.before(), entry.after())).forEach(this::tell);
+            case Command.MonitorChanged changed -> monitored(changed);
+            case Command.SetAttributes set -> events.add(event(Kind.ROUTINE,
+                    "attributes of " + set.node() + ": " + set.values().keySet()).on(set.node()));
+            case Command.Forget forget -> forgotten(forget);
+            case Command.MoveResource move -> request(move.resource(), "is to move to " + move.to());
+            case Command.RestartResource restart -> request(restart.resource(), "is to be restarted");
+            case Command.SetFailcount set ->
+                request(set.resource(), "has its fail count on " + set.node() + " set to " + set.count());
+            case Command.ClearRequests clear -> request(clear.resource(), "has its requests cleared");
+            case Command.ChangeVoters change -> events.add(event(Kind.NODE,
+                    "voters: " + words(change.change()) + ", by " + who(change.origin()))
+                    .on(change.change().voter()));
+            case Command.VoterAdmitted admitted -> node(admitted.voter(), "votes from now on");
+            case Command.Inquiry _ -> routine("a node is asked to validate resources");
+            case Command.InquiryAnswered _ -> routine("a node has validated resources");
+            case Command.VotersSettled _ -> routine("the change of voters has settled");
+        }
+    }
+
+    /** Whether a result had an effect. In a batch of results some may have none. */
+    public static boolean isEndedBy(Command.ActionResult result, ClusterState before, ClusterState after) {
+        return before.progress().ending(result.action()).isEmpty()
+                && after.progress().ending(result.action()).isPresent();
+    }
+
+    private void lost(Command.NodeLost lost) {
+        var text = "node " + lost.node() + " is lost (incarnation " + lost.incarnation() + "): " + lost.why();
+        var detection = Owners.timings(entry.before().configuration()).failureDetection();
+        events.add(event(Kind.NODE_LOST, text).on(lost.node())
+                .with(Fact.UNNOTICED, Durations.text(detection)));
+    }
+
+    private void forgotten(Command.Forget forget) {
+        var text = EnumWords.word(forget.what()) + " of " + all(forget.resources(), "all resources") + " on "
+                + all(forget.nodes(), "all nodes");
+        events.add(event(Kind.REQUEST, text).about(
+                forget.resources().stream().flatMap(id -> entry.family(id).stream()).distinct().toList()));
+    }
+
+    private static String who(ConfigurationChange.Origin origin) {
+        return origin.user() + " on " + origin.node();
+    }
+
+    private static String all(List<?> some, String none) {
+        return some.isEmpty() ? none : String.join(", ", some.stream().map(Object::toString).toList());
+    }
+
+    private static String words(VoterChange change) {
+        return switch (change) {
+            case VoterChange.Add _ -> change.voter() + " is to vote";
+            case VoterChange.Remove _ -> change.voter() + " is to vote no more";
+            case VoterChange.Replace _ -> change.voter() + " is to return with an empty log";
+        };
+    }
+
+    // ----- transitions
+
+    private void adopted(Transition transition) {
+        var former = entry.before().progress().transition();
+        var fresh = transition.actions().stream().filter(action -> former.action(action.id()).isEmpty())
+                .toList();
+        var notable = fresh.stream().filter(action -> isNotable(action.work())).toList();
+        var others = fresh.size() - notable.size();
+        var parts = new ArrayList<String>();
+        if (!notable.isEmpty() || others == 0) {
+            parts.add(notable.size() + (notable.size() == 1 ? " action" : " actions"));
+        }
+        if (others > 0) {
+            parts.add(others + (others == 1 ? " probe or monitor" : " probes and monitors"));
+        }
+        long id = transition.id();
+        events.add(event(Kind.TRANSITION, "transition " + id + ": " + String.join(" and ", parts)).in(id));
+        notable.stream().limit(mostActions).forEach(action -> events.add(about(action, event(Kind.PLANNED,
+                "  " + ActionWords.line(action.work()) + ": " + Explain.text(action.reason())))));
+        if (notable.size() > mostActions) {
+            events.add(event(Kind.PLANNED, "  and " + (notable.size() - mostActions) + " more").in(id));
+        }
+    }
+
+    private static boolean isNotable(Work work) {
+        return switch (work) {
+            case Work.Run run -> run.task() != Work.Task.MONITOR && run.task() != Work.Task.NOTIFY;
+            case Work.Cancel _ -> false;
+            case Work.Fence _ -> true;
+        };
+    }
+
+    private HistoryEvent about(Action action, HistoryEvent event) {
+        var placed = switch (action.work()) {
+            case Work.Run run -> event.on(run.node()).about(entry.family(run.resource()));
+            case Work.Cancel cancel -> event.on(cancel.node()).about(entry.family(cancel.resource()));
+            case Work.Fence fence -> event.on(fence.target()).with(Fact.DEVICE, fence.device().value());
+        };
+        return placed.in(action.id().transition()).with(Fact.OPERATION, ActionWords.verb(action.work()));
+    }
+
+    // ----- results
+
+    private void ended(Action action, OpRecord record) {
+        var work = action.work();
+        var what = ActionWords.line(work);
+        var took = " after " + Durations.text(record.took());
+        boolean isProbe = work instanceof Work.Run run && run.isProbe();
+        boolean hasFailed = entry.after().progress().ending(action.id())
+                .equals(Optional.of(Progress.Ending.FAILED));
+        HistoryEvent event;
+        if (isProbe && isActive(record) && !record.isDegraded()) {
+            event = ending(Kind.RESULT, record, what + " found it running" + took);
+        } else if (hasFailed && !(isProbe && isActive(record))) {
+            event = ending(Kind.FAILURE, record, what + " FAILED" + took + ": " + result(record))
+                    .with(Fact.OUTPUT, entry.notes().output(EntryNotes.key(action.id())));
+        } else if (record.isDegraded()) {
+            event = ending(Kind.DEGRADED, record, what + ": " + result(record));
+        } else if (!isActive(record) && !(isProbe && record.exit() == ExitCode.NOT_RUNNING.number())) {
+            // The cluster does not act on a failed notification, or on a probe whose agent is missing.
+            event = ending(Kind.DEGRADED, record, what + " FAILED" + took + ": " + result(record));
+        } else if (isNotable(work)) {
+            event = ending(Kind.RESULT, record, what + " is done" + took);
+        } else {
+            event = ending(Kind.ROUTINE, record, what + ": " + result(record));
+        }
+        events.add(about(action, event));
+    }
+
+    private static boolean isActive(OpRecord record) {
+        return ExitCode.of(record.exit()).isHealthy();
+    }
+
+    private void monitored(Command.MonitorChanged changed) {
+        var record = changed.result();
+        var key = changed.operation();
+        var activity = entry.after().resource(changed.resource()).on(changed.node()).activity();
+        boolean hasFailed = !isActive(record)
+                || (activity instanceof Activity.Failing failing && failing.key().equals(key));
+        var kind = hasFailed ? Kind.FAILURE : record.isDegraded() ? Kind.DEGRADED : Kind.RESULT;
+        var text = key + " of " + changed.resource() + " on " + changed.node() + ": " + result(record);
+        var interval = Durations.parse(key.substring(key.lastIndexOf('_') + 1) + "ms").orElse(Duration.ZERO);
+        var output = entry.notes().output(EntryNotes.key(changed.resource().value()));
+        events.add(ending(kind, record, text).on(changed.node()).about(entry.family(changed.resource()))
+                .with(Fact.OPERATION, "monitor").with(Fact.OUTPUT, output)
+                .with(Fact.UNNOTICED, Durations.text(interval.plus(record.took()))));
+    }
+
+    /** Formats a result, as in {@code exit 1 (error), address in use}. */
+    public static String result(OpRecord record) {
+        var why = record.exitReason();
+        return switch (record.status()) {
+            case DONE -> "exit " + record.exit() + " (" + ExitCode.of(record.exit()).text() + ")"
+                    + (why.isEmpty() ? "" : ", " + why);
+            case TIMED_OUT -> why.isEmpty() ? "it took too long" : why;
+            case NOT_INSTALLED -> why.isEmpty() ? "not installed" : why;
+            case COULD_NOT_RUN -> why.isEmpty() ? "it could not be run" : why;
+        };
+    }
+
+    // ----- events
+
+    private HistoryEvent ending(Kind kind, OpRecord record, String text) {
+        return HistoryEvent.of(entry.index(), record.at(), kind, text)
+                .with(Fact.EXIT, Integer.toString(record.exit()))
+                .with(Fact.TOOK, Durations.text(record.took()))
+                .with(Fact.STATUS, EnumWords.word(record.status()));
+    }
+
+    private void node(NodeName node, String text) {
+        events.add(event(Kind.NODE, "node " + node + " " + text).on(node));
+    }
+
+    private void request(ResourceId resource, String text) {
+        events.add(event(Kind.REQUEST, resource + " " + text).about(entry.family(resource)));
+    }
+
+    private void routine(String text) {
+        events.add(event(Kind.ROUTINE, text));
+    }
+
+    private HistoryEvent event(Kind kind, String text) {
+        return HistoryEvent.of(entry.index(), entry.command().at(), kind, text);
+    }
+}

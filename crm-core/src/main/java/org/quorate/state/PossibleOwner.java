@@ -1,0 +1,96 @@
+package org.quorate.state;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.membership.Incarnation;
+import org.quorate.membership.NodeName;
+
+/**
+ * A possible owner of an at-most-one resource. It is an incarnation with an adopted start, and without proof
+ * that the resource has stopped there.
+ *
+ * @param grantedBy the action whose adoption made it an owner; for a reattached resource, the probe
+ * @param grantedAt the log index of the grant; 0 if unknown
+ * @param takeoverWait lease plus isolation budget plus drift margin, as in force at the adoption. It is
+ *     {@link #FOR_EVER} if the node keeps the resource without quorum, or may believe that it should
+ * @param lostAt the log index of its NodeLost; 0 while it is not lost
+ * @param isolation the mechanism that ends the resource when the daemon cannot act, as this incarnation
+ *     reported when it joined; a later incarnation may differ
+ * @param promotion for a globally unique clone with one promotion, the last action that may have promoted the
+ *     instance or found it promoted; empty once it is proven unpromoted
+ */
+public record PossibleOwner(NodeName node, Incarnation incarnation, ActionId grantedBy, long grantedAt,
+        Duration takeoverWait, long lostAt, NodeStatus.Isolation isolation, Optional<Promotion> promotion) {
+
+    /**
+     * A possible promotion, recorded in addition to the grant of the start.
+     *
+     * @param at the log index at which the action was adopted or reported
+     */
+    public record Promotion(ActionId by, long at) {}
+
+    /** Stands for an endless wait: a hundred years. */
+    public static final Duration FOR_EVER = Duration.ofDays(36_500);
+
+    /** An owner without a separate promotion: its grant is its only claim. */
+    public PossibleOwner(NodeName node, Incarnation incarnation, ActionId grantedBy, long grantedAt,
+            Duration takeoverWait, long lostAt, NodeStatus.Isolation isolation) {
+        this(node, incarnation, grantedBy, grantedAt, takeoverWait, lostAt, isolation, Optional.empty());
+    }
+
+    /** Whether a takeover needs fencing, because no wait is long enough. */
+    public boolean requiresFencing() {
+        return takeoverWait.compareTo(FOR_EVER) >= 0;
+    }
+
+    public boolean isLost() {
+        return lostAt > 0;
+    }
+
+    public boolean is(NodeName someNode, Incarnation someIncarnation) {
+        return node.equals(someNode) && incarnation.equals(someIncarnation);
+    }
+
+    /**
+     * Merges two grants to the same incarnation. The later one wins. For the same action, the first is kept.
+     */
+    PossibleOwner laterGrant(PossibleOwner other) {
+        var later = other.grantedBy.compareTo(grantedBy) > 0 ? other : this;
+        return later.with(Stream.concat(promotion.stream(), other.promotion.stream())
+                .max(Comparator.comparing(Promotion::by)));
+    }
+
+    /** Whether this owner's start or promotion was granted after the given action. */
+    boolean isGrantedAfter(ActionId action) {
+        return grantedBy.compareTo(action) > 0
+                || promotion.filter(promoted -> promoted.by().compareTo(action) > 0).isPresent();
+    }
+
+    /** Clears a promotion that is older than the action, which has shown the instance unpromoted. */
+    PossibleOwner demotedBy(ActionId action) {
+        return with(promotion.filter(promoted -> promoted.by().compareTo(action) > 0));
+    }
+
+    PossibleOwner with(Optional<Promotion> changed) {
+        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, takeoverWait, lostAt, isolation,
+                changed);
+    }
+
+    /** A copy with that takeover wait, limited to {@link #FOR_EVER}. */
+    PossibleOwner waiting(Duration wanted) {
+        var wait = wanted.compareTo(FOR_EVER) < 0 ? wanted : FOR_EVER;
+        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, wait, lostAt, isolation, promotion);
+    }
+
+    PossibleOwner isolatedBy(NodeStatus.Isolation other) {
+        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, takeoverWait, lostAt, other,
+                promotion);
+    }
+
+    public PossibleOwner lost(long index) {
+        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, takeoverWait, index, isolation,
+                promotion);
+    }
+}

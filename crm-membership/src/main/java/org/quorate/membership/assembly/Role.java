@@ -1,9 +1,0 @@
-package org.quorate.membership.assembly;
-
-/** The role of a member. */
-public enum Role {
-    /** Votes and runs resources. */
-    NODE,
-    /** Votes, stores the log and answers heartbeats. Runs no resources. */
-    ARBITER
-}

@@ -1,0 +1,49 @@
+package org.quorate.crmsh.commands;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.codec.JsonAt;
+import org.quorate.model.Configuration;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Suggestion;
+
+/** Looks up the objects that a command names. Refuses an unknown name and suggests the nearest one. */
+final class KnownNames {
+
+    private KnownNames() {}
+
+    /** @param kind the kind of object for the error message, such as "node" */
+    static void check(String kind, String name, Collection<String> known) {
+        if (!known.contains(name)) {
+            throw Refusal.because("there is no " + kind + " '" + name + "'" + Suggestion.hint(name, known));
+        }
+    }
+
+    static void node(JsonAt status, String name) {
+        check("node", name, status.list("nodes", node -> node.text("node")));
+    }
+
+    static Resource resource(Configuration configuration, String id) {
+        check("resource", id,
+                configuration.resources().stream().map(resource -> resource.id().value()).toList());
+        return configuration.resource(new ResourceId(id)).orElseThrow();
+    }
+
+    /** The named resources. A tag stands for the resources in it. */
+    static List<ResourceId> resources(Configuration configuration, List<String> ids) {
+        return ids.stream().map(id -> resource(configuration, id))
+                .flatMap(resource -> resource instanceof Resource.Tag tag
+                        ? configuration.resources().stream().map(Resource::id)
+                                .filter(id -> tag.objects().contains(id.value()))
+                        : Stream.of(resource.id()))
+                .distinct().toList();
+    }
+
+    static Resource.Primitive primitive(Configuration configuration, String id) {
+        check("primitive", id,
+                configuration.primitives().stream().map(primitive -> primitive.id().value()).toList());
+        return configuration.primitive(new ResourceId(id)).orElseThrow();
+    }
+}

@@ -1,0 +1,71 @@
+package org.quorate.crmsh.keepalived;
+
+import org.quorate.crmsh.imported.Word;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.quorate.model.Durations;
+import org.quorate.model.Problem;
+
+/** Collects the import's warnings and errors in order, without duplicates. */
+final class ImportProblems {
+
+    private static final Pattern TIME = Pattern.compile("\\d{1,7}(\\.\\d{1,9})?");
+
+    private final List<Problem> leftOut = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
+
+    List<Problem> leftOut() {
+        return leftOut;
+    }
+
+    List<Problem> problems() {
+        return problems;
+    }
+
+    void leaveOut(Word where, String message) {
+        add(leftOut, where.problem(message));
+    }
+
+    void refuse(Word where, String message) {
+        add(problems, where.problem(message));
+    }
+
+    private static void add(List<Problem> list, Problem problem) {
+        if (!list.contains(problem)) {
+            list.add(problem);
+        }
+    }
+
+    /** The integer after a keyword, or the default if it is missing or invalid. */
+    int whole(Statement block, String keyword, int usual, int least, int most) {
+        var line = block.last(keyword);
+        if (line.isEmpty()) {
+            return usual;
+        }
+        var word = line.get().argument(0).orElse(line.get().keyword());
+        if (word.text().matches("-?\\d{1,9}")) {
+            int number = Integer.parseInt(word.text());
+            if (least <= number && number <= most) {
+                return number;
+            }
+        }
+        refuse(word, "'" + word + "' is no " + keyword
+                + ": expected a number from " + least + " to " + most);
+        return usual;
+    }
+
+    /** Converts the possibly fractional seconds after a keyword to a crm duration. */
+    String seconds(Statement block, String keyword, String usual) {
+        return block.value(keyword).map(word -> {
+            if (!TIME.matcher(word.text()).matches()) {
+                refuse(word,
+                        "'" + word + "' is no " + keyword
+                                + ": expected a number of seconds, such as 2 or 0.5");
+                return usual;
+            }
+            return Durations
+                    .text(java.time.Duration.ofMillis(Math.round(Double.parseDouble(word.text()) * 1000)));
+        }).orElse(usual);
+    }
+}

@@ -1,0 +1,294 @@
+package org.quorate.simulation;
+
+import java.time.Instant;
+import java.util.function.Consumer;
+import org.quorate.agent.AgentCall;
+import org.quorate.dc.DcEvent;
+import org.quorate.dc.DcState;
+import org.quorate.membership.Leadership;
+import org.quorate.membership.MembershipEvent;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.Standings;
+import org.quorate.membership.lease.HeartbeatEvent;
+import org.quorate.membership.lease.Message;
+import org.quorate.node.NodeEffect.GuardUntil;
+import org.quorate.node.NodeEvent;
+import org.quorate.node.LocalState;
+import org.quorate.node.LocalState.Leftover;
+import org.quorate.simulation.Entry.Call;
+import org.quorate.simulation.Entry.Content;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.FeatureLevel;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Outcome;
+
+/** One life of a simulated daemon. It wires the product's pure code together as quorated does. */
+final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
+
+    private static final long TOKEN_LIMIT = 60_000_000_000L;
+
+    private final Machine machine;
+    private final Life life;
+    private final SimulatedReplica log;
+    private final LogSender sender;
+    private final SimulatedSubmitter submitter;
+    private final SimulatedHeartbeats heartbeats;
+    private final EventLoops loops;
+    private final SimulatedEffects performer;
+    private final SimulatedVoterKeeper keeper = new SimulatedVoterKeeper(this);
+    private ClusterState state = ClusterState.EMPTY;
+    private long commandIndex = -1;
+    private long calls;
+    private boolean wired;
+
+    SimulatedDaemon(Machine machine, Life life) {
+        this.machine = machine;
+        this.life = life;
+        var world = machine.world();
+        sender = new LogSender(this);
+        log = new SimulatedReplica(machine, world, life, this);
+        submitter = new SimulatedSubmitter(life, world.agenda(), log::leader, this::send);
+        heartbeats = new SimulatedHeartbeats(this,
+                new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::onMembershipEvent);
+        performer = new SimulatedEffects(this);
+        var traits = new NodeStatus.Traits(machine.kind(), world.power().isGuarded(machine.name())
+                ? NodeStatus.Isolation.GUARDIAN
+                : NodeStatus.Isolation.NONE, FeatureLevel.NEWEST, machine.currentBoot());
+        var leftover = machine.guardian().deadline() == GuardUntil.NOTHING
+                ? Leftover.NOTHING
+                : Leftover.GUARDED_RESOURCES;
+        loops = new EventLoops(this,
+                LocalState.initial(new LocalState.Self(machine.name(), machine.name() + "-" + life.number(),
+                        traits, leftover, machine.guardian().deadline())),
+                DcState.initial(machine.name()), performer);
+    }
+
+    void begin() {
+        log.begin();
+        wired = true;
+        changed();
+        heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, log.applier().applied()));
+        offerToken();
+        machine.world().seams().begun(this);
+    }
+
+    Machine machine() {
+        return machine;
+    }
+
+    @Override
+    public NodeName name() {
+        return machine.name();
+    }
+
+    @Override
+    public int lifeNumber() {
+        return life.number();
+    }
+
+    @Override
+    public long boot() {
+        return machine.clock().boot();
+    }
+
+    @Override
+    public Instant wall() {
+        return machine.clock().wall();
+    }
+
+    @Override
+    public Standings standings() {
+        return machine.world().log().standings(state);
+    }
+
+    @Override
+    public Leadership leadership() {
+        return log.leadership();
+    }
+
+    @Override
+    public void post(HeartbeatEvent event) {
+        heartbeats.post(event);
+    }
+
+    @Override
+    public void offer(NodeEvent event) {
+        loops.offer(event);
+    }
+
+    @Override
+    public void propose(Command command) {
+        life.in(20_000_000L, () -> submit(command, 1_000_000_000L, _ -> {}));
+    }
+
+    @Override
+    public void send(NodeName to, Message message) {
+        heartbeats.send(to, message);
+    }
+
+    @Override
+    public long guardedUntil() {
+        return machine.guardian().deadline();
+    }
+
+    @Override
+    public void guardUntil(long bootNanos) {
+        machine.guardian().until(bootNanos, life.number());
+    }
+
+    @Override
+    public void run(AgentCall call) {
+        SimulatedAgentRun.begin(machine, call, SimulatedAgentRun.Purpose.ORDERED, _ -> {});
+    }
+
+    Life life() {
+        return life;
+    }
+
+    SimulatedReplica log() {
+        return log;
+    }
+
+    SimulatedHeartbeats heartbeats() {
+        return heartbeats;
+    }
+
+    EventLoops loops() {
+        return loops;
+    }
+
+    @Override
+    public ClusterState state() {
+        return state;
+    }
+
+    private void offerToken() {
+        var call = new Call(machine.name(), life.number(), ++calls);
+        submitter.offer(call, new Entry.Token(call), TOKEN_LIMIT, answer -> {
+            if (answer instanceof Answer.Agreed(var outcome)
+                    && outcome instanceof Outcome.Accepted(var index)) {
+                heartbeats.post(new HeartbeatEvent.TokenAgreed(index));
+            } else {
+                offerToken();
+            }
+        });
+    }
+
+    void submit(Command command, long limit, Consumer<Answer> then) {
+        var call = new Call(machine.name(), life.number(), ++calls);
+        submitter.offer(call, new Entry.Ordered(call, command), limit, then);
+    }
+
+    LogSender sender() {
+        return sender;
+    }
+
+    @Override
+    public void send(NodeName to, LogMessage message) {
+        sender.send(to, message);
+    }
+
+    void receive(LogMessage.Letter letter) {
+        if (!log.admits(letter)) {
+            return;
+        }
+        sender.received(letter);
+        if (letter.message() instanceof LogMessage.Offered offered) {
+            submitter.answered(offered);
+        } else {
+            log.receive(letter.from(), letter.message());
+        }
+    }
+
+    @Override
+    public boolean hasContact() {
+        return heartbeats.hasContact();
+    }
+
+    @Override
+    public Outcome apply(long index, Entry.Ordered ordered) {
+        var applied = machine.world().log().apply(machine, index, state, ordered);
+        state = applied.state();
+        commandIndex = index;
+        if (wired) {
+            changed();
+            machine.world().seams().streamed(this, index, ordered.command());
+        }
+        return applied.outcome();
+    }
+
+    @Override
+    public void applied(long index, Content content) {
+        if (content instanceof Entry.Token(var call) && call.by().equals(machine.name())
+                && call.life() == life.number()) {
+            heartbeats.post(new HeartbeatEvent.TokenAgreed(index));
+        }
+        if (wired) {
+            heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, index));
+        }
+    }
+
+    @Override
+    public void leadershipMoved() {
+        if (wired) {
+            life.in(0, heartbeats::look);
+            life.in(0, keeper::look);
+        }
+    }
+
+    @Override
+    public void restore(ClusterState snapshot) {
+        state = snapshot;
+        commandIndex = snapshot.position().index();
+        if (wired) {
+            changed();
+            heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, log.applier().applied()));
+        }
+    }
+
+    private void changed() {
+        heartbeats.post(new HeartbeatEvent.StandingsApplied(standings()));
+        heartbeats.post(new HeartbeatEvent.Watch(machine.world().log().members(state)));
+        machine.exempt(state.configuration());
+        loops.stateChanged();
+        keeper.look();
+    }
+
+    private void onMembershipEvent(MembershipEvent event) {
+        switch (event) {
+            case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
+                machine.recordLeaseEnd(until);
+                loops.offer(new NodeEvent.LeaseHeld(mine, until, lease));
+            }
+            case MembershipEvent.LeaseEnded(var mine, var why) -> {
+                machine.world().happened(FaultEffect.LEASE_ENDED);
+                machine.world().trace().add(machine, () -> "lease of " + mine + " ended: " + why);
+                loops.offer(new NodeEvent.LeaseEnded(mine, why));
+            }
+            case MembershipEvent.DeclaredLost(var mine) -> loops.offer(new NodeEvent.DeclaredLost(mine));
+            case MembershipEvent.LeadershipChanged(var leadership) -> {
+                machine.world().happened(FaultEffect.LEADER_CHANGED);
+                machine.world().trace().add(machine, leadership::toString);
+                loops.offer(new DcEvent.LeadershipChanged(leadership));
+            }
+            case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
+                loops.offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + silentFor));
+            case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stood) ->
+                loops.offer(new DcEvent.NodeSilent(node, incarnation, "its log stands at " + index + " for "
+                        + stood.toMillis() + " ms"));
+            case MembershipEvent.TakeoverCleared(var question) -> performer.takeoverCleared(question);
+            case MembershipEvent.ContactLost _,MembershipEvent.Notice _ ->
+                machine.world().trace().add(machine, event::toString);
+            case MembershipEvent.LogFailed _ ->
+                throw new IllegalStateException("log failures must be injected through logFailed");
+        }
+    }
+
+    /** Simulates a failure to write the log. The daemon gives up its resources and then exits. */
+    void logFailed() {
+        loops.offer(new NodeEvent.LeaveAsked());
+        loops.offer(new NodeEvent.LeaseEnded(loops.local().mine(), "the log cannot be written"));
+        life.in(5_000_000_000L, () -> machine.exit("the log failed"));
+    }
+}

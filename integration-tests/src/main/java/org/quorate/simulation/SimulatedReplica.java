@@ -1,0 +1,303 @@
+package org.quorate.simulation;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import org.quorate.membership.Leadership;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.lease.LogEnd;
+import org.quorate.simulation.Entry.Content;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Outcome;
+
+/** One Raft replica of the simulated log, for one life of its daemon: elections and the follower's side. */
+final class SimulatedReplica {
+
+    /** The state machine and the transport of this replica. */
+    interface ReplicaHost {
+
+        void send(NodeName to, LogMessage message);
+
+        /** Whether this leader has had recent contact with a majority. */
+        boolean hasContact();
+
+        Outcome apply(long index, Entry.Ordered ordered);
+
+        /** Called after an entry of any kind was applied. */
+        void applied(long index, Content content);
+
+        void leadershipMoved();
+
+        ClusterState state();
+
+        /** Replaces the state with that of a snapshot. */
+        void restore(ClusterState state);
+    }
+
+    private enum Role {
+        FOLLOWER, CANDIDATE, LEADER
+    }
+
+    private final NodeName self;
+    private final Disk disk;
+    private final Life life;
+    private final Dice dice;
+    private final ReplicaHost host;
+    private final LogReplication replication;
+    private final LogApplier applier;
+    private final Set<NodeName> votes = new HashSet<>();
+    private Role role = Role.FOLLOWER;
+    private @Nullable NodeName leader;
+    private long elections;
+
+    SimulatedReplica(Machine machine, World world, Life life, ReplicaHost host) {
+        this.self = machine.name();
+        this.disk = machine.disk();
+        this.life = life;
+        this.dice = world.dice();
+        this.host = host;
+        this.replication = new LogReplication(this, machine, life, host);
+        this.applier = new LogApplier(this, machine, life, host);
+    }
+
+    LogReplication replication() {
+        return replication;
+    }
+
+    LogApplier applier() {
+        return applier;
+    }
+
+    boolean leads() {
+        return role == Role.LEADER;
+    }
+
+    /** Replays the entries known to be committed, before any message is received. */
+    void begin() {
+        applier.replay();
+        awaitLeader(dice.millis(250, 500));
+    }
+
+    Leadership leadership() {
+        var known = leader;
+        if (role == Role.LEADER) {
+            return applier.hasAppliedOpening()
+                    ? new Leadership.Leads(disk.term)
+                    : new Leadership.NoLeader();
+        }
+        return known == null ? new Leadership.NoLeader() : new Leadership.Follows(known, disk.term);
+    }
+
+    /** A leader in its term. */
+    record Leader(NodeName name, long term) {}
+
+    /** The leader to submit to. */
+    Optional<Leader> leader() {
+        return Optional.ofNullable(role == Role.LEADER ? self : leader)
+                .map(name -> new Leader(name, disk.term));
+    }
+
+    LogEnd end() {
+        return new LogEnd(disk.termAt(disk.lastIndex()), disk.lastIndex());
+    }
+
+    void stand(NodeName silentLeader, long term) {
+        if (silentLeader.equals(leader) && term == disk.term) {
+            standForElection();
+        }
+    }
+
+    void resign() {
+        if (role == Role.LEADER) {
+            follow(null);
+            awaitLeader(dice.millis(1000, 2000));
+        }
+    }
+
+    /** Whether the message is for this replica, and its sender is not known to have been replaced. */
+    boolean admits(LogMessage.Letter letter) {
+        boolean isMine = letter.toNumber() == 0 || letter.toNumber() == disk.number;
+        int known = replication.numberOf(letter.from());
+        return isMine && (known == 0 || letter.fromNumber() >= known);
+    }
+
+    void receive(NodeName from, LogMessage message) {
+        switch (message) {
+            case LogMessage.Append append -> append(from, append);
+            case LogMessage.Appended appended -> {
+                learn(appended.term());
+                replication.appended(from, appended);
+            }
+            case LogMessage.VoteAsked asked -> vote(from, asked);
+            case LogMessage.Voted voted -> voted(from, voted);
+            case LogMessage.Install install -> install(from, install);
+            case LogMessage.HandOver(var term) -> {
+                if (term == disk.term && role != Role.LEADER) {
+                    standForElection();
+                }
+            }
+            case LogMessage.Offer(var call, var content) -> applier.offered(from, call, content);
+            case LogMessage.Offered _ -> throw new IllegalStateException("this message is for the submitter");
+        }
+    }
+
+    private void awaitLeader(long patience) {
+        long mine = ++elections;
+        life.in(patience, () -> {
+            if (mine == elections && role != Role.LEADER) {
+                standForElection();
+            }
+        });
+    }
+
+    private void standForElection() {
+        if (!isPeer(self)) {
+            return;
+        }
+        role = Role.CANDIDATE;
+        disk.term++;
+        disk.votedFor = self;
+        setLeader(null);
+        votes.clear();
+        votes.add(self);
+        awaitLeader(dice.millis(1000, 2000));
+        var asked = new LogMessage.VoteAsked(disk.term, disk.termAt(disk.lastIndex()), disk.lastIndex());
+        replication.others(voter -> host.send(voter, asked));
+        leadIfElected();
+    }
+
+    /** Steps down on seeing a newer term. */
+    private void learn(long term) {
+        if (term > disk.term) {
+            disk.term = term;
+            disk.votedFor = null;
+            if (role != Role.FOLLOWER) {
+                awaitLeader(dice.millis(1000, 2000));
+            }
+            follow(null);
+        }
+    }
+
+    void follow(@Nullable NodeName whom) {
+        role = Role.FOLLOWER;
+        replication.stopAddingReplica();
+        applier.dropWaiting();
+        setLeader(whom);
+    }
+
+    private void setLeader(@Nullable NodeName whom) {
+        leader = whom;
+        host.leadershipMoved();
+    }
+
+    boolean isPeer(NodeName name) {
+        return disk.peers().containsKey(name);
+    }
+
+    /** The committed replicas, if this node leads. Empty while they change. */
+    SortedMap<NodeName, Integer> peers() {
+        return role == Role.LEADER && applier.hasAppliedOpening() && !replication.isAddingReplica()
+                && disk.peersSince() <= applier.committed() ? disk.peers() : Collections.emptySortedMap();
+    }
+
+    /**
+     * Handles a vote request. An unknown candidate has either been removed, and is ignored, or was added by
+     * entries that this replica lacks.
+     */
+    private void vote(NodeName from, LogMessage.VoteAsked asked) {
+        boolean upToDate = new LogEnd(asked.lastTerm(), asked.lastIndex()).compareTo(end()) >= 0;
+        if (!isPeer(from) && !upToDate) {
+            return;
+        }
+        learn(asked.term());
+        boolean granted = asked.term() == disk.term && upToDate
+                && (disk.votedFor == null || disk.votedFor.equals(from));
+        if (granted) {
+            disk.votedFor = from;
+            awaitLeader(dice.millis(1000, 2000));
+        }
+        host.send(from, new LogMessage.Voted(disk.term, granted));
+    }
+
+    private void voted(NodeName from, LogMessage.Voted voted) {
+        learn(voted.term());
+        if (role == Role.CANDIDATE && voted.granted() && voted.term() == disk.term && isPeer(from)) {
+            votes.add(from);
+            leadIfElected();
+        }
+    }
+
+    boolean isMajority(int count) {
+        return count > disk.peers().size() / 2;
+    }
+
+    private void leadIfElected() {
+        if (role != Role.CANDIDATE || !isMajority(votes.size())) {
+            return;
+        }
+        role = Role.LEADER;
+        leader = self;
+        applier.dropWaiting();
+        replication.beginTerm();
+        applier.termOpenedAt(disk.lastIndex());
+        host.leadershipMoved();
+        replication.beat(disk.term);
+    }
+
+    private void append(NodeName from, LogMessage.Append append) {
+        learn(append.term());
+        if (append.term() < disk.term) {
+            host.send(from, new LogMessage.Appended(disk.term, false, 0));
+            return;
+        }
+        if (role != Role.FOLLOWER || !from.equals(leader)) {
+            follow(from);
+        }
+        awaitLeader(dice.millis(1000, 2000));
+        if (append.previous() > disk.lastIndex() || (append.previous() >= disk.purged()
+                && disk.termAt(append.previous()) != append.previousTerm())) {
+            long hint = Math.min(append.previous() - 1, disk.lastIndex());
+            host.send(from, new LogMessage.Appended(disk.term, false, Math.max(0, hint)));
+            return;
+        }
+        store(append);
+        long match = append.previous() + append.entries().size();
+        life.in(disk.slowestWrite == 0 ? 0 : dice.between(0, disk.slowestWrite),
+                () -> host.send(from, new LogMessage.Appended(append.term(), true, match)));
+        applier.commitUpTo(Math.max(applier.committed(), Math.min(append.committed(), match)));
+    }
+
+    private void store(LogMessage.Append append) {
+        long index = append.previous();
+        for (var entry : append.entries()) {
+            index++;
+            if (index <= disk.purged()) {
+                continue;
+            }
+            if (index <= disk.lastIndex() && disk.termAt(index) != entry.term()) {
+                disk.truncateFrom(index);
+            }
+            if (index > disk.lastIndex()) {
+                disk.add(entry);
+            }
+        }
+    }
+
+    private void install(NodeName from, LogMessage.Install install) {
+        learn(install.term());
+        if (install.term() < disk.term) {
+            host.send(from, new LogMessage.Appended(disk.term, false, 0));
+            return;
+        }
+        if (role != Role.FOLLOWER || !from.equals(leader)) {
+            follow(from);
+        }
+        awaitLeader(dice.millis(1000, 2000));
+        var snapshot = install.snapshot();
+        applier.install(snapshot);
+        host.send(from, new LogMessage.Appended(install.term(), true, snapshot.index()));
+    }
+}
