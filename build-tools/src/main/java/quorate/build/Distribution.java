@@ -45,7 +45,7 @@ final class Distribution {
         var status = new ProcessBuilder("sh", "packaging/assemble.sh", root.toString(), listed.toString(),
                 home().toString()).directory(root.toFile()).inheritIO().start().waitFor();
         if (status != 0) {
-            throw new IOException("packaging/assemble.sh ended with " + status);
+            throw new IOException("packaging/assemble.sh exited with " + status);
         }
     }
 

@@ -31,12 +31,14 @@ public final class Benchmark {
     private static final long SEED = 1;
     private static final Path PEER = Path.of("/usr/sbin/crm_simulate");
     private static final String HEAD = """
-            Times are in ms. decision: one warm decision, processor time with that of the collector, the least
-            of several seconds. us/item: of it, for each resource, constraint, action, recorded operation.
-            crm_simulate (--run --xml-file) and crm simulate (--input) are whole processes, run by turns up to
-            7 times: least / median, of processor time and by the clock. ratio: crm_simulate / decision, least
-            processor times, goal 10 or more. process: crm simulate / crm_simulate, least processor time and
-            least by the clock, goal 1 or less from 16x500 on. Load: %s.
+            Times are in ms. Load: %s.
+            decision: the minimum processor time of one warm decision, including garbage collection.
+            us/item: that time per resource, constraint, action or recorded operation.
+            crm_simulate (--run --xml-file) and crm simulate (--input): whole processes that alternate up to
+            7 times. Cells show minimum / median, of processor time and of elapsed time (clock).
+            ratio: crm_simulate / decision, in minimum processor time. The goal is 10 or more.
+            process: crm simulate / crm_simulate, in minimum processor time and minimum elapsed time. The
+            goal is 1 or less from 16x500 up.
 
             | size | state | resources | constraints | actions | recorded | decision | us/item | \
             crm_simulate processor | \
@@ -64,8 +66,8 @@ public final class Benchmark {
         }
         var sizes = words.length > 2 ? Size.parse(words[2]).map(List::of).orElse(List.of()) : Size.ALL;
         if (words.length < 2 || sizes.isEmpty()) {
-            out.println("benchmark: expected proportion, or a size: NODESxRESOURCES, resources by tens, "
-                    + "such as 16x500");
+            out.println("benchmark: expected proportion, or a size: NODESxRESOURCES, resources in multiples "
+                    + "of ten, such as 16x500");
             System.exit(2);
         }
         var folder = Files.createDirectories(Path.of(words[0]));

@@ -27,11 +27,11 @@ final class Proportion {
     /** A turn repeats one cluster's decision for this long. The largest cluster needs only one. */
     private static final long TURN_NANOS = 200_000_000L;
     private static final String HEAD = """
-            One virtual machine, rounds of one turn for each size; processor time with that of the collector,
-            in us for each resource, constraint, action, recorded operation: the median of what it was in
-            proportion to its round, times the quickest round. In brackets how far it is off the nearest line:
-            fixed + each x (resources + constraints + actions) + record x recorded operations. Goal: 10 % at
-            most. one price: the same where a recorded operation costs as much as anything else.
+            One JVM decides on each size once per round. Cells show processor time in us per item, including
+            garbage collection: the size's median share of a round, times the fastest round.
+            Brackets show the distance from this linear fit; the goal is at most 10 %:
+            fixed + each x (resources + constraints + actions) + record x recorded operations.
+            one price: the largest distance if all items have the same cost.
             """;
 
     private final PrintStream out;

@@ -47,14 +47,14 @@ final class ApiSocket {
             return channel;
         } catch (IOException e) {
             channel.close();
-            throw new IOException("cannot make the API socket " + socket + ": " + e.getMessage(), e);
+            throw new IOException("cannot create the API socket " + socket + ": " + e.getMessage(), e);
         }
     }
 
     private static void checkFolder(Path socket) throws IOException {
         var folder = socket.toAbsolutePath().getParent();
         if (folder == null || !Files.isDirectory(folder)) {
-            throw new IOException("the folder of the API socket is not there: " + folder);
+            throw new IOException("the folder of the API socket does not exist: " + folder);
         }
         var rights = Files.getPosixFilePermissions(folder);
         if (rights.contains(PosixFilePermission.OTHERS_WRITE)) {

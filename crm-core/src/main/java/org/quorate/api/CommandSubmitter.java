@@ -59,9 +59,10 @@ final class CommandSubmitter {
         return switch (answer(command)) {
             case Answer.Said(var outcome) -> outcome;
             case Answer.NotAgreed(var why) -> throw new CallRefusal(Reply.UNAVAILABLE, "",
-                    "the cluster did not agree, nothing changed: " + cause(why));
+                    "the cluster did not commit the request, nothing changed: " + cause(why));
             case Answer.Unsure(var why) -> throw new CallRefusal(Reply.UNSURE, "",
-                    "it is unknown whether the cluster agreed; repeat it with the same key: " + cause(why));
+                    "it is unknown whether the cluster committed the request; repeat it with the same key: "
+                            + cause(why));
         };
     }
 

@@ -34,7 +34,7 @@ final class ControlCharacters {
         for (var name : names) {
             if (!isPlain(name)) {
                 throw new CallRefusal(Reply.INVALID, "attribute " + Printable.line(name),
-                        "a name has no control characters");
+                        "a name must not contain control characters");
             }
         }
     }

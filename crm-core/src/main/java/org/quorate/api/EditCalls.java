@@ -125,7 +125,7 @@ final class EditCalls {
             List<ConfigurationEdit> edits, Risks risks) {
         if (base != ANY_VERSION && base != cib.version()) {
             throw new CallRefusal(Reply.CONFLICT, "configuration", "the edits were made for version " + base
-                    + " of the configuration, but it is at " + cib.version() + " by now");
+                    + " of the configuration, but the current version is " + cib.version());
         }
         var judged = judge(cib.current(), edits, after -> examination.of(cib.current(), after, risks));
         if (!judged.problems().isEmpty()) {

@@ -132,8 +132,8 @@ final class EditValidation {
         var clone = after.topOf(primitive.id());
         return isProblem
                 ? Optional.of(new Problem("primitive " + primitive.id(), "agent " + primitive.agent()
-                        + " cannot be promoted, and " + clone + " is a promotable clone; leave out its"
-                        + " promotable=true, or take an agent that has the action promote"))
+                        + " cannot be promoted, and " + clone + " is a promotable clone; leave out its "
+                        + "promotable=true, or use an agent that supports promote"))
                 : Optional.empty();
     }
 

@@ -71,9 +71,9 @@ final class PunctualityJson {
     private static Optional<String> ofRaft(Timings started, Timings inForce) {
         return started.hasSameRaftTimeouts(inForce)
                 ? Optional.empty()
-                : Optional.of("Raft on this node still runs with the times of failure-detection="
+                : Optional.of("Raft on this node still uses the timeouts of failure-detection="
                         + Durations.text(started.failureDetection()) + ", not of the "
                         + Durations.text(inForce.failureDetection())
-                        + " in force: to mend it, 'crm cluster restart' on this node");
+                        + " in force: to fix that, run 'crm cluster restart' on this node");
     }
 }

@@ -25,7 +25,7 @@ final class ResetTimes {
                         && !times.suitsReset(node.getValue().traits().resetTakes()))
                 .findFirst().map(node -> {
                     var takes = node.getValue().traits().resetTakes();
-                    return new Problem("property failure-detection", "no lower than "
+                    return new Problem("property failure-detection", "must be no lower than "
                             + Timings.leastFor(takes).toMillis() + " ms, not "
                             + times.failureDetection().toMillis()
                             + " ms: the watchdog on which " + node.getKey() + " relies may take "

@@ -75,7 +75,7 @@ final class Routes {
                     "there is no such call" + Suggestion.hint(path, routes.keySet()));
         }
         if (!route.method().equals(call.request().method())) {
-            return Reply.problem(Reply.WRONG_METHOD, path, "is called with " + route.method());
+            return Reply.problem(Reply.WRONG_METHOD, path, "must be called with " + route.method());
         }
         try {
             return route.answering().answer(call);

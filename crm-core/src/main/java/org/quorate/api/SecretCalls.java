@@ -132,7 +132,8 @@ final class SecretCalls {
                 : value.isEmpty()
                         ? "a secret cannot be empty"
                         : Secrets.isSealed(value)
-                                ? "'" + Secrets.SEALED + "' is how sealed values begin; give the value itself"
+                                ? "'" + Secrets.SEALED + "' is the prefix of sealed values; give the "
+                                        + "value itself"
                                 : unfit(parameter.resource(), value);
         if (!fault.isEmpty()) {
             throw new CallRefusal(Reply.INVALID, path(parameter), fault);
@@ -170,7 +171,7 @@ final class SecretCalls {
         for (var value : parameter.values()) {
             if (!Secrets.isSealed(value)) {
                 throw new CallRefusal(Reply.CONFLICT, path(parameter),
-                        "is no secret: it stands in the configuration for all to read; stash it");
+                        "is not a secret: it is stored in the configuration as plain text; stash it");
             }
             opened(parameter, value);
         }

@@ -92,7 +92,7 @@ final class ServerConnection implements AutoCloseable {
         try {
             return answer.apply(HttpRequest.of(head.method(), head.target(), body, head.after()));
         } catch (IllegalArgumentException e) {
-            return Reply.problem(Reply.MALFORMED, head.target(), "is no path: " + e.getMessage());
+            return Reply.problem(Reply.MALFORMED, head.target(), "is not a path: " + e.getMessage());
         }
     }
 

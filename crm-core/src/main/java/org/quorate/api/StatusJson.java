@@ -171,7 +171,8 @@ final class StatusJson {
             unsafe.add("no-quorum-policy=ignore: a partition without quorum keeps running resources");
         }
         if (OptionCatalog.isOn(configuration, "enable-acl")) {
-            unsafe.add("enable-acl=true protects nothing: whoever may call the daemon may change everything");
+            unsafe.add("enable-acl=true protects nothing: any user who may call the daemon may change "
+                    + "everything");
         }
         return unsafe;
     }

@@ -79,7 +79,7 @@ record WhyCall(ClusterView control) {
             if (alone.letGo().containsKey(primitive)) {
                 says.add(primitive + " was released here: " + alone.letGo().get(primitive));
             } else if (places.isEmpty()) {
-                says.add(primitive + " ran nowhere when that was last known");
+                says.add(primitive + " was last known to be stopped");
             }
             places.forEach(
                     place -> says.add(primitive + (place.node().equals(self) && !snapshot.isLastKnown(self)

@@ -228,7 +228,7 @@ public final class ElementText {
             case "quot" -> "\"";
             case "apos" -> "'";
             case String number when number.matches("#\\d{1,7}") -> codePoint(number);
-            default -> throw wrong("'&' begins no known entity; write &amp; for the character");
+            default -> throw wrong("'&' does not begin a known entity; write &amp; for the character");
         };
         at = end + 1;
         return meant;

@@ -23,7 +23,7 @@ public final class SchemaWarnings {
             missing.remove(element.id());
             element.attribute("class").filter(name -> !CLASSES.contains(name))
                     .ifPresent(name -> warnings
-                            .add(warning(element.id(), "'" + name + "' is not a class of agents")));
+                            .add(warning(element.id(), "'" + name + "' is not an agent class")));
             if (element.is("acl_user")) {
                 warnings.add(warning("user " + element.id(), "acl_target has replaced 'user'"));
             }

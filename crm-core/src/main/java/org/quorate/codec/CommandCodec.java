@@ -205,7 +205,7 @@ public final class CommandCodec {
             case "change-voters" -> new Command.ChangeVoters(in.text("key"), at,
                     StateCodec.origin(in.field("origin")), in.whole("baseVersion"),
                     in.list("atSetUp", VotersJson::voter), VotersJson.change(in.field("change")));
-            default -> throw in.field("do").wrong("this version knows no command '" + kind + "'");
+            default -> throw in.field("do").wrong("this version does not know the command '" + kind + "'");
         };
     }
 }

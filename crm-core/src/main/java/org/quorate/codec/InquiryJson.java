@@ -30,7 +30,7 @@ final class InquiryJson {
         try {
             return new AgentCall(in.text("resource"),
                     AgentName.parse(in.text("agent"))
-                            .orElseThrow(() -> in.field("agent").wrong("is no agent")),
+                            .orElseThrow(() -> in.field("agent").wrong("is not an agent name")),
                     AgentAction.VALIDATE_ALL, in.texts("params"), in.texts("meta"),
                     Values.nanos(in, "timeout"));
         } catch (IllegalArgumentException e) {

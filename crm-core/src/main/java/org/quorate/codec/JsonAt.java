@@ -131,7 +131,7 @@ public final class JsonAt {
         if (value instanceof Json.Text(var text)) {
             return text;
         }
-        throw wrong("should be a text");
+        throw wrong("should be a string");
     }
 
     public String text(String field) {
@@ -146,7 +146,7 @@ public final class JsonAt {
         if (value instanceof Json.Whole(var number)) {
             return number;
         }
-        throw wrong("should be a number without fraction");
+        throw wrong("should be an integer");
     }
 
     public long whole(String field) {

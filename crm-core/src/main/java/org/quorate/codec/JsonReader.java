@@ -66,7 +66,7 @@ final class JsonReader {
     private Json all() {
         var first = in.nextToken();
         if (first == null) {
-            throw new CodecException("nothing there, where JSON should be", "");
+            throw new CodecException("expected JSON, but the input is empty", "");
         }
         var value = leadsToPieces("") && first == JsonToken.START_OBJECT ? around("") : value(first);
         if (in.nextToken() != null) {
@@ -120,7 +120,7 @@ final class JsonReader {
     private String fieldName(Set<String> before) {
         var name = whole(in.currentName());
         if (before.contains(name)) {
-            throw wrong("the field '" + name + "' stands twice");
+            throw wrong("the field '" + name + "' is given twice");
         }
         return name;
     }

@@ -80,7 +80,7 @@ public final class VotersJson {
 
     static Voter voter(JsonAt in) {
         if (in.count("number") < 1) {
-            throw in.field("number").wrong("begins with 1");
+            throw in.field("number").wrong("must be at least 1");
         }
         return new Voter(Values.node(in, "node"), in.field("kind").word(Kind.class), in.count("number"),
                 in.text("log"), in.list("heartbeats", JsonAt::text));

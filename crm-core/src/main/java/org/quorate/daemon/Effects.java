@@ -141,7 +141,8 @@ final class Effects {
         };
         if (activates && guard.hasPassed(parts.membership().clock().nanos())) {
             parts.inbox().accept(new NodeEvent.ActionEnded(action,
-                    new AgentOutcome.CouldNotRun("this node stood still beyond its lease"), Duration.ZERO));
+                    new AgentOutcome.CouldNotRun("this node stalled for longer than its lease"),
+                    Duration.ZERO));
             return;
         }
         parts.executor().runner().run(begin(action, Optional.of(call)), call);

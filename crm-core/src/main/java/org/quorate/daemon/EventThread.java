@@ -61,7 +61,7 @@ final class EventThread<E> implements AutoCloseable {
     void offer(E event) {
         if (!queue.offer(new Waiting<>(event, clock.nanos()))) {
             Crash.end(thread, new IllegalStateException(
-                    thread.getName() + " is stuck: " + LONGEST_QUEUE + " events wait"));
+                    thread.getName() + " is stuck: " + LONGEST_QUEUE + " events are queued"));
         }
     }
 

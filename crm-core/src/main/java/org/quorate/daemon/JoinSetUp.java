@@ -76,7 +76,7 @@ final class JoinSetUp {
             } else if (!OPTIONS.contains(arg)) {
                 problems.add("unknown option '" + arg + "'" + Suggestion.hint(arg, OPTIONS));
             } else if (i + 1 == args.size()) {
-                problems.add(arg + " wants a value");
+                problems.add(arg + " needs a value");
             } else {
                 i++;
                 option(arg, args.get(i));

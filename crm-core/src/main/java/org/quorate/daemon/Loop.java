@@ -87,7 +87,7 @@ final class Loop implements AutoCloseable {
                     events.add(new NodeEvent.Applied(replicated.current()));
                 }
                 case News.MustEnd(var why) -> {
-                    LOG.error("{}; this node gives up its resources and ends", why);
+                    LOG.error("{}; this node releases its resources and exits", why);
                     events.add(new NodeEvent.LeaveAsked());
                     step(events);
                     events.clear();

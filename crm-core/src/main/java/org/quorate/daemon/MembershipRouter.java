@@ -75,7 +75,8 @@ final class MembershipRouter {
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
                 to.dc().offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + millis(silentFor)));
             case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stoodStill) ->
-                to.dc().offer(new DcEvent.NodeSilent(node, incarnation, "its log stands at " + index + " for "
+                to.dc().offer(new DcEvent.NodeSilent(node, incarnation, "its log is stuck at " + index
+                        + " for "
                         + stoodStill.toMillis() + " ms"));
             case MembershipEvent.ContactLost(var since) ->
                 LOG.warn("contact with a majority lost since={}ms", since.toMillis());

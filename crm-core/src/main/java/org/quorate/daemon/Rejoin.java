@@ -22,8 +22,8 @@ final class Rejoin {
             quorated rejoin --number N [--settings FILE]
 
               Lets this node, whose data folder is lost or damaged, return as voter number N of its cluster.
-              'crm cluster replace NODE', typed on a node that runs, shows this command with the number.
-              What is in the data folder is kept beside it; nothing of it is used again.
+              'crm cluster replace NODE', typed on a running node, shows this command with the number.
+              The old contents of the data folder are moved aside and never used again.
             """;
 
     private static final List<String> OPTIONS = List.of("--number", "--settings", "--help");
@@ -47,7 +47,7 @@ final class Rejoin {
             var arg = args.get(i);
             if (!OPTIONS.contains(arg) || i + 1 == args.size()) {
                 return usage(OPTIONS.contains(arg)
-                        ? arg + " wants a value"
+                        ? arg + " needs a value"
                         : "unknown argument '" + arg + "'" + Suggestion.hint(arg, OPTIONS));
             }
             if (arg.equals("--settings")) {
@@ -57,7 +57,7 @@ final class Rejoin {
             }
         }
         if (number == 0) {
-            return usage("--number N is missing; 'crm cluster replace NODE' on a node that runs shows it");
+            return usage("--number N is missing; 'crm cluster replace NODE' on a running node shows it");
         }
         return switch (SettingsFile.read(file, Program.folder())) {
             case SettingsFile.Result.Wrong(var problems) -> {
@@ -81,7 +81,8 @@ final class Rejoin {
             var before = marker(data);
             if (before.isPresent() && before.get().number() >= number) {
                 return refused(
-                        data + " is that of voter " + before.get().number() + " already, not of one before "
+                        data + " already belongs to voter " + before.get().number()
+                                + ", not to a voter before "
                                 + number);
             }
             if (before.isPresent() && !before.get().node().equals(settings.node())) {

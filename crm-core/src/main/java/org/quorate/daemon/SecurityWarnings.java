@@ -23,8 +23,8 @@ final class SecurityWarnings {
                 if (!settings.peers().values().stream()
                         .allMatch(peer -> SetUpCheck.isLoopback(peer.raft()))) {
                     unsafe.add(
-                            "security=insecure: whoever reaches the ports of this node can be a node of"
-                                    + " the cluster, and run anything here; 'quorated setup' makes keys");
+                            "security=insecure: anyone who can reach this node's ports can join the cluster "
+                                    + "and run anything here; 'quorated setup' makes keys");
                 }
             }
             case Security.Secured keys -> {

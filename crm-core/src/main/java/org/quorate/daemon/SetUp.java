@@ -31,7 +31,7 @@ final class SetUp {
               Makes DIR/NODE for every node: settings (quorated.conf), cluster key, certificates, and the data
               folder with the identity of its voter. Copy each to its machine, as /etc/quorate. \
               Keep DIR/ca off
-              the nodes. More hosts of one node are more links for the heartbeat.
+              the nodes. Each further host of a node adds a heartbeat link.
 
               --port N       TCP port of the log, default 7480; heartbeats take UDP port N+1
               --run DIR      run folder (on tmpfs), default /run/quorate; may hold %n for the node's name
@@ -99,7 +99,7 @@ final class SetUp {
                 case "--insecure" -> security = "insecure";
                 case "--cluster", "--out", "--run", "--log", "--port", "--arbiter" -> {
                     if (i + 1 == args.size()) {
-                        problems.add(arg + " wants a value");
+                        problems.add(arg + " needs a value");
                         break;
                     }
                     i++;
@@ -158,7 +158,7 @@ final class SetUp {
         var line = new StringBuilder(role).append(' ').append(links.getFirst());
         heartbeats.forEach(link -> line.append(' ').append(link));
         if (peers.put(new NodeName(name), line.toString()) != null) {
-            problems.add("node " + name + " stands twice");
+            problems.add("node " + name + " is given twice");
         }
         places.put(new NodeName(name), new SetUpCheck.Place(links.getFirst(), heartbeats));
     }

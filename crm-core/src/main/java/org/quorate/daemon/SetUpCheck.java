@@ -63,7 +63,7 @@ final class SetUpCheck {
         if (literal.isEmpty() && (isBareVersion6 || NUMBERS.matcher(host).matches()
                 || !HOST_NAME.matcher(host).matches())) {
             return Read.wrong(text,
-                    "is no address and no host name; expected HOST, HOST:PORT or [IPv6]:PORT");
+                    "is neither an address nor a host name; expected HOST, HOST:PORT or [IPv6]:PORT");
         }
         return literal.map(SetUpCheck::unusable).filter(why -> !why.isEmpty())
                 .map(why -> Read.wrong(text, why))
@@ -88,7 +88,7 @@ final class SetUpCheck {
     /** The reason why a node cannot use the address; empty if it can. */
     private static String unusable(InetAddress address) {
         if (address.isAnyLocalAddress()) {
-            return "stands for every address of a machine; the others need one to find this node by";
+            return "stands for every address of a machine; the other nodes need a specific one";
         }
         if (address.isMulticastAddress() || address.getHostAddress().equals("255.255.255.255")) {
             return "is a multicast address, not the address of one machine";
@@ -156,7 +156,7 @@ final class SetUpCheck {
     /** Says how many failures this number of voters tolerates. */
     static Optional<String> note(int voters) {
         if (voters == 1) {
-            return Optional.of("one node alone: nothing takes over from it");
+            return Optional.of("only one node: there is no failover");
         }
         if (voters == 2) {
             return Optional

@@ -80,8 +80,8 @@ final class StateLimit {
                 .within(Apply.apply(state, state.position().index() + 1, command).state()));
         return after <= bytes || after <= size(state)
                 ? Optional.empty()
-                : Optional.of(new Problem("configuration", "the state of the cluster would take "
-                        + mebibytes(after) + " and may take " + mebibytes(bytes)
+                : Optional.of(new Problem("configuration", "the cluster state would take "
+                        + mebibytes(after) + " and is limited to " + mebibytes(bytes)
                         + ": delete what is not needed first"));
     }
 

@@ -67,7 +67,7 @@ final class Training {
 
     static int run(List<String> args, PrintStream err) {
         if (args.size() != 1) {
-            err.println("quorated: --train wants one folder, which it fills and empties");
+            err.println("quorated: --train needs one folder, which it fills and empties");
             return Quorated.USAGE;
         }
         var folder = Path.of(args.getFirst()).toAbsolutePath();

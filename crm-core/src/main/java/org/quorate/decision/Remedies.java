@@ -71,7 +71,7 @@ final class Remedies {
         }
         return "configure a fence device that covers " + node + " (crm configure primitive ... stonith:...);"
                 + " or, when " + node + " is certainly off, crm node confirm-dead " + node
-                + "; for the next time also: 'watchdog = auto' in quorated.conf on each node, or meta"
-                + " isolation=kill where it is harmless once its processes are ended";
+                + "; for the next time also: 'watchdog = auto' in quorated.conf on each node, or meta "
+                + "isolation=kill if killing its processes is enough";
     }
 }

@@ -89,7 +89,7 @@ public final class Sentences {
 
     private String dataLoss() {
         return "a promotion on " + of("node") + (facts.containsKey("unknown")
-                ? " may lose data: " + of("unknown") + " has not said which transactions it has"
+                ? " may lose data: " + of("unknown") + " has not reported which transactions it has"
                 : " loses at least " + of("lacks")
                         + (of("lacks").equals("1") ? " transaction" : " transactions")
                         + " that " + of("holder") + " has");
@@ -125,10 +125,10 @@ public final class Sentences {
 
     private String ordered() {
         return facts.containsKey("action")
-                ? "it follows from what is done to " + actionText(of("action"))
+                ? "it is required by an action on " + actionText(of("action"))
                 : facts.containsKey("untouched")
                         ? "order " + of("constraint", "group") + " wants " + of("untouched")
-                                + " stopped before, and the cluster may not touch that"
+                                + " stopped first, and the cluster may not stop that"
                         : "order " + of("constraint") + " puts " + of("first") + " before " + of("then")
                                 + ", and " + of("first")
                                 + (facts.containsKey("again") ? " restarts" : " does not run");

@@ -133,7 +133,7 @@ final class AgentLauncher {
                     var last = AgentOutput.lastLine(error + out);
                     yield status == 0
                             ? Optional.empty()
-                            : Optional.of("it ended with " + status + (last.isEmpty() ? "" : ": " + last));
+                            : Optional.of("it exited with " + status + (last.isEmpty() ? "" : ": " + last));
                 }
                 case Ran _ -> Optional.of("it did not end within " + Durations.text(timeout));
                 case NotStarted(var why) -> Optional.of(why);
@@ -216,7 +216,7 @@ final class AgentLauncher {
         }
         var end = status > 128 && status < 160
                 ? "killed by signal " + (status - 128)
-                : call.agent().isOcf() && meaning.number() != status ? "it ended with " + status : "";
+                : call.agent().isOcf() && meaning.number() != status ? "it exited with " + status : "";
         var last = meaning.isHealthy() || meaning == ExitCode.NOT_RUNNING ? "" : AgentOutput.lastLine(error);
         return end.isEmpty() || last.isEmpty() ? end + last : end + ": " + last;
     }

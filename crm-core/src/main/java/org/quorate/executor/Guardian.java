@@ -206,7 +206,7 @@ public final class Guardian implements AutoCloseable {
         try {
             while (Files.size(ready) == 0) {
                 if (process.waitFor(2, TimeUnit.MILLISECONDS)) {
-                    throw new IOException("the guardian ended with " + process.exitValue() + "; its log is "
+                    throw new IOException("the guardian exited with " + process.exitValue() + "; its log is "
                             + run.resolve("guardian.log"));
                 }
                 if (System.nanoTime() > deadline) {
@@ -233,11 +233,12 @@ public final class Guardian implements AutoCloseable {
     private static void checkClock(String said, Duration before, Duration after) throws IOException {
         var time = WATCHING.matcher(said);
         if (!time.matches()) {
-            throw new IOException("the guardian said '" + said.strip() + "', not that it watches");
+            throw new IOException("the guardian said '" + said.strip() + "' instead of confirming that "
+                    + "it is ready");
         }
         long ms = Long.parseLong(time.group(1));
         if (ms < before.toMillis() || ms > after.toMillis()) {
-            throw new IOException("the guardian's clock is another one than the daemon's: it says " + ms
+            throw new IOException("the guardian's clock differs from the daemon's: it says " + ms
                     + " ms since boot, the daemon " + before.toMillis() + " to " + after.toMillis()
                     + " ms; both must run in one time namespace");
         }

@@ -62,12 +62,12 @@ final class InstalledAgents implements AgentCatalog {
     @Override
     public Lookup metadata(AgentName name) {
         if (!AgentFiles.STANDARDS.contains(name.standard())) {
-            return new Lookup.Unknown("'" + name.standard() + "' is not a standard of agents"
+            return new Lookup.Unknown("'" + name.standard() + "' is not an agent class"
                     + Suggestion.hint(name.standard(), AgentFiles.STANDARDS));
         }
         if (launcher.files().isUnit(name)) {
             return launcher.files().hasUnit(name.type())
-                    ? new Lookup.Found(new AgentMetadata(name, "1.0", name.type(), "a unit of systemd",
+                    ? new Lookup.Found(new AgentMetadata(name, "1.0", name.type(), "a systemd unit",
                             List.of(), UNIT_ACTIONS))
                     // Systemd generates some units, such as mounts from fstab.
                     : new Lookup.Unreadable(absent(name));
@@ -130,7 +130,7 @@ final class InstalledAgents implements AgentCatalog {
                 }
             }
             case Ended.Ran(End.Exited(int status), _, var error) ->
-                new Lookup.Unreadable(name + ": meta-data ended with " + status + ": " + error.strip());
+                new Lookup.Unreadable(name + ": meta-data exited with " + status + ": " + error.strip());
             case Ended.Ran _ ->
                 new Lookup.Unreadable(name + ": meta-data took over " + TIMEOUT.toSeconds() + " s");
             case Ended.NotStarted(var why) -> new Lookup.Unreadable(name + ": " + why);

@@ -106,7 +106,7 @@ public final class PlainCheck {
                 process.destroyForcibly();
                 why = "attrd_updater hangs";
             } else if (process.exitValue() != 0) {
-                why = "attrd_updater ended with " + process.exitValue();
+                why = "attrd_updater exited with " + process.exitValue();
             }
         } catch (IOException e) {
             why = String.valueOf(e.getMessage());

@@ -43,7 +43,7 @@ final class ProcessAgentRunner implements AgentRunner {
         }
         if (!jobs.submit(JobQueue.Kind.OPERATION.of(call), call.resource(),
                 () -> perform(ticket, call, run))) {
-            var why = new AgentOutcome.CouldNotRun(JobQueue.LONGEST + " operations wait already");
+            var why = new AgentOutcome.CouldNotRun(JobQueue.LONGEST + " operations are already queued");
             var now = Posix.bootTime();
             finish(new AgentResult(ticket, why, now, now));
         }

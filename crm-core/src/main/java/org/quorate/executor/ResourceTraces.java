@@ -58,14 +58,15 @@ final class ResourceTraces {
                 unkillables.begins(call);
             } catch (IOException e) {
                 return new AgentOutcome.CouldNotRun(
-                        "what it brings up could not be taken back: " + e.getMessage());
+                        "the cluster would be unable to isolate it after the start: " + e.getMessage());
             }
         }
         var outcome = agent.get();
         try {
             unkillables.ended(call, outcome.code());
         } catch (IOException e) {
-            return new AgentOutcome.CouldNotRun("what it found up could not be ended: " + e.getMessage());
+            return new AgentOutcome.CouldNotRun("it is running, but the cluster would be unable to "
+                    + "isolate it: " + e.getMessage());
         }
         try {
             if (mayBringUp) {

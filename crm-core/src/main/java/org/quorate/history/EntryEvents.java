@@ -57,9 +57,9 @@ public final class EntryEvents {
                 node(node, "joined (incarnation " + incarnation + ")");
             case Command.NodeLost lost -> lost(lost);
             case Command.NodeLeaving(var node, _, _) ->
-                node(node, "is leaving: what runs there is moved away first");
+                node(node, "is leaving: its resources are moved away first");
             case Command.NodeRestarting(var node, _, var window, _) -> node(node,
-                    "restarts its daemon, and what runs there runs on; it has " + Durations.text(window));
+                    "restarts its daemon while its resources keep running; it has " + Durations.text(window));
             case Command.NodeLeft(var node, _, _) -> node(node, "left");
             case Command.ConfirmDead dead ->
                 node(dead.node(), "is off, as " + who(dead.origin()) + " confirmed");
@@ -117,8 +117,8 @@ public final class EntryEvents {
 
     private static String words(VoterChange change) {
         return switch (change) {
-            case VoterChange.Add _ -> change.voter() + " is to vote";
-            case VoterChange.Remove _ -> change.voter() + " is to vote no more";
+            case VoterChange.Add _ -> change.voter() + " is being added as a voter";
+            case VoterChange.Remove _ -> change.voter() + " is being removed as a voter";
             case VoterChange.Replace _ -> change.voter() + " is to return with an empty log";
         };
     }

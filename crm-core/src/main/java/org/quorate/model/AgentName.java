@@ -20,7 +20,7 @@ public record AgentName(String standard, String provider, String type) implement
 
     public AgentName {
         if (!STANDARD.matcher(standard).matches()) {
-            throw new IllegalArgumentException("not a standard of agents: '" + standard + "'");
+            throw new IllegalArgumentException("not an agent class: '" + standard + "'");
         }
         if (standard.equals("ocf") != WORD.matcher(provider).matches() || provider.contains(":")) {
             throw new IllegalArgumentException(standard + " agent with provider '" + provider + "'");

@@ -62,7 +62,7 @@ final class ConstraintValidation {
     private void checkPreference(String path, Preference preference) {
         if (preference instanceof Preference.ByRules(var rules)) {
             if (rules.isEmpty()) {
-                problem(path, "a location has a node with a score, or at least one rule");
+                problem(path, "a location needs a node with a score, or at least one rule");
             }
             RuleValidation.check(path, rules, problems);
             rules.forEach(rule -> rule.extras().attribute("role").ifPresent(word -> checkRole(path, word)));

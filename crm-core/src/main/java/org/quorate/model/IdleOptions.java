@@ -73,7 +73,7 @@ public final class IdleOptions {
             var idle = options.get(OptionCatalog.PROPERTIES.canonical(name));
             if (idle != null && idle.asks().test(value)) {
                 problems.add(new Problem(path + " " + name,
-                        "a running cluster does nothing with " + name + "=" + value + ": " + idle.why()));
+                        "a running cluster ignores " + name + "=" + value + ": " + idle.why()));
             }
         });
     }

@@ -39,11 +39,11 @@ public record IpAddress(BigInteger bits, int width) {
             var parts = List.of(text.split("\\.", -1));
             var wrong = parts.stream().filter(part -> part.length() > 3 || Integer.parseInt(part) > HIGHEST)
                     .findFirst();
-            return Optional.of("'" + text + "' is no address: " + wrong
+            return Optional.of("'" + text + "' is not an address: " + wrong
                     .map(part -> part + " is above " + HIGHEST)
                     .orElse("it has " + parts.size() + " numbers, and an address has 4"));
         }
-        return Optional.of("'" + text + "' is no address, such as 192.0.2.10 or 2001:db8::10");
+        return Optional.of("'" + text + "' is not an address, such as 192.0.2.10 or 2001:db8::10");
     }
 
     /** Whether both addresses share the first {@code prefixLength} bits. */

@@ -56,7 +56,7 @@ public final class LiveLimits {
     private void resource(Resource resource) {
         var path = Validation.path(resource);
         switch (resource) {
-            case Resource.Bundle _ -> refuse(path, "a running cluster runs no bundles yet");
+            case Resource.Bundle _ -> refuse(path, "a running cluster does not support bundles yet");
             case Resource.Clone clone -> clone(path, clone);
             case Resource.Primitive _,Resource.Derived _ -> configuration.primitive(resource.id())
                     .filter(LiveLimits::makesNode)

@@ -35,9 +35,9 @@ public final class RoleChecks {
                 .flatMap(Exclusivity::parse).filter(Exclusivity.AT_LEAST_ONE::equals).isPresent();
         if (most > 1 && !isSaid) {
             problems.add(new Problem(Validation.path(clone), "with promoted-max=" + most + " up to " + most
-                    + " nodes write to the same data at once, and no node is kept from it when another is"
-                    + " lost; if the data are made for that, say so with exclusivity=at-least-one, else leave"
-                    + " promoted-max at 1"));
+                    + " nodes write to the same data at once, and promotions do not wait when a node is "
+                    + "lost; if the data allows that, set exclusivity=at-least-one, otherwise leave "
+                    + "promoted-max at 1"));
         }
     }
 

@@ -173,7 +173,7 @@ public final class Validation {
     private void checkMembers(Resource container) {
         var path = path(container);
         if (container.members().isEmpty() && container instanceof Group) {
-            problem(path, "a group has at least one member");
+            problem(path, "a group needs at least one member");
         }
         var seen = new HashSet<ResourceId>();
         for (var member : container.members()) {
@@ -191,7 +191,7 @@ public final class Validation {
                     .ifPresent(inner -> problem(path, "'" + member + "' is a "
                             + path(inner).substring(0, path(inner).indexOf(' ')) + "; "
                             + (container instanceof Resource.Clone
-                                    ? "a clone is of a primitive or a group"
+                                    ? "a clone must contain a primitive or a group"
                                     : "the members of a group or bundle are primitives")));
         }
     }
@@ -217,7 +217,7 @@ public final class Validation {
             operation.attributes()
                     .forEach((name, value) -> checkValue(path, OptionCatalog.OPERATION, name, value));
             if (!operation.interval().isZero() && operation.interval().compareTo(SHORTEST_INTERVAL) < 0) {
-                problem(path, "an interval is at least " + Durations.text(SHORTEST_INTERVAL));
+                problem(path, "an interval must be at least " + Durations.text(SHORTEST_INTERVAL));
             }
             if (operation.interval().isPositive() && !operation.name().equals("monitor")) {
                 problem(path, "only a monitor recurs; leave the interval out");
@@ -276,7 +276,7 @@ public final class Validation {
                             + Suggestion.hint(device, resourceIds));
                 } else if (configuration.primitive(new ResourceId(device)).filter(one -> !one.isFenceDevice())
                         .isPresent()) {
-                    problem(path, "'" + device + "' is no fence device");
+                    problem(path, "'" + device + "' is not a fence device");
                 }
             }
         }

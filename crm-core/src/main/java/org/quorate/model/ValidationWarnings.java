@@ -95,16 +95,16 @@ final class ValidationWarnings {
                 .filter(detection -> detection.compareTo(Timings.DEFAULT.failureDetection()) < 0)
                 .ifPresent(detection -> warnings.add(new Problem("property " + FAILURE_DETECTION,
                         Durations.text(detection)
-                                + " is for nodes with real-time priority alone ('crm status' "
-                                + "on a node says when it has none); without it a busy node may be "
-                                + "considered dead with anything under "
+                                + " is only for nodes with real-time priority ('crm status' on a node says "
+                                + "when it has none); without it a busy node may be considered dead with "
+                                + "anything under "
                                 + Durations.text(Timings.CALM_WITHOUT_PRIORITY))));
     }
 
     private static void unsafe(Configuration configuration, List<Problem> warnings) {
         if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
             warnings.add(new Problem("property fencing-enabled",
-                    "is off: what ran on a lost node is recovered without proof that it ended there"));
+                    "is off: a lost node's resources are recovered without proof that they have stopped"));
         }
         if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
             warnings.add(new Problem("property no-quorum-policy",

@@ -112,7 +112,7 @@ public final class NodeController {
         switch (step.state.phase()) {
             case Phase.Joining _ -> {
                 step.state = step.state.withPhase(new Phase.Gone());
-                step.add(new NodeEffect.Exit("asked to end before it had joined"));
+                step.add(new NodeEffect.Exit("asked to shut down before it had joined"));
             }
             case Phase.In(var mine, _) -> step.state = step.state.withPhase(new Phase.In(mine, intent));
             case Phase.Isolating(var was, var left, _, var leftover) ->

@@ -34,7 +34,7 @@ final class Restarting {
                 step.add(new NodeEffect.GuardUntil(deadline(step)));
             }
             step.state = step.state.withPhase(new Phase.Away());
-            step.add(new NodeEffect.Exit("restarting; what runs here runs on"));
+            step.add(new NodeEffect.Exit("restarting; resources keep running"));
         }
     }
 

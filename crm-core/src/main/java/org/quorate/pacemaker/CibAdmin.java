@@ -97,7 +97,7 @@ final class CibAdmin {
         var way = scope(root);
         var section = Tree.at(root, way);
         if (section.is("cib") || section.is("configuration")) {
-            throw new Refused(CrmExit.USAGE, "say where to create it, such as: -o constraints");
+            throw new Refused(CrmExit.USAGE, "specify where to create it, such as: -o constraints");
         }
         var wanted = input.is(section.name()) ? input.children() : List.of(input);
         for (var element : wanted) {

@@ -51,7 +51,7 @@ final class CrmMon {
             case "xml" -> true;
             case "text", "console", "html" -> false;
             default -> throw new Refused(CrmExit.USAGE,
-                    "there is no output as '" + format + "'; there are text, html and xml");
+                    "there is no output format '" + format + "'; there are text, html and xml");
         };
     }
 }

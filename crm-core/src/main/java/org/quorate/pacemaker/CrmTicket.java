@@ -84,7 +84,7 @@ final class CrmTicket {
     private ToolStep change() {
         var ticket = given.needed("ticket");
         if (ticket.length() > 255 || ticket.chars().anyMatch(Character::isWhitespace)) {
-            throw new Refused(CrmExit.USAGE, "a ticket's name has no blanks and at most 255 characters");
+            throw new Refused(CrmExit.USAGE, "a ticket name must have no blanks and at most 255 characters");
         }
         var edits = new ArrayList<ConfigurationEdit>();
         var gone = given.has("cleanup")

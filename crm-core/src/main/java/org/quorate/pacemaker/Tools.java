@@ -58,10 +58,10 @@ public final class Tools {
             }
             var given = tool.options().parse(call.arguments());
             if (given.has("version")) {
-                return ToolStep.Says.out("Pacemaker " + VERSION + "\nas Quorate answers for it");
+                return ToolStep.Says.out("Pacemaker " + VERSION + "\nas emulated by Quorate");
             }
             if (given.has("help")) {
-                return ToolStep.Says.out(call.command() + " for agents knows: " + tool.options().help());
+                return ToolStep.Says.out(call.command() + " for agents supports: " + tool.options().help());
             }
             return onlyInFile(call, tool.work().step(given, new Files(call, cluster, xml)));
         } catch (Files.Wanted wanted) {

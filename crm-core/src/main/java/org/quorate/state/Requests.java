@@ -30,7 +30,7 @@ final class Requests {
             return Applied.refused(state, "node " + move.to(),
                     node.traits().kind() == NodeStatus.Kind.ARBITER
                             ? "is the arbiter and runs no resource"
-                            : "is not there: " + node.presence().name().toLowerCase(java.util.Locale.ROOT));
+                            : "is not online: " + node.presence().name().toLowerCase(java.util.Locale.ROOT));
         }
         var top = top(state, move.resource());
         var asked = new Request.Move(move.to(), state.position().index(), move.until());

@@ -88,7 +88,8 @@ final class UnsafeEdits {
                 .anyMatch(status -> status.owners().stream().anyMatch(owner -> !owner.isLost()));
         return held && wanted.compareTo(least) < 0
                 ? Optional.of(new Problem("property failure-detection",
-                        "no lower than " + least.toMillis() + " ms in one step while resources run, not "
+                        "must be no lower than " + least.toMillis() + " ms in one step while resources "
+                                + "run, not "
                                 + wanted.toMillis() + " ms: nodes would lose their leases, and stop them"))
                 : Optional.empty();
     }

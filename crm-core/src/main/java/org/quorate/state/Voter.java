@@ -16,7 +16,7 @@ public record Voter(NodeName name, NodeStatus.Kind kind, int number, String log,
     public Voter {
         heartbeats = List.copyOf(heartbeats);
         if (number < 1) {
-            throw new IllegalArgumentException("a voter's number begins with 1, not " + number);
+            throw new IllegalArgumentException("a voter's number must be at least 1, not " + number);
         }
     }
 

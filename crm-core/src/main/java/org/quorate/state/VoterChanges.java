@@ -57,8 +57,8 @@ final class VoterChanges {
         }
         if (!voters.awaited().isEmpty() && !isForAwaited && !isRemovalOfListed(voters, asked.change())) {
             var awaited = voters.awaited().getFirst().name();
-            problems.add(problem("voters", awaited + " is still awaited; start it, or give it up with"
-                    + " crm cluster remove " + awaited));
+            problems.add(problem("voters", awaited + " is still awaited; start it, or cancel that with crm "
+                    + "cluster remove " + awaited));
         }
         return problems;
     }
@@ -72,8 +72,8 @@ final class VoterChanges {
         var name = add.voter();
         var problems = new ArrayList<Problem>();
         if (voters.listed().containsKey(name)) {
-            problems.add(problem("voter " + name, "votes already; one whose data is lost returns with"
-                    + " crm cluster replace " + name));
+            problems.add(problem("voter " + name, "is already a voter; a voter whose data is lost returns "
+                    + "with crm cluster replace " + name));
         } else if (voters.awaited(name).isPresent()) {
             problems.add(problem("voter " + name, "is awaited already"));
         }
@@ -133,7 +133,7 @@ final class VoterChanges {
 
     private static Voter voter(Voters voters, NodeName name) {
         return Optional.ofNullable(voters.listed().get(name)).map(Voters.Listed::voter)
-                .orElseThrow(() -> new IllegalStateException("looked for before: " + name));
+                .orElseThrow(() -> new IllegalStateException("expected a known voter: " + name));
     }
 
     /**
@@ -170,8 +170,8 @@ final class VoterChanges {
         return voters.listed().size() > LEAST
                 ? List.of()
                 : List.of(problem("voter " + name, "none of " + voters.listed().size()
-                        + " voters can go: both must agree, and one has stopped; add another"
-                        + " voter first"));
+                        + " voters can be removed: both must agree, and one has stopped; add another "
+                        + "voter first"));
     }
 
     /** The problems with a new voter's addresses. */

@@ -156,7 +156,7 @@ class ApiServerTest {
 
             assertThat(cut.status()).isEqualTo(400);
             assertThat(cut.firstProblem()).contains("line 1, column");
-            assertThat(wrong.firstProblem()).isEqualTo("edits[0].ids[0]: should be a text");
+            assertThat(wrong.firstProblem()).isEqualTo("edits[0].ids[0]: should be a string");
             assertThat(unknown.firstProblem()).contains("did you mean 'edits'?");
             assertThat(client.get("/v1/log").status()).isEqualTo(200);
         }

@@ -95,7 +95,7 @@ class EditCallsTest extends RoutesFixture {
         var bad = post("/v1/verify", "{\"configuration\": {\"resources\": [{\"group\": \"g\"}]}}");
 
         assertThat(json(good).field("problems").items()).isEmpty();
-        assertThat(problems(bad)).containsExactly("group g: a group has at least one member");
+        assertThat(problems(bad)).containsExactly("group g: a group needs at least one member");
         assertThat(bad.status()).isEqualTo(200);
         assertThat(control.state().cib().version()).isZero();
     }

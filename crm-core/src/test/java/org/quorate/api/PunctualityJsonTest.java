@@ -40,8 +40,8 @@ class PunctualityJsonTest {
         var slow = Timings.from(Duration.ofSeconds(20));
 
         assertThat(advice(ThreadPriority.REAL_TIME, Timings.DEFAULT, slow)).containsExactly(
-                "Raft on this node still runs with the times of failure-detection=500ms, not of the 20s in "
-                        + "force: to mend it, 'crm cluster restart' on this node");
+                "Raft on this node still uses the timeouts of failure-detection=500ms, not of the 20s in "
+                        + "force: to fix that, run 'crm cluster restart' on this node");
         assertThat(advice(ThreadPriority.REAL_TIME, slow, slow)).isEmpty();
     }
 

@@ -40,7 +40,8 @@ class ResetTimesTest {
 
         assertThat(ResetTimes.problem(state, detectingAfter("7s"))).isEmpty();
         assertThat(ResetTimes.problem(state, detectingAfter("6s"))).hasValueSatisfying(
-                problem -> assertThat(problem.message()).startsWith("no lower than 7000 ms, not 6000 ms"));
+                problem -> assertThat(problem.message()).startsWith("must be no lower than 7000 ms, "
+                        + "not 6000 ms"));
         assertThat(ResetTimes.problem(withMember(Isolation.GUARDIAN), detectingAfter("6s"))).isEmpty();
     }
 }

@@ -109,7 +109,7 @@ class SecretCallsTest {
 
     @ParameterizedTest
     @CsvSource({"set, , is missing", "set, '', cannot be empty", "set, sealed:x, give the value itself",
-            "set, a\\u001bb, control character", "check, , for all to read", "shwo, , did you mean 'show'"})
+            "set, a\\u001bb, control character", "check, , as plain text", "shwo, , did you mean 'show'"})
     void invalidRequestsAreRefusedWithAReason(String doing, String value, String why) {
         var reply = secret(doing, value == null ? "" : ", \"value\": \"" + value + "\"");
 

@@ -45,7 +45,7 @@ class JsonTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "{\"a\":1,\"a\":2}|line 1, column 8: the field 'a' stands twice",
+            "{\"a\":1,\"a\":2}|line 1, column 8: the field 'a' is given twice",
             "[1,]|line 1, column 4: not JSON: ",
             "[1|line 1, column 3: not JSON: ", "{\"a\" 1}|line 1, column 6: not JSON: ",
             "{a:1}|line 1, column 2: not JSON: ", "{\"a\":1,}|line 1, column 8: not JSON: ",
@@ -57,7 +57,8 @@ class JsonTest {
             "\"\\u12g4\"|line 1, column 6: not JSON: ", "\"\\ud83d\"|not JSON: half of a surrogate pair",
             "\"\\ude00\\ud83d\"|not JSON: half of a surrogate pair",
             "\"\\ud83d\\u0041\"|not JSON: half of a surrogate pair",
-            "{} {}|something follows the end of the JSON value", "`  `|nothing there, where JSON should be"})
+            "{} {}|something follows the end of the JSON value", "`  `|expected JSON, but the "
+                    + "input is empty"})
     void saysWhatIsWrongAndWhere(String text, String message) {
         assertThatThrownBy(() -> read(text)).isInstanceOf(CodecException.class).hasMessageContaining(message);
     }

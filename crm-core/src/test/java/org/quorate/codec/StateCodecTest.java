@@ -57,12 +57,13 @@ class StateCodecTest {
         assertThatThrownBy(
                 () -> StateCodec.decode(text.replace("\"relevant\":0", "\"relevant\":\"x\"").getBytes(UTF_8)))
                 .isInstanceOf(CodecException.class)
-                .hasMessage("position.relevant: should be a number without fraction");
+                .hasMessage("position.relevant: should be an integer");
         assertThatThrownBy(() -> StateCodec.decode(text.substring(0, 20).getBytes(UTF_8)))
                 .isInstanceOf(CodecException.class).hasMessageContaining("line 1, column");
         assertThatThrownBy(() -> CommandCodec
                 .decode("{\"do\":\"dance\",\"at\":\"2026-11-21T12:00:00Z\"}".getBytes(UTF_8)))
-                .isInstanceOf(CodecException.class).hasMessage("do: this version knows no command 'dance'");
+                .isInstanceOf(CodecException.class).hasMessage("do: this version does not know the "
+                        + "command 'dance'");
     }
 
     /** A newer version replays an older log, and must reach the same state. */

@@ -112,7 +112,7 @@ class RejoinTest {
         assertThat(rejoin("n1", "--number", "2")).isZero();
         assertThat(rejoin("n1", "--number", "2")).isEqualTo(Quorated.REFUSED);
 
-        assertThat(said()).contains("is that of voter 1 already").contains("is that of voter 2 already");
+        assertThat(said()).contains("already belongs to voter 1").contains("already belongs to voter 2");
     }
 
     @Test

@@ -43,14 +43,14 @@ class SetUpTest {
             "n1=fd00::1 n2=fd00:0::1 | have the same address",
             "n1=10.0.0.1,10.0.0.1 | node n1 has the address 10.0.0.1:7481 twice",
             "n1=10.0.0.1:7480 n2=10.0.0.1:7480 | have the same address",
-            "n1=999.1.1.1 | '999.1.1.1' is no address and no host name",
-            "n1=10.0.0 | '10.0.0' is no address", "n1=0.0.0.0 | stands for every address of a machine",
+            "n1=999.1.1.1 | '999.1.1.1' is neither an address nor a host name",
+            "n1=10.0.0 | '10.0.0' is not an address", "n1=0.0.0.0 | stands for every address of a machine",
             "n1=:: | stands for every address", "n1=224.0.0.1 | a multicast address",
             "n1=fe80::1 | is link-local; name the interface",
-            "n1=127.0.0.1:7101:7201 | '127.0.0.1:7101:7201' is no address",
+            "n1=127.0.0.1:7101:7201 | '127.0.0.1:7101:7201' is not an address",
             "n1=10.0.0.1:http | has no port from 1 to", "n1=10.0.0.1:0 | has no port from 1 to",
-            "n1=10.0.0.1:65535 | has no port from 1 to", "n1=a_b/c | is no address and no host name",
-            "n1=10.0.0.1,,10.1.0.1 | '' is no address",
+            "n1=10.0.0.1:65535 | has no port from 1 to", "n1=a_b/c | is neither an address nor a host name",
+            "n1=10.0.0.1,,10.1.0.1 | '' is not an address",
             "n1=10.0.0.1,10.1.0.1 n2=10.0.0.2 | n1 has 2, n2 has 1",
             "n1=127.0.0.1 n2=10.0.0.2 | only its own machine reaches it",
             "ca=10.0.0.1 | no node can be named 'ca'", "CA=10.0.0.1 | no node can be named 'CA'",
@@ -84,7 +84,7 @@ class SetUpTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"n1=10.0.0.1 | nothing takes over from it",
+    @CsvSource(delimiter = '|', value = {"n1=10.0.0.1 | there is no failover",
             "n1=10.0.0.1 n2=10.0.0.2 | two voters: when one is gone the other one stops its services",
             "n1=10.0.0.1 n2=10.0.0.2 n3=10.0.0.3 n4=10.0.0.4 | "
                     + "4 voters: they tolerate no more failures than 3"})

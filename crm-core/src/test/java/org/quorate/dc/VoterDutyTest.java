@@ -104,7 +104,7 @@ class VoterDutyTest {
         silent.add(N3);
 
         assertThat(next(1)).isInstanceOf(VoterDuty.Waits.class).asString()
-                .contains("of the 4 voters", "3 that vote already", "[n1, n2]", "crm cluster remove");
+                .contains("of the 4 voters", "3 current voters", "[n1, n2]", "crm cluster remove");
         silent.clear();
         assertThat(next(1)).isInstanceOf(VoterDuty.ChangePeers.class);
     }

@@ -126,7 +126,7 @@ class FreshestReplicaTest {
         story.apply(Story.lost("n1", 1));
 
         assertThat(promotions()).isEmpty();
-        assertThat(Explain.text(obstacle())).contains("n3 has not said");
+        assertThat(Explain.text(obstacle())).contains("n3 has not reported");
     }
 
     @Test

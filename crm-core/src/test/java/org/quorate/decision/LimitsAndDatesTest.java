@@ -44,7 +44,7 @@ class LimitsAndDatesTest {
                     .orElse(ready.getFirst());
             story.apply(Story.result(next, is(next, Work.Run::isProbe) ? 7 : 0));
         }
-        throw new AssertionError("it does not come to rest");
+        throw new AssertionError("it does not settle");
     }
 
     private static boolean is(Action action, Predicate<Work.Run> kind) {

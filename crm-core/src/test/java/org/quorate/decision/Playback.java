@@ -78,7 +78,7 @@ final class Playback {
                 return steps;
             }
         }
-        throw new AssertionError("no rest after " + MAX_STEPS + " actions; still "
+        throw new AssertionError("not settled after " + MAX_STEPS + " actions; still "
                 + decision.transition().actions());
     }
 

@@ -39,7 +39,7 @@ final class Settling {
                 }
             }
         }
-        throw new AssertionError("it does not come to rest: " + done + "; next "
+        throw new AssertionError("it does not settle: " + done + "; next "
                 + Scheduler.schedule(story.state(), Story.NOON).transition().actions());
     }
 }

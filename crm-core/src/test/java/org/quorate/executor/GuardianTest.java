@@ -275,7 +275,7 @@ class GuardianTest {
                 "$| = 1; print \"watching 1000\\n\"; sleep 1000;");
 
         assertThatThrownBy(() -> Guardian.start(shop.settings, script)).isInstanceOf(IOException.class)
-                .hasMessageContaining("clock is another one than the daemon's: it says 1000 ms");
+                .hasMessageContaining("clock differs from the daemon's: it says 1000 ms");
     }
 
     @Test

@@ -108,7 +108,7 @@ class LocalChecksTest {
         until(() -> shop.monitored.size() == 1);
         assertThat(said).startsWith("web=0", "anew web=0").doesNotContain("anew web=1");
         assertThat(shop.monitored.getFirst().outcome()).isEqualTo(new AgentOutcome.Exited(ExitCode.DEGRADED,
-                "the check fails: it ended with 1", ""));
+                "the check fails: it exited with 1", ""));
     }
 
     @Test
@@ -116,10 +116,10 @@ class LocalChecksTest {
         var slow = new java.util.TreeMap<>(script("sleep 1000"));
         slow.put("timeout", "100ms");
 
-        assertThat(failure(script("echo no disk >&2; exit 4"))).isEqualTo("it ended with 4: no disk");
+        assertThat(failure(script("echo no disk >&2; exit 4"))).isEqualTo("it exited with 4: no disk");
         assertThat(failure(slow)).isEqualTo("it did not end within 100ms");
         assertThat(failure(script("while :; do echo more; done & sleep 0.1; kill $!; exit 1")))
-                .isEqualTo("it ended with 1: more");
+                .isEqualTo("it exited with 1: more");
     }
 
     private String failure(Map<String, String> parameters) {

@@ -144,8 +144,8 @@ class ProcessAgentRunnerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"77, ERROR, it ended with 77: no license", "126, ERROR, it ended with 126: no license",
-            "200, ERROR, it ended with 200: no license", "137, ERROR, killed by signal 9: no license",
+    @CsvSource({"77, ERROR, it exited with 77: no license", "126, ERROR, it exited with 126: no license",
+            "200, ERROR, it exited with 200: no license", "137, ERROR, killed by signal 9: no license",
             "1, ERROR, no license", "5, NOT_INSTALLED, no license", "7, NOT_RUNNING, ''", "0, OK, ''"})
     void aFailureWithoutAReasonHasItsRealCodeAndTheLastLineOfStderr(int status, ExitCode code, String reason)
             throws IOException {

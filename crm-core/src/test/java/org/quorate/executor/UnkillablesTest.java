@@ -92,7 +92,8 @@ class UnkillablesTest {
 
         assertThat(shop.file("ran")).doesNotExist();
         assertThat(run(START, 0)).isEqualTo(
-                new AgentOutcome.CouldNotRun("what it brings up could not be taken back: it is busy"));
+                new AgentOutcome.CouldNotRun("the cluster would be unable to isolate it after the start: "
+                        + "it is busy"));
     }
 
     @Test

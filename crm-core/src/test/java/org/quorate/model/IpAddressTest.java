@@ -20,7 +20,7 @@ class IpAddressTest {
     @ParameterizedTest
     @CsvSource({"192.168.1.300,300 is above 255", "192.168.1,it has 3 numbers",
             "1.2.3.4.5,it has 5 numbers", "1.2.3.99999999999,99999999999 is above 255",
-            "1:2:3,'is no address, such as'", "1::2::3,such as", "::12345,such as", "eth0,such as",
+            "1:2:3,'is not an address, such as'", "1::2::3,such as", "::12345,such as", "eth0,such as",
             "'',such as", "1.2.3.4/24,such as"})
     void saysWhatIsWrong(String text, String why) {
         assertThat(IpAddress.parse(text)).isEmpty();

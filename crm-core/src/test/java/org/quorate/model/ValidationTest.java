@@ -45,14 +45,14 @@ class ValidationTest {
         assertThat(Validation.problems(wrong)).extracting(Problem::toString).containsExactly(
                 "primitive web: the id 'web' is taken by primitive web",
                 "order web: the id 'web' is taken by primitive web",
-                "group g: a group has at least one member",
+                "group g: a group needs at least one member",
                 "group h: there is no resource 'wbe'; did you mean 'web'?",
                 "group h: 'web' is listed twice",
                 "group i: 'web' is in group h already; a resource is in at most one group, clone or "
                         + "bundle",
                 "colocation c: 'web' is on both sides",
                 "order web: there is no resource 'db'",
-                "location l: a location has a node with a score, or at least one rule");
+                "location l: a location needs a node with a score, or at least one rule");
     }
 
     @Test
@@ -91,7 +91,7 @@ class ValidationTest {
 
         assertThat(Validation.problems(wrong)).extracting(Problem::message).containsExactly(
                 "there are two operations monitor with interval 10s; they must differ",
-                "an interval is at least 100ms",
+                "an interval must be at least 100ms",
                 "'retry' is not one of ignore, block, stop, restart, demote, fence, "
                         + "standby, restart-container",
                 "only a monitor recurs; leave the interval out");
@@ -178,10 +178,9 @@ class ValidationTest {
 
         assertThat(Validation.problems(hasty)).isEmpty();
         assertThat(Validation.warnings(hasty)).extracting(Problem::toString).containsExactly(
-                "property failure-detection: 300ms is for nodes with real-time priority alone "
-                        + "('crm status' on a "
-                        + "node says when it has none); without it a busy node may be considered dead with "
-                        + "anything under 2s");
+                "property failure-detection: 300ms is only for nodes with real-time priority ('crm status' "
+                        + "on a node says when it has none); without it a busy node may be considered dead "
+                        + "with anything under 2s");
     }
 
     @Test

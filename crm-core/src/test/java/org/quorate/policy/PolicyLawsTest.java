@@ -104,7 +104,7 @@ class PolicyLawsTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void executingThePlanSettlesTheCluster(int seed) {
-        Assumptions.assumeFalse(RESTLESS.contains(seed), "does not come to rest in Pacemaker either");
+        Assumptions.assumeFalse(RESTLESS.contains(seed), "does not settle in Pacemaker either");
         var once = simulation(RandomCib.inTrouble(seed));
         var promoted = real(simulation(once.cib()).plan()).stream().map(Step::what)
                 .anyMatch(what -> what.task().equals(Task.PROMOTE));

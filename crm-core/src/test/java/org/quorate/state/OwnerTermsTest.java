@@ -219,7 +219,7 @@ class OwnerTermsTest {
         set(story, "failure-detection", "10s");
 
         assertThat(story.apply(story.edit(property("failure-detection", "3999ms"))).toString())
-                .contains("Refused", "failure-detection", "no lower than 4000 ms");
+                .contains("Refused", "failure-detection", "must be no lower than 4000 ms");
         set(story, "failure-detection", "4s");
         assertThat(owner(story).takeoverWait()).isEqualTo(Duration.ofMillis(10_300));
     }

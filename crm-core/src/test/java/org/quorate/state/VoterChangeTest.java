@@ -208,8 +208,8 @@ class VoterChangeTest {
         settle();
         lose("n2");
 
-        assertThat(why(ask(remove("n2")))).contains("none of 2 voters can go");
-        assertThat(why(ask(replace("n2")))).contains("none of 2 voters can go");
+        assertThat(why(ask(remove("n2")))).contains("none of 2 voters can be removed");
+        assertThat(why(ask(replace("n2")))).contains("none of 2 voters can be removed");
     }
 
     /** A direct change from {1,2,3} to {1,2,3'} would allow the disjoint majorities {2,3} and {1,3'}. */

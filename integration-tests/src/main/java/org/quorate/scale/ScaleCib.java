@@ -42,6 +42,6 @@ public final class ScaleCib {
             cib = simulation.cib();
         }
         throw new IllegalStateException(
-                "the cluster does not come to rest in " + TRANSITIONS_UNTIL_SETTLED + " transitions");
+                "the cluster does not settle in " + TRANSITIONS_UNTIL_SETTLED + " transitions");
     }
 }

@@ -17,7 +17,8 @@ public record Size(int nodes, int resources) {
 
     public Size {
         if (nodes < 1 || resources < 10 || resources % 10 != 0) {
-            throw new IllegalArgumentException("a size has at least 1 node, and resources by tens, not "
+            throw new IllegalArgumentException("a size has at least 1 node, and resources in multiples of "
+                    + "ten, not "
                     + nodes + "x" + resources);
         }
     }

@@ -7,6 +7,7 @@ final class EqualStates implements Invariant {
 
     @Override
     public void applied(Machine machine, Agreed first, ClusterState after) {
-        require(first.after().equals(after), () -> machine + " has another state at index " + first.index());
+        require(first.after().equals(after), () -> machine + " has a different state at index "
+                + first.index());
     }
 }

@@ -63,7 +63,7 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
         } catch (NumberFormatException e) {
             // Reported below, like a negative number.
         }
-        throw new IllegalArgumentException(option + " wants a number, not '" + value + "'");
+        throw new IllegalArgumentException(option + " needs a number, not '" + value + "'");
     }
 
     /** Consecutive seeds cycle through the shapes. */

@@ -275,7 +275,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
                 loops.offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + silentFor));
             case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stood) ->
-                loops.offer(new DcEvent.NodeSilent(node, incarnation, "its log stands at " + index + " for "
+                loops.offer(new DcEvent.NodeSilent(node, incarnation, "its log is stuck at " + index + " for "
                         + stood.toMillis() + " ms"));
             case MembershipEvent.TakeoverCleared(var question) -> performer.takeoverCleared(question);
             case MembershipEvent.ContactLost _,MembershipEvent.Notice _ ->

@@ -69,7 +69,7 @@ record AgentTestOutput(Map<String, String> steps, String refusal) {
     }
 
     private static String fault(Map.Entry<String, String> step) {
-        var says = step.getValue().replaceFirst("\\. It has to end .*", "").replace("|", "\\|")
+        var says = step.getValue().replaceFirst("\\. It must exit .*", "").replace("|", "\\|")
                 .replaceAll("[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:\\d\\d [A-Z]+: ", "");
         var ended = ENDED.matcher(says);
         return step.getKey() + ": " + (says.length() > LONGEST && ended.find() ? ended.group() : says);

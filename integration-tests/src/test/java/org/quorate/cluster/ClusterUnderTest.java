@@ -277,7 +277,7 @@ public final class ClusterUnderTest implements AutoCloseable {
                     .until(condition);
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(
-                    "waited " + longest.toSeconds() + " s in vain until " + what + "\n" + view()
+                    "waited " + longest.toSeconds() + " s without success until " + what + "\n" + view()
                             + logTail(),
                     e);
         }

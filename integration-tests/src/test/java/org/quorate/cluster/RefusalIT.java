@@ -150,8 +150,8 @@ class RefusalIT {
         Files.writeString(key, "0".repeat(63) + "1\n");
         try {
             test.cluster().startDaemon(node);
-            test.awaitLog(node, "not made with this node's cluster key");
-            test.awaitLog(test.node("n1"), "n3.* not made with this node's cluster key");
+            test.awaitLog(node, "not signed with this node's cluster key");
+            test.awaitLog(test.node("n1"), "n3.* not signed with this node's cluster key");
             kill(node);
         } finally {
             Files.writeString(key, kept);

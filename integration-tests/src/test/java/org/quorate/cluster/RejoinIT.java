@@ -82,7 +82,7 @@ class RejoinIT {
         assertThat(test.status().field("quorum").field("voters").items()).hasSize(2);
         test.crm(test.node("n2"), "configure", "property", "cluster-recheck-interval=9min");
         assertThat(test.cluster().crm(test.node("n1"), "cluster", "remove", "n2").text())
-                .contains("none of 2 voters can go");
+                .contains("none of 2 voters can be removed");
     }
 
     private void awaitNoChangeUnderWay() {

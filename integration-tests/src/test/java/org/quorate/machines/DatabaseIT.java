@@ -73,7 +73,7 @@ class DatabaseIT {
     @AfterEach
     void nothingIsLost() throws IOException {
         test.mend();
-        test.await("both disks are alike", ClusterUnderTest.RECOVERY,
+        test.await("both disks are in sync", ClusterUnderTest.RECOVERY,
                 () -> MysqlDrbd.isInSync((MachineNode) test.active("database")));
         awaitRows(SOME);
         assertThat(MysqlDrbd.missingUpTo(test.lab(), writer.good())).as("acknowledged rows that are lost")

@@ -70,8 +70,8 @@ class AliyunTest {
         var ended = agent(HA_VIP, "start", "CRM_meta_timeout=4000");
 
         assertThat(ended)
-                .isEqualTo(new Namespace.Ended(1, "ocf-exit-reason:the cloud was told to send what is for "
-                        + "10.9.0.9 to i-1; it still says that the owner is: i-2\n"));
+                .isEqualTo(new Namespace.Ended(1, "ocf-exit-reason:the cloud was told to route 10.9.0.9 to "
+                        + "i-1; it still says that the owner is: i-2\n"));
     }
 
     @Test
@@ -149,7 +149,7 @@ class AliyunTest {
             "AliyunHaVip,ip=10.9.0.8,'the address of havip-1 is 10.9.0.9, not ''10.9.0.8'''",
             "AliyunEip,allocation_id=eip-2,there is no EIP 'eip-2' in region",
             "AliyunEip,instance_type=HaVip,instance_type 'HaVip' is neither",
-            "AliyunEip,machines=n2:i-2,machines names none for node n1"})
+            "AliyunEip,machines=n2:i-2,machines has no entry for node n1"})
     void refusesInvalidParameters(String agent, String parameter, String why) {
         var ended = agent(agent, "start", parameter);
 

@@ -148,7 +148,7 @@ class AzureEndpointTest {
         azure.unset("refuse");
         agent("n1", "monitor", recurring);
         azure.set("refuse", "(InternalServerError) oops");
-        assertThat(agent("n1", "monitor", recurring).text()).contains("taken to be unchanged, 1 of 3");
+        assertThat(agent("n1", "monitor", recurring).text()).contains("assumed to be unchanged, 1 of 3");
         assertThat(agent("n1", "monitor", recurring).status()).isZero();
         assertThat(agent("n1", "monitor", recurring).status()).isEqualTo(1);
 
@@ -167,12 +167,13 @@ class AzureEndpointTest {
         var ended = agent("n1", "monitor", kind("pool"));
 
         assertThat(ended).isEqualTo(new Namespace.Ended(1,
-                "ocf-exit-reason:pool mysql is not this node's alone: nic1/ipconfig1 nic9/ipconfig1\n"));
+                "ocf-exit-reason:pool mysql does not belong to this node alone: nic1/ipconfig1 "
+                        + "nic9/ipconfig1\n"));
     }
 
     @ParameterizedTest
     @CsvSource({"kind=rule,kind 'rule' is not one of pool",
-            "machines=n2:nic2,machines names none for node n1",
+            "machines=n2:nic2,machines has no entry for node n1",
             "machines=nic1,'machines: ''nic1'' is not NODE:MACHINE'", "name=,parameter name is not set",
             "load_balancer=,parameter load_balancer is not set", "patience=0,patience '0' is not",
             "command=,parameter command is not set"})

@@ -134,7 +134,7 @@ class VirtualServerTest {
             "method=direct,method 'direct' is not one of: dr",
             "scheduler=rrr,scheduler 'rrr' is not one of", "check=http,check 'http' is not tcp",
             "servers=10.0.0.2,it needs a port", "servers=10.0.0.300:80,'10.0.0.300' of",
-            "fwmark=3,fwmark takes the place of ip", "quorum=0,quorum '0' is not a number",
+            "fwmark=3,fwmark replaces ip", "quorum=0,quorum '0' is not a number",
             "sorry_server=here,'here' is not a server"})
     void refusesInvalidParameters(String parameter, String why) {
         var ended = agent("validate-all", parameter);

@@ -82,7 +82,7 @@ final class CheckReader {
         var words = KINDS.stream().map(Kind::word).toList();
         var found = KINDS.stream().filter(kind -> kind.word().equals(word)).findFirst();
         if (found.isEmpty()) {
-            wrong("kind", (word.isEmpty() ? "is not set" : "'" + word + "' is none") + "; it is one of "
+            wrong("kind", (word.isEmpty() ? "is not set" : "'" + word + "' is none") + "; use one of "
                     + String.join(", ", words) + Suggestion.hint(word, words));
             return new Subject.File("");
         }
@@ -91,10 +91,10 @@ final class CheckReader {
         KINDS.forEach(other -> others.addAll(other.own()));
         others.removeAll(kind.own());
         others.retainAll(parameters.keySet());
-        others.forEach(other -> wrong(other, "means nothing to a check of kind " + word));
+        others.forEach(other -> wrong(other, "does not apply to a check of kind " + word));
         var target = text("target", "");
         if (target.isEmpty()) {
-            wrong("target", "is not set; it says what is looked at");
+            wrong("target", "is not set; it names what to check");
         }
         return kind.subject().apply(this, target);
     }
@@ -137,7 +137,7 @@ final class CheckReader {
         var words = Arrays.stream(RecordType.values()).map(RecordType::name).toList();
         var word = text("record", "SOA").toUpperCase(Locale.ROOT);
         if (!words.contains(word)) {
-            wrong("record", "'" + word + "' is none; it is one of " + String.join(", ", words));
+            wrong("record", "'" + word + "' is not a record type; use one of " + String.join(", ", words));
         }
         return new Subject.Dns(server(target, 53), matching("query", ".", NAME, "a name such as example.org"),
                 words.contains(word) ? RecordType.valueOf(word) : RecordType.SOA);

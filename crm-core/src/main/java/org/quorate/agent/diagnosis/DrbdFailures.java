@@ -25,7 +25,7 @@ public final class DrbdFailures {
             sign("Device is held open by someone", DrbdFailures::deviceInUse),
             sign("Need access to UpToDate data",
                     (facts, _) -> "DRBD " + facts.name() + " cannot be promoted on "
-                            + facts.node() + ": its disk there is not UpToDate. To have the data, "
+                            + facts.node() + ": its disk there is not UpToDate. To get the data, "
                             + facts.withoutTheOthers()),
             sign("Multiple primaries not allowed", DrbdFailures::otherPrimary));
 
@@ -73,7 +73,7 @@ public final class DrbdFailures {
         var disk = found.group(1);
         return "the disk " + disk + " under DRBD " + facts.name() + " is in use on " + facts.node()
                 + " by something else. Type there: 'lsblk " + disk + "; fuser -vm " + disk
-                + "' to see by what; end that (if it is mounted: 'umount " + disk + "'), then type "
+                + "' to find the user; stop it (if it is mounted: 'umount " + disk + "'), then type "
                 + facts.again();
     }
 
@@ -92,7 +92,7 @@ public final class DrbdFailures {
     private static String deviceInUse(DrbdFacts facts, Matcher found) {
         return "the device of DRBD " + facts.name() + " is in use on " + facts.node()
                 + ", by something that the cluster did not start. Type there: 'fuser -vm $(drbdadm sh-dev "
-                + facts.name() + ")' to see by what; end that (if it is mounted: 'umount $(drbdadm sh-dev "
+                + facts.name() + ")' to find the user; stop it (if it is mounted: 'umount $(drbdadm sh-dev "
                 + facts.name() + ")'), then type " + facts.again();
     }
 

@@ -64,7 +64,7 @@ public final class DrbdWarnings {
         var loses = status.isPrimary() ? other() : facts.node();
         var keeps = status.isPrimary() ? facts.node() : other();
         return "SPLIT BRAIN: " + keeps + " and " + loses + " have each written to DRBD " + facts.name()
-                + " without the other, and nothing is copied any more. To give up what only " + loses
+                + " without the other, and replication has stopped. To discard what only " + loses
                 + " has written, type on " + loses + ": 'drbdadm disconnect " + facts.name()
                 + "' (it may say that it is unknown), 'drbdadm connect --discard-my-data " + facts.name()
                 + "'; then on " + keeps + ": '" + connect(loses) + "'";
@@ -76,8 +76,9 @@ public final class DrbdWarnings {
     }
 
     private String differs(Matcher how) {
-        return "DRBD " + facts.name() + " is not defined alike on " + facts.node() + " and " + other() + " ("
-                + how.group().strip() + "), and nothing is copied. To see how, " + compare();
+        return "DRBD " + facts.name() + " is defined differently on " + facts.node() + " and " + other()
+                + " ("
+                + how.group().strip() + "), and nothing is replicated. To see the difference, " + compare();
     }
 
     private String compare() {
@@ -101,12 +102,12 @@ public final class DrbdWarnings {
 
     private String unanswered() {
         return facts.node() + " gets no answer from " + other() + " for DRBD " + facts.name()
-                + ", and nothing is copied. If " + other() + " is up, " + compare();
+                + ", and nothing is replicated. If " + other() + " is up, " + compare();
     }
 
     private String disconnected() {
         return "DRBD " + facts.name() + " on " + facts.node() + " is disconnected from " + other()
-                + ", and nothing is copied. Type on " + facts.node() + ": '" + connect(other())
+                + ", and nothing is replicated. Type on " + facts.node() + ": '" + connect(other())
                 + "'; if it does not stay connected, 'dmesg | grep drbd' says why";
     }
 }

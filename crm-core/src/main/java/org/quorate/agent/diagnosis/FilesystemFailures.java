@@ -22,14 +22,14 @@ public final class FilesystemFailures {
                     + " promotes before it starts; then type " + again);
         }
         if (output.contains("wrong fs type")) {
-            return Optional.of("there is no good file system "
+            return Optional.of("there is no valid file system "
                     + call.parameters().getOrDefault("fstype", "of the configured type") + " on " + device
                     + ". Type on " + node + ": 'blkid " + device + "; fsck -n " + device
                     + "' to see what is there; then type " + again);
         }
         if (output.contains("Couldn't unmount")) {
             return Optional.of(folder + " is still in use on " + node + ". Type there: 'fuser -vm " + folder
-                    + "' to see by what; end that, then type " + again);
+                    + "' to find the user; stop it, then type " + again);
         }
         return Optional.empty();
     }

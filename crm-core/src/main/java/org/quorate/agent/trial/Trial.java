@@ -88,7 +88,7 @@ public final class Trial {
         return missing.isEmpty()
                 ? TrialFinding.right(step)
                 : TrialFinding.odd(step, "it does not list " + String.join(", ", missing)
-                        + " among its actions, which every agent has to have");
+                        + " among its actions, which every agent must support");
     }
 
     /** Checks that the agent accepts its parameters. */
@@ -150,8 +150,7 @@ public final class Trial {
     private void stopped() {
         mustEnd("stop", AgentAction.STOP, STOP_NEEDED);
         mustEnd("stop again", AgentAction.STOP,
-                "with 0, as it is stopped already: else the cluster fences the"
-                        + " node");
+                "with 0, as it is stopped already: otherwise the cluster fences the node");
         seesItStopped(contract.monitorAction() + " after stop");
         var left = subject.running();
         if (!left.isEmpty()) {
@@ -177,8 +176,8 @@ public final class Trial {
         var answer = subject.ask(AgentAction.MONITOR);
         findings.accept(answer instanceof Answer.Ended(int status, _) && contract.isUp(status)
                 ? TrialFinding.right(step)
-                : TrialFinding.wrong(step, of(answer) + ". " + right("with 0 while it runs: else the cluster"
-                        + " restarts it again and again")));
+                : TrialFinding.wrong(step, of(answer) + ". " + right("with 0 while it runs: otherwise the "
+                        + "cluster restarts it again and again")));
     }
 
     private void seesItStopped(String step) {
@@ -204,10 +203,10 @@ public final class Trial {
     }
 
     private static String ended(int status, String said) {
-        return "it ended with " + status + (said.isEmpty() ? "" : " (" + said + ")");
+        return "it exited with " + status + (said.isEmpty() ? "" : " (" + said + ")");
     }
 
     private static String right(String what) {
-        return "It has to end " + what;
+        return "It must exit " + what;
     }
 }

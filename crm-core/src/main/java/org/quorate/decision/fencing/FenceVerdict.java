@@ -19,7 +19,7 @@ public sealed interface FenceVerdict {
     enum Why {
 
         DISABLED("fencing-enabled is false"), NO_DEVICE("no fence device covers it"), NOBODY(
-                "no other node is there to fence it"), GAVE_UP(
+                "no other node is available to fence it"), GAVE_UP(
                         "fencing failed too often (fencing-max-attempts)");
 
         private final String words;

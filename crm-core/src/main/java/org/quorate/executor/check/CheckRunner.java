@@ -59,7 +59,7 @@ public final class CheckRunner {
             } catch (TimeoutException e) {
                 // Keep waiting until the deadline.
             } catch (ExecutionException e) {
-                return Optional.of(new Finding.Failed("the look failed: " + e.getCause()));
+                return Optional.of(new Finding.Failed("the check failed: " + e.getCause()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return Optional.empty();

@@ -147,7 +147,7 @@ public final class Notifications {
                         notifyStartOrPromote(instance);
                     }
                 }
-                default -> throw new IllegalStateException("nobody is told of " + points.task());
+                default -> throw new IllegalStateException("there are no notifications for " + points.task());
             }
         }
     }

@@ -94,7 +94,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
         }
         var why = Reason.of(Reason.Kind.FAILED, "resource", resource.id(), "node", node.name());
         switch (onFail) {
-            case IGNORE -> throw new IllegalStateException("nothing follows from what is ignored");
+            case IGNORE -> throw new IllegalStateException("an ignored failure has no consequences");
             case DEMOTE -> {
                 resource.status().markFailed();
                 ResourceActions.require(cluster, resource, Task.DEMOTE, node, why);

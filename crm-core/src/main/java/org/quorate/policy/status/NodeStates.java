@@ -168,7 +168,7 @@ final class NodeStates {
 
     private void judge(Node node, Presence presence) {
         if (presence.join.equals("nack")) {
-            fence(node, "it does not meet what membership asks");
+            fence(node, "it does not meet the membership criteria");
         } else if (presence.expected.equals(DOWN)) {
             judgeUnexpected(node, presence);
         } else if (presence.member <= 0) {

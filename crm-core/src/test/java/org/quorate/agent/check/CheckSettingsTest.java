@@ -85,14 +85,14 @@ class CheckSettingsTest {
                 "weight", "2000000", "name", "a b", "digest", "00"));
 
         assertThat(problems(parameters)).containsExactlyInAnyOrder(
-                "digest: means nothing to a check of kind tcp",
-                "target: is not set; it says what is looked at",
+                "digest: does not apply to a check of kind tcp",
+                "target: is not set; it names what to check",
                 "name: 'a b' is not letters, digits, and any of '_.-'",
                 "timeout: 'soon' is not a time from 10ms to 1h, such as 500ms",
                 "rise: '0' is not a number from 1 to 1000", "fall: 'many' is not a number from 1 to 1000",
                 "weight: '2000000' is not a number from -1000000 to 1000000");
         assertThat(problems(Map.of("kind", "htp", "target", "x"))).containsExactly(
-                "kind: 'htp' is none; it is one of dns, file, http, interface, ping, process, script, smtp,"
-                        + " tcp, udp; did you mean 'http'?");
+                "kind: 'htp' is not a record type; use one of dns, file, http, interface, ping, process, "
+                        + "script, smtp, tcp, udp; did you mean 'http'?");
     }
 }

@@ -80,10 +80,10 @@ class CheckStateTest {
 
     @Test
     void theStateSurvivesARoundTripAsText() {
-        var standing = new CheckState(Verdict.FAILS, 2, -3, "it ended with 1: no\nsuch thing");
+        var standing = new CheckState(Verdict.FAILS, 2, -3, "it exited with 1: no\nsuch thing");
 
         assertThat(CheckState.parse(standing.text() + "\n"))
-                .contains(new CheckState(Verdict.FAILS, 2, -3, "it ended with 1: no\\nsuch thing"));
+                .contains(new CheckState(Verdict.FAILS, 2, -3, "it exited with 1: no\\nsuch thing"));
         assertThat(CheckState.parse(after(GOOD).text())).contains(after(GOOD));
         assertThat(CheckState.parse("")).isEmpty();
         assertThat(CheckState.parse("PASSES 99999999999 0 ")).isEmpty();

@@ -46,10 +46,10 @@ class DrbdWarningsTest {
     @Test
     void thePromotedMachineKeepsItsDataAfterASplitBrain() {
         assertThat(warning("n1", alone("Primary", "UpToDate"), SPLIT)).isEqualTo(
-                "SPLIT BRAIN: n1 and n2 have each written to DRBD mysql without the other, and nothing is"
-                        + " copied any more. To give up what only n2 has written, type on n2: 'drbdadm"
-                        + " disconnect mysql' (it may say that it is unknown), 'drbdadm connect"
-                        + " --discard-my-data mysql'; then on n1: 'drbdadm adjust mysql'");
+                "SPLIT BRAIN: n1 and n2 have each written to DRBD mysql without the other, and replication "
+                        + "has stopped. To discard what only n2 has written, type on n2: 'drbdadm disconnect "
+                        + "mysql' (it may say that it is unknown), 'drbdadm connect --discard-my-data "
+                        + "mysql'; then on n1: 'drbdadm adjust mysql'");
     }
 
     @Test
@@ -84,10 +84,10 @@ class DrbdWarningsTest {
                 """;
 
         assertThat(warning("n1", alone("Secondary", "UpToDate"), kernel)).isEqualTo(
-                "DRBD mysql is not defined alike on n1 and n2 (incompatible protocol settings), and nothing"
-                        + " is copied. To see how, type on n1: 'ssh n2 cat /etc/drbd.d/mysql.res | diff"
-                        + " /etc/drbd.d/mysql.res -'; make both files the same, then type on both: 'drbdadm"
-                        + " adjust mysql'");
+                "DRBD mysql is defined differently on n1 and n2 (incompatible protocol settings), and "
+                        + "nothing is replicated. To see the difference, type on n1: 'ssh n2 cat "
+                        + "/etc/drbd.d/mysql.res | diff /etc/drbd.d/mysql.res -'; make both files the same, "
+                        + "then type on both: 'drbdadm adjust mysql'");
     }
 
     @Test
@@ -98,8 +98,8 @@ class DrbdWarningsTest {
                 """;
 
         assertThat(warning("n1", alone("Primary", "UpToDate"), kernel)).startsWith(
-                "DRBD mysql on n1 is disconnected from n2, and nothing is copied. Type on n1: 'drbdadm adjust"
-                        + " mysql'");
+                "DRBD mysql on n1 is disconnected from n2, and nothing is replicated. Type on n1: 'drbdadm "
+                        + "adjust mysql'");
     }
 
     @Test
@@ -110,7 +110,8 @@ class DrbdWarningsTest {
 
         assertThat(DrbdStatus.of(status).mayBeTransient()).isTrue();
         assertThat(warning("n1", status, "")).startsWith(
-                "n1 gets no answer from n2 for DRBD mysql, and nothing is copied. If n2 is up, type on n1:");
+                "n1 gets no answer from n2 for DRBD mysql, and nothing is replicated. If n2 is up, "
+                        + "type on n1:");
     }
 
     @Test

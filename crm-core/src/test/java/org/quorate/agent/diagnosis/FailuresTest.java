@@ -76,6 +76,7 @@ class FailuresTest {
     void advisesInspectingADeviceWithoutAFileSystem() {
         assertThat(
                 files("mount: /srv/mysql: wrong fs type, bad option, bad superblock on /dev/drbd0, missing"))
-                .contains("no good file system ext4 on /dev/drbd0", "'blkid /dev/drbd0; fsck -n /dev/drbd0'");
+                .contains("no valid file system ext4 on /dev/drbd0", "'blkid /dev/drbd0; fsck -n "
+                        + "/dev/drbd0'");
     }
 }

@@ -118,7 +118,7 @@ class TrialTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"STARTS_ONCE, start again, WRONG, it ended with 1 (no port)",
+    @CsvSource({"STARTS_ONCE, start again, WRONG, it exited with 1 (no port)",
             "STOPS_ONCE, stop again, WRONG, fences the node",
             "MISSES_DEATH, status when killed, WRONG, look for the process",
             "STOP_LEAVES_ALL, nothing left, WRONG, 12 (web)",

@@ -90,7 +90,7 @@ final class SecureTransport {
             case Wire.Foreign() -> Optional.empty();
             case Wire.WrongKey() -> {
                 notices.tell("key " + source, "heartbeats from " + peers.nameOf(source)
-                        + " were not made with this node's cluster key: one of the two has the "
+                        + " were not signed with this node's cluster key: one of the two has the "
                         + "wrong key file",
                         now);
                 yield Optional.empty();
@@ -199,7 +199,7 @@ final class SecureTransport {
     }
 
     void paused(long nanos, long now) {
-        notices.tell("pause", "this daemon stood still for " + nanos / MILLION
+        notices.tell("pause", "this daemon stalled for " + nanos / MILLION
                 + " ms; what it received meanwhile was dropped", now);
     }
 }

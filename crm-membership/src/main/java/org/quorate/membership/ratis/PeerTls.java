@@ -73,16 +73,16 @@ final class PeerTls {
             UUID cluster, NodeName self) throws GeneralSecurityException, LogStartFailed {
         var issuer = nameOf(authority);
         if (!issuer.equals("quorate " + cluster)) {
-            throw wrong("the CA is that of another cluster (" + issuer + ", not quorate " + cluster + ")",
+            throw wrong("the CA belongs to another cluster (" + issuer + ", not quorate " + cluster + ")",
                     files.authority());
         }
         try {
             own.verify(authority.getPublicKey());
         } catch (GeneralSecurityException e) {
-            throw wrong("the certificate was not made by this cluster's CA", files.certificate());
+            throw wrong("the certificate was not issued by this cluster's CA", files.certificate());
         }
         if (!nameOf(own).equals(self.value())) {
-            throw wrong("the certificate is that of node " + nameOf(own) + ", not of " + self,
+            throw wrong("the certificate belongs to node " + nameOf(own) + ", not to " + self,
                     files.certificate());
         }
         try {

@@ -240,9 +240,9 @@ final class RatisStateMachine extends BaseStateMachine {
         }
         listener.failed(isStillPeer.getAsBoolean() && last != RaftPeerRole.CANDIDATE
                 ? "the log has closed itself"
-                : "this voter was removed from the cluster, and its data folder is of no use any more;"
-                        + " to have it back type 'crm cluster add NODE LOG-ADDRESS HEARTBEAT-ADDRESS...' on"
-                        + " a node that runs");
+                : "this voter was removed from the cluster, and its data folder can no longer be used; to "
+                        + "add it again, type 'crm cluster add NODE LOG-ADDRESS HEARTBEAT-ADDRESS...' on a "
+                        + "running node");
     }
 
     /** Sets the check for whether this server is still a peer. It selects the message when the log closes. */

@@ -104,6 +104,6 @@ final class RequestFilter implements GrpcServices.Customizer, ServerInterceptor 
         return sender.flatMap(node -> request(message)
                 .map(request -> VoterMarker.nodeOf(request.getRequestorId().toStringUtf8()).value())
                 .filter(claimed -> !claimed.equals(node))
-                .map(claimed -> "node " + node + " speaks as " + claimed));
+                .map(claimed -> "node " + node + " claims to be " + claimed));
     }
 }

@@ -66,7 +66,7 @@ public record StoredLog(VoterMarker marker, long last) {
             }
             long last = files.last();
             if (last < applied) {
-                throw new LogStartFailed("the log has lost its end: this node had entries up to " + applied
+                throw new LogStartFailed("the log is truncated: this node had entries up to " + applied
                         + ", and there are none after " + last, group.resolve("current").toString(), AGAIN);
             }
             return last;

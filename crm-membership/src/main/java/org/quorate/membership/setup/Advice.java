@@ -7,15 +7,14 @@ public final class Advice {
      * The node must return as a new voter. Under its old number it could vote twice or forget what it
      * confirmed.
      */
-    public static final String RETURN = "Restore the whole data folder as it was when the daemon"
-            + " ended, or have this node return as a new voter: type 'crm cluster replace NODE' on a node"
-            + " that runs, then here the command 'quorated rejoin ...' that it shows, then 'crm cluster"
-            + " start'";
+    public static final String RETURN = "Restore the whole data folder as it was when the daemon ended, or "
+            + "have this node return as a new voter: type 'crm cluster replace NODE' on a running node, then "
+            + "here the command 'quorated rejoin ...' that it shows, then 'crm cluster start'";
 
     /** The advice when two daemons use one node name. */
-    public static final String DUPLICATE_NAME = "Is this a copy of another node's folder? Each node needs the"
-            + " one that was made for it. For a node that has moved to a new address type 'crm cluster"
-            + " replace NODE LOG-ADDRESS HEARTBEAT-ADDRESS...' on a node that runs";
+    public static final String DUPLICATE_NAME = "Is this a copy of another node's folder? Each node needs "
+            + "the one that was made for it. For a node that has moved to a new address type 'crm cluster "
+            + "replace NODE LOG-ADDRESS HEARTBEAT-ADDRESS...' on a running node";
 
     private Advice() {}
 }

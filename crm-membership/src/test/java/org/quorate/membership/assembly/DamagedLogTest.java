@@ -115,7 +115,7 @@ class DamagedLogTest {
         var log = open();
         DiskEdits.truncate(log, DiskEdits.written(log) / 2);
 
-        refuses("the log has lost its end", log.resolveSibling(""));
+        refuses("the log is truncated", log.resolveSibling(""));
     }
 
     @Test
@@ -135,7 +135,7 @@ class DamagedLogTest {
         var log = open();
         DiskEdits.truncate(log, HEADER);
 
-        refuses("the log has lost its end", log.resolveSibling(""));
+        refuses("the log is truncated", log.resolveSibling(""));
     }
 
     @Test
@@ -144,7 +144,7 @@ class DamagedLogTest {
         var log = open();
         Files.delete(log);
 
-        refuses("the log has lost its end", log.resolveSibling(""));
+        refuses("the log is truncated", log.resolveSibling(""));
     }
 
     @Test
@@ -272,7 +272,7 @@ class DamagedLogTest {
         }
         Files.copy(old, log, StandardCopyOption.REPLACE_EXISTING);
 
-        refuses("the log has lost its end", log.resolveSibling(""));
+        refuses("the log is truncated", log.resolveSibling(""));
     }
 
     @Test

@@ -21,7 +21,7 @@ class RequestFilterTest {
     @Test
     void aCertificateAuthenticatesOnlyTheNodeThatItNames() {
         assertThat(RequestFilter.forged(FROM_N2, Optional.of("n2"))).isEmpty();
-        assertThat(RequestFilter.forged(FROM_N2, Optional.of("n1"))).hasValue("node n1 speaks as n2");
+        assertThat(RequestFilter.forged(FROM_N2, Optional.of("n1"))).hasValue("node n1 claims to be n2");
         assertThat(RequestFilter.forged(FROM_N2, Optional.empty())).isEmpty();
         assertThat(RequestFilter.forged("what a client sends", Optional.of("n1"))).isEmpty();
     }

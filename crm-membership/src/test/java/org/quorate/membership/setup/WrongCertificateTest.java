@@ -109,20 +109,20 @@ class WrongCertificateTest {
     void refusesAnotherNodesCertificate() throws IOException {
         take(ours.folder(N2), FILES);
 
-        isRefusedBecause("the certificate is that of node n2, not of n1");
+        isRefusedBecause("the certificate belongs to node n2, not to n1");
     }
 
     @Test
     void refusesAnotherClustersCertificate() throws IOException, InterruptedException {
         take(made("theirs").folder(N1), FILES);
 
-        isRefusedBecause("the CA is that of another cluster");
+        isRefusedBecause("the CA belongs to another cluster");
     }
 
     @Test
     void refusesACertificateFromAnotherCa() throws IOException, InterruptedException {
         take(made("theirs").folder(N1), List.of("node.pem", "node-key.pem"));
 
-        isRefusedBecause("the certificate was not made by this cluster's CA");
+        isRefusedBecause("the certificate was not issued by this cluster's CA");
     }
 }

@@ -145,7 +145,7 @@ final class CibFile implements Api {
         long base = body.whole("baseVersion", -1);
         if (base >= 0 && base != version(cib)) {
             return new CallResult.Refused(CONFLICT, List.of(new Problem(file.toString(),
-                    "was changed by another meanwhile")));
+                    "was changed by someone else meanwhile")));
         }
         return switch (ConfigurationEdits.apply(ConfigurationReader.configuration(cib.configuration()),
                 ConfigurationJson.edits(body.field("edits")))) {

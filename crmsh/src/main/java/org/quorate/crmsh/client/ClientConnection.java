@@ -118,7 +118,7 @@ final class ClientConnection {
         try {
             return Long.parseLong(text, radix);
         } catch (NumberFormatException e) {
-            throw new IOException("'" + text + "' where a number belongs", e);
+            throw new IOException("'" + text + "' instead of a number", e);
         }
     }
 

@@ -50,13 +50,13 @@ final class AgentTrials {
         var answer = session.localAgents().subject(candidate).ask(AgentAction.VALIDATE_ALL);
         switch (answer) {
             case Answer.Ended(int status, _) when status == 0 ->
-                session.say(name + ": the parameters are right on this machine");
+                session.say(name + ": the parameters are valid on this machine");
             case Answer.Ended(int status, _) when status == ExitCode.UNIMPLEMENTED.number() ->
                 session.say(
-                        name + " has no action validate-all; names and types of the parameters are right");
+                        name + " has no action validate-all; names and types of the parameters are valid");
             case Answer.Ended(int status, var said) -> throw Refusal.because(name + ": "
                     + (said.isEmpty() ? "it gives no reason" : said) + " (" + ExitCode.of(status).text()
-                    + "; validate-all ended with " + status + ")");
+                    + "; validate-all exited with " + status + ")");
             case Answer.None(var why) -> throw Refusal.because(name + ": " + why);
         }
     }
@@ -114,7 +114,7 @@ final class AgentTrials {
                 subject, finding -> show(finding, findings));
         long wrong = findings.stream().filter(finding -> finding.mark() == Mark.WRONG).count();
         if (wrong > 0) {
-            throw Refusal.because(wrong + " of " + findings.size() + " steps went wrong");
+            throw Refusal.because(wrong + " of " + findings.size() + " steps failed");
         }
         session.say("nothing is wrong in " + findings.size() + " steps");
     }
@@ -145,7 +145,7 @@ final class AgentTrials {
             if (word.equals(PARAMS) || word.equals(META)) {
                 into = word.equals(META) ? meta : parameters;
             } else if (equals < 1) {
-                problems.add(new Problem("", "'" + word + "' is no parameter: write NAME=VALUE"));
+                problems.add(new Problem("", "'" + word + "' is not a parameter: write NAME=VALUE"));
             } else {
                 into.put(word.substring(0, equals), word.substring(equals + 1));
             }

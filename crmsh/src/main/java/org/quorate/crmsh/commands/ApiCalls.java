@@ -93,7 +93,7 @@ final class ApiCalls implements AutoCloseable {
     CallResult tryAsk(String path, Json.Fields fields) {
         var reply = client.post(path, fields.done(), ANSWER_LIMIT);
         if (reply instanceof CallResult.Interrupted) {
-            throw Refusal.because("given up; nothing changed");
+            throw Refusal.because("cancelled; nothing changed");
         }
         return reply;
     }
@@ -120,7 +120,7 @@ final class ApiCalls implements AutoCloseable {
         var reply = getWithin("/v1/wait?until=" + what + "&limit=" + Durations.text(limit), limit);
         if (!reply.text("ended").equals("holds")) {
             var says = reply.list("says", JsonAt::text);
-            throw Refusal.because("not yet after " + Durations.text(limit)
+            throw Refusal.because("not done after " + Durations.text(limit)
                     + (says.isEmpty() ? "" : ": " + String.join("; ", says)));
         }
     }

@@ -142,7 +142,7 @@ final class ClusterLevel implements Level {
         if (reply instanceof CallResult.Done(var said) && !said.text("ended", "left").equals("left")) {
             throw Refusal.because((said.text("ended").equals("stays")
                     ? "this node stays in the cluster: "
-                    : "not yet left after " + Durations.text(limit) + ", it goes on: ")
+                    : "still leaving after " + Durations.text(limit) + ": ")
                     + String.join("; ", said.list("says", JsonAt::text)));
         }
         // The daemon may exit and close the connection before it replies.

@@ -82,7 +82,7 @@ final class ClusterServices {
     private void drain(List<String> nodes) {
         if (!(session.api().tryGet("/v1/status", STATUS_LIMIT) instanceof CallResult.Done(var status))) {
             throw Refusal.because(
-                    "to stop several nodes, type this on one that runs: " + String.join(", ", nodes));
+                    "to stop several nodes, type this on a running node: " + String.join(", ", nodes));
         }
         if (!status.field("quorum").flag("quorate", false)) {
             return;

@@ -109,7 +109,7 @@ final class CommitCommands {
         Keywords.check("refresh", arguments.texts(), List.of("keep"));
         if (arguments.has("keep")) {
             session.warn(staging.workspace().overrideLatest().stream()
-                    .map(what -> new Problem(what, "your version replaces another's change; see: diff"))
+                    .map(what -> new Problem(what, "your version replaces someone else's change; see: diff"))
                     .toList());
         } else {
             staging.discard();
@@ -137,7 +137,8 @@ final class CommitCommands {
                     return false;
                 }
                 default -> session.screen().errorLine("'" + answer
-                        + "' is no answer; yes commits, no throws the changes away, cancel keeps them here");
+                        + "' is not a valid answer; yes commits, no throws the changes away, cancel keeps "
+                        + "them here");
             }
         }
         return false;

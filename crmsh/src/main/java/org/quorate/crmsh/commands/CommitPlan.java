@@ -26,7 +26,7 @@ final class CommitPlan {
             return false;
         }
         plan.maybe("unforeseen")
-                .ifPresent(why -> session.screen().errorLine("plan: none is made, as " + why.text()));
+                .ifPresent(why -> session.screen().errorLine("plan: not available, because " + why.text()));
         var effects = plan.list("effects", each -> each);
         effects.forEach(effect -> session.screen().errorLine("plan: " + effect.text("resource") + ": "
                 + String.join(", ",

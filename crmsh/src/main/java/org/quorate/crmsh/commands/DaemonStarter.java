@@ -35,7 +35,7 @@ final class DaemonStarter {
                 ? session.place()
                 : DaemonPlace.find(settings, session.options().socketFile(), System.getenv());
         if (answers(place)) {
-            session.say("quorated runs already");
+            session.say("quorated is already running");
             return;
         }
         try {
@@ -70,7 +70,7 @@ final class DaemonStarter {
     private void startThroughSystemd(DaemonPlace place) throws IOException, InterruptedException {
         int exit = new ProcessBuilder("systemctl", "start", "quorated").inheritIO().start().waitFor();
         if (exit != 0) {
-            throw Refusal.because("systemctl start quorated ended with " + exit
+            throw Refusal.because("systemctl start quorated exited with " + exit
                     + "; see: journalctl -u quorated, and " + place.log());
         }
         if (!waitFor(Optional.empty(), place)) {
@@ -100,7 +100,8 @@ final class DaemonStarter {
                     + place.socket() + " after " + START_LIMIT.toSeconds() + " s; its log: " + place.log());
         }
         throw Refusal
-                .because("quorated ended at once (exit " + process.exitValue() + "); its log: " + place.log()
+                .because("quorated exited immediately (exit " + process.exitValue() + "); its log: "
+                        + place.log()
                         + outputSince(output, before));
     }
 

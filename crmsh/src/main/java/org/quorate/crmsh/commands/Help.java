@@ -57,7 +57,7 @@ final class Help {
         var replaced = level.commands().stream().filter(command -> command.advice().isPresent())
                 .map(ShellCommand::name).toList();
         if (!replaced.isEmpty()) {
-            lines.add(wrapped("Done another way than in crmsh: ", String.join(", ", replaced)));
+            lines.add(wrapped("Done differently from crmsh: ", String.join(", ", replaced)));
         }
         lines.add("More: help <command>, or man " + Manual.pageName(level.name()));
         return String.join("\n", lines);

@@ -71,7 +71,7 @@ record NodeFiles(Session session, ReportOptions options) {
         var login = options.has("-u") ? options.all("-u").getLast() + "@" + node : node;
         var finished = hosts.run(login, hosts.crm(words.toArray(String[]::new)));
         if (finished.exit() != 0) {
-            throw new IOException("ssh ended with exit " + finished.exit() + ": " + finished.error().strip());
+            throw new IOException("ssh exited with " + finished.exit() + ": " + finished.error().strip());
         }
         try {
             return JsonAt.root(Json.read(finished.bytes()));

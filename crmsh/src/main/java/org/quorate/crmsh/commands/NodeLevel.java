@@ -188,7 +188,7 @@ final class NodeLevel implements Level {
             throw Refusal.because("no fence device is configured that could reset " + node);
         }
         if (!session.confirms(
-                "Reset " + node + " now? Whatever runs there dies, and starts elsewhere.")) {
+                "Reset " + node + " now? Its resources are killed and start elsewhere.")) {
             throw Refusal.because("nothing done");
         }
         attributes.setTransient(node, "terminate", "true");

@@ -52,7 +52,7 @@ final class ObjectCommands {
             case "add" -> add(configuration, members, member, arguments);
             case "remove" -> {
                 if (!members.remove(member)) {
-                    throw Refusal.because("modgroup: '" + member + "' is no member of " + group.id()
+                    throw Refusal.because("modgroup: '" + member + "' is not a member of " + group.id()
                             + Suggestion.hint(member.value(), words(members)));
                 }
                 if (members.isEmpty()) {
@@ -105,7 +105,7 @@ final class ObjectCommands {
         }
         int at = words(members).indexOf(arguments.text(4));
         if (at < 0) {
-            throw Refusal.because("modgroup: '" + arguments.text(4) + "' is no member of the group"
+            throw Refusal.because("modgroup: '" + arguments.text(4) + "' is not a member of the group"
                     + Suggestion.hint(arguments.text(4), words(members)));
         }
         members.add(where.equals("after") ? at + 1 : at, member);

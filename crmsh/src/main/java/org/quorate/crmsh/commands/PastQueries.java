@@ -34,8 +34,8 @@ final class PastQueries {
         var reply = session.api().tryGet("/v1/history/" + call, LIMIT);
         if (reply instanceof CallResult.Refused(_, var problems)
                 && problems.stream().anyMatch(problem -> problem.path().startsWith("/v1/history/"))) {
-            throw Refusal.because("the running daemon is of a release without history; after an upgrade,"
-                    + " type: crm cluster restart");
+            throw Refusal.because("the running daemon is from a release without history; after an upgrade, "
+                    + "type: crm cluster restart");
         }
         return session.api().accept(reply);
     }

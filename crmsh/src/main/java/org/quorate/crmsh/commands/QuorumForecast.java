@@ -39,7 +39,7 @@ final class QuorumForecast {
 
     private static Optional<String> few(int voters) {
         return switch (voters) {
-            case 1 -> Optional.of("one voter is left: nothing takes over from it");
+            case 1 -> Optional.of("one voter is left: there is no failover");
             case 2 ->
                 Optional.of("two voters are left: as soon as one of them stops or fails, the other has no"
                         + " quorum and stops its services; add a third, such as an arbiter");
@@ -52,8 +52,8 @@ final class QuorumForecast {
         return left == 0 || left > later / 2
                 ? Optional.empty()
                 : Optional.of(words.apply(left)
-                        + ", which is no quorum: services stop everywhere (no-quorum-policy), "
-                        + "and nothing can be changed until more voters are online");
+                        + ", which is not a quorum: services stop everywhere (no-quorum-policy), and nothing "
+                        + "can be changed until more voters are online");
     }
 
     /** Prints the warning. At the prompt it also asks for confirmation; a script continues. */

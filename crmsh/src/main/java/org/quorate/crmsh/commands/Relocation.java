@@ -31,7 +31,7 @@ record Relocation(String node, String from, String until) {
         var end = words.stream().findFirst()
                 .map(word -> MoveTimes.after(start.orElse(now), word)
                         .orElseThrow(() -> Refusal.usage(arguments.command() + ": '" + word
-                                + "' is no lifetime, such as PT5M, P1D or 5min")));
+                                + "' is not a lifetime, such as PT5M, P1D or 5min")));
         return new Relocation(node, start.map(MoveTimes::text).orElse(""),
                 end.map(MoveTimes::text).orElse(""));
     }

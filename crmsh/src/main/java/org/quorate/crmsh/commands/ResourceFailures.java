@@ -49,7 +49,7 @@ final class ResourceFailures {
             return INFINITY;
         }
         if (!text.matches("[0-9]{1,18}")) {
-            throw Refusal.usage("'" + text + "' is no fail count, such as 0, 3 or INFINITY");
+            throw Refusal.usage("'" + text + "' is not a fail count, such as 0, 3 or INFINITY");
         }
         return Math.min(Long.parseLong(text), INFINITY);
     }

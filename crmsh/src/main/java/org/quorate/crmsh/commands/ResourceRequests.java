@@ -56,7 +56,8 @@ final class ResourceRequests {
             return;
         }
         throw Refusal.because(ended.equals("waiting")
-                ? "not yet after " + Durations.text(session.options().limit()) + ", it goes on: " + what
+                ? "not done after " + Durations.text(session.options().limit()) + ", still in progress: "
+                        + what
                 : what);
     }
 

@@ -35,7 +35,7 @@ final class ResourceSecrets {
         var name = arguments.text(2) + " of " + arguments.text(0);
         switch (verb) {
             case "show" -> printValue(name, reply);
-            case "unstash" -> session.say(name + " stands in the configuration for all to read");
+            case "unstash" -> session.say(name + " is stored in the configuration as plain text");
             case "delete" -> {
                 // A deletion prints nothing.
             }
@@ -53,7 +53,7 @@ final class ResourceSecrets {
     private void printValue(String name, JsonAt reply) {
         session.say(reply.text("value"));
         if (reply.flag("clear", false)) {
-            session.screen().errorLine("warning: " + name + " stands in the configuration for all to read");
+            session.screen().errorLine("warning: " + name + " is stored in the configuration as plain text");
         }
     }
 
@@ -66,7 +66,7 @@ final class ResourceSecrets {
         if (!lack.isEmpty()) {
             session.screen().errorLine("warning: " + String.join(", ", lack)
                     + (lack.size() == 1 ? " does" : " do")
-                    + " not have it yet: it comes with the log, before anything is started there");
+                    + " not have it yet: it is replicated before any resource starts there");
         }
     }
 }

@@ -46,7 +46,7 @@ final class ResourceSwitches {
         var top = configuration.topOf(id);
         if (!(configuration.resource(top).orElseThrow() instanceof Resource.Clone clone
                 && clone.isPromotable())) {
-            throw Refusal.because(id + " is no promotable clone, nor in one");
+            throw Refusal.because(id + " is not a promotable clone, nor in one");
         }
         if (role.equals("Promoted")) {
             DataLossConsent.ask(session, configuration, top);

@@ -70,7 +70,7 @@ final class SiteLevel implements Level {
         var verb = arguments.choice(0, "grant", "revoke", STANDBY, "activate", "show", "time", "delete");
         var ticket = arguments.text(1);
         if (!ticket.matches("\\S{1,255}")) {
-            throw Refusal.usage("a ticket's name has 1 to 255 characters and no blanks");
+            throw Refusal.usage("a ticket name must have 1 to 255 characters and no blanks");
         }
         var tickets = tickets(Workspace.read(session).configuration());
         if (!verb.equals("grant")) {

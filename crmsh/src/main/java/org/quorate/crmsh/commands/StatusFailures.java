@@ -48,7 +48,7 @@ record StatusFailures(StatusPage page, Paint paint) {
         if (!found.isEmpty()) {
             page.add("");
             page.add(paint.as(Tone.STRONG, "Failures")
-                    + paint.as(Tone.QUIET, "  (forget them: crm resource cleanup)"));
+                    + paint.as(Tone.QUIET, "  (clear them: crm resource cleanup)"));
             found.forEach(Runnable::run);
         }
     }

@@ -67,8 +67,7 @@ final class StatusView {
         var since = status.field("quorum").maybe("lastKnown")
                 .map(at -> ", " + page.ago(at.instant()) + " ago").orElse("");
         page.wrapped(page.mark('!') + " ",
-                "Nothing can be decided or changed. What is said of other nodes is what was"
-                        + " last known" + since + ".",
+                "Nothing can be decided or changed. Other nodes are shown as last known" + since + ".",
                 Tone.BAD);
     }
 

@@ -165,8 +165,8 @@ final class VoterCommands {
         quorum.list("awaited", VoterCommands::one)
                 .forEach(voter -> lines.add("voter " + voter.number() + " of "
                         + voter.node() + " is awaited at " + voter.log()
-                        + "; start its daemon there, or give it up"
-                        + " with crm cluster remove " + voter.node()));
+                        + "; start its daemon there, or cancel that with crm cluster remove "
+                        + voter.node()));
         return lines;
     }
 

@@ -144,7 +144,7 @@ final class Workspace {
         }
         var merged = Merge.of(base(), now, latest.configuration());
         if (!merged.conflicts().isEmpty()) {
-            var advice = "was changed by another meanwhile (version " + latest.version()
+            var advice = "was changed by someone else meanwhile (version " + latest.version()
                     + "); nothing was committed. At the configure prompt, 'refresh keep' puts your changes on"
                     + " top of theirs and 'diff' shows what you would overwrite";
             throw Refusal.of(merged.conflicts().stream().map(what -> new Problem(what, advice)).toList());

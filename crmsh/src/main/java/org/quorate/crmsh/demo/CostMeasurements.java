@@ -40,7 +40,7 @@ final class CostMeasurements {
             var process = builder.start();
             try {
                 if (process.waitFor() != 0) {
-                    throw new IOException("crm status ended with " + process.exitValue());
+                    throw new IOException("crm status exited with " + process.exitValue());
                 }
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();

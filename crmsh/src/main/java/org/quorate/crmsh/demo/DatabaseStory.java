@@ -87,7 +87,8 @@ final class DatabaseStory {
                 () -> stage.view().isQuorate() && stage.view().members() == stage.lab().nodes().size());
         stage.crm("configure", "property", "failure-detection=" + MysqlDrbd.DETECTION.toSeconds() + "s");
         stage.loadService();
-        stage.await("the database takes rows", LIMIT, () -> stage.poller().firstGoodSince(begun).isPresent());
+        stage.await("the database accepts writes", LIMIT,
+                () -> stage.poller().firstGoodSince(begun).isPresent());
         awaitRows(ROWS_PER_PHASE);
         stage.await("the cluster is settled", LIMIT, () -> stage.view().isSettled());
     }
@@ -104,7 +105,7 @@ final class DatabaseStory {
         victim.kill9();
         display.event(victim.name(), "has no power");
         var steps = new EnumMap<Step, Duration>(Step.class);
-        stage.await("another machine takes rows", LIMIT, () -> {
+        stage.await("another machine accepts writes", LIMIT, () -> {
             var view = stage.view();
             var now = Duration.ofNanos(System.nanoTime() - off);
             for (var step : Step.values()) {
@@ -143,7 +144,7 @@ final class DatabaseStory {
         stage.cluster().startDaemon(lost);
         stage.await(lost.name() + " is a member again", LIMIT,
                 () -> stage.view().isMember(lost.name()) && stage.view().isSettled());
-        stage.await("both disks are alike", LIMIT, () -> MysqlDrbd.isInSync((MachineNode) serves));
+        stage.await("both disks are in sync", LIMIT, () -> MysqlDrbd.isInSync((MachineNode) serves));
         display.event(lost.name(), "has every row on its disk again");
         if (!stage.active().equals(serves)) {
             throw new IOException("the database moved from " + serves.name() + " without a reason");
@@ -159,7 +160,7 @@ final class DatabaseStory {
         int acknowledged = stage.poller().good();
         var lost = MysqlDrbd.missingUpTo(stage.lab(), acknowledged);
         display.heading("");
-        display.heading("Rows that the client was told are written: " + acknowledged + "; of them lost: "
+        display.heading("Acknowledged rows: " + acknowledged + "; of them lost: "
                 + (lost.isEmpty() ? "none" : lost));
         if (!lost.isEmpty()) {
             throw new IOException("rows are lost: " + lost);

@@ -22,17 +22,16 @@ public final class Demo {
     private static final String HELP = """
             usage: crm demo [mysql] [--plain] [--no-prompt] [--measure [RUNS]]
 
-            Starts three nodes on this machine, each a quorated of its own in a network namespace
-            of its own, loads config-examples/web-vip, and shows what a client sees during the
-            death of the node that serves, its return, a planned move. Then it leaves you at the
-            crm prompt of the running cluster; when you quit,
-            nothing is left. Needs no root.
+            Starts three nodes on this machine, each in its own network namespace, and loads
+            config-examples/web-vip. It shows what a client sees when the active node dies, when
+            it returns, and during a planned move. Then it opens the crm prompt of the running
+            cluster. Quitting removes everything. It needs no root.
 
             With mysql: a database on two machines with a kernel and a replicated disk (DRBD)
             each, and an arbiter (config-examples/mysql-drbd). The machine that serves loses its
-            power while a client writes; every row that was acknowledged is there.
+            power while a client writes; no acknowledged row is lost.
 
-              --plain          lines only, no pauses and no prompt: what happens without a terminal
+              --plain          plain lines, no pauses, no prompt; the default without a terminal
               --no-prompt      exit instead of opening the prompt
               --measure [RUNS] take the numbers of docs/measurements.md instead (20 runs of each;
                                10 of mysql)

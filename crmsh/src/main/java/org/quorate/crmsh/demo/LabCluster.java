@@ -100,7 +100,7 @@ public final class LabCluster {
         var output = lab.client().exec(words, SETUP_LIMIT);
         if (!output.succeeded()) {
             throw new IOException(
-                    "quorated setup ended with " + output.exit() + ": " + output.text().strip());
+                    "quorated setup exited with " + output.exit() + ": " + output.text().strip());
         }
         var here = lab.client().seenFromHere(made);
         for (var node : lab.nodes()) {

@@ -173,7 +173,7 @@ final class OutageMeasurements {
 
     private void arrange(Leads leads) throws IOException {
         switch (leads) {
-            case NO -> stage.await("the lead has gone to a node that does not serve", LIMIT,
+            case NO -> stage.await("leadership has moved to a node that does not serve", LIMIT,
                     () -> !stage.view().dc().isEmpty()
                             && !stage.view().dc().equals(stage.view().places().get("web")));
             case YES -> {
@@ -183,7 +183,8 @@ final class OutageMeasurements {
                 }
                 awaitSettled();
                 if (!stage.view().dc().equals(stage.active().name())) {
-                    throw new IOException("the lead went away from " + dc + " although every node is busy");
+                    throw new IOException("leadership moved away from " + dc
+                            + " although every node is busy");
                 }
             }
         }

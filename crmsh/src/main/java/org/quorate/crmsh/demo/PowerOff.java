@@ -17,7 +17,7 @@ record PowerOff(Duration outage, Map<Step, Duration> after) {
     /** The steps of the recovery, in order. */
     enum Step {
 
-        NOTICED("the cluster gives the machine up"), PROMOTED("the disk is promoted"), MOUNTED(
+        NOTICED("the cluster declares the machine lost"), PROMOTED("the disk is promoted"), MOUNTED(
                 "the file system is mounted"), SERVED("the database has recovered and a row is written");
 
         private final String text;

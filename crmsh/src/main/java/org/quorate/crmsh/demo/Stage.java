@@ -102,7 +102,7 @@ final class Stage implements AutoCloseable {
         while (!condition.holds()) {
             if (System.nanoTime() > deadline) {
                 throw new IOException(
-                        "waited " + limit.toSeconds() + " s in vain until " + what + logTail());
+                        "waited " + limit.toSeconds() + " s without success until " + what + logTail());
             }
             pause(POLL_MS);
         }

@@ -85,7 +85,7 @@ public final class Haresources {
         var leftOut = new ArrayList<>(reader.primitives.leftOut());
         leftOut.addAll(settings.leftOut());
         if (!reader.killed.isEmpty()) {
-            leftOut.add(reader.killed.getFirst().problem("as by Heartbeat without stonith, "
+            leftOut.add(reader.killed.getFirst().problem("as in Heartbeat without stonith, "
                     + reader.killed.stream().map(Word::text).distinct().collect(Collectors.joining(", "))
                     + " will be taken over without fencing, once the lost node has killed the processes; "
                     + "if killing may not be enough, add a fence device and leave out "
@@ -118,8 +118,8 @@ public final class Haresources {
 
     private Optional<NodeName> node(Word word, List<ResourceItem> items) {
         if (!NodeName.isValid(word.text()) || ResourceItem.of(word).isAddress()) {
-            problems.add(word.problem("a line begins with the name of a node, and '" + word.text()
-                    + "' is none"));
+            problems.add(word.problem("a line must begin with a node name, and '" + word.text()
+                    + "' is not one"));
             return Optional.empty();
         }
         if (items.isEmpty()) {
@@ -209,7 +209,7 @@ public final class Haresources {
     private Optional<ResourceId> disk(ResourceItem item) {
         if (item.arguments().size() != 1 || item.arguments().getFirst().isEmpty()) {
             problems.add(item.word().problem("'" + item.word().text()
-                    + "' names no single resource of DRBD: drbddisk::NAME, and NAME as in /etc/drbd.d"));
+                    + "' does not name a single DRBD resource: drbddisk::NAME, and NAME as in /etc/drbd.d"));
             return Optional.empty();
         }
         return Optional.of(disks.computeIfAbsent(item.arguments().getFirst(), name -> {

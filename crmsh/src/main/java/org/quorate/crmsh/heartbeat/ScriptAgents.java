@@ -18,8 +18,7 @@ final class ScriptAgents {
     private static final Map<String, String> NEEDLESS = Map.of(
             "SendArp", "an address is announced to the neighbours as soon as it is there",
             "LVSSyncDaemonSwap",
-            "nothing here hands over the connections of an LVS director; clients connect "
-                    + "anew after a failover",
+            "the connections of an LVS director are not synchronized; clients reconnect after a failover",
             "hto-mapfuncs", "it is a helper of other scripts, not a resource");
 
     private ScriptAgents() {}

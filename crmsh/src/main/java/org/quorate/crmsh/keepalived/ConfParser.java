@@ -57,7 +57,7 @@ final class ConfParser {
             case "}" -> {
                 endLine();
                 if (open.size() == 1) {
-                    problems.add(word.problem("this '}' ends no block"));
+                    problems.add(word.problem("this '}' has no matching '{'"));
                 } else {
                     endBlock();
                 }

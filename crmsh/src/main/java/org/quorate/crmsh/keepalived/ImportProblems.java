@@ -50,7 +50,7 @@ final class ImportProblems {
                 return number;
             }
         }
-        refuse(word, "'" + word + "' is no " + keyword
+        refuse(word, "'" + word + "' is not a valid " + keyword
                 + ": expected a number from " + least + " to " + most);
         return usual;
     }
@@ -60,7 +60,7 @@ final class ImportProblems {
         return block.value(keyword).map(word -> {
             if (!TIME.matcher(word.text()).matches()) {
                 refuse(word,
-                        "'" + word + "' is no " + keyword
+                        "'" + word + "' is not a valid " + keyword
                                 + ": expected a number of seconds, such as 2 or 0.5");
                 return usual;
             }

@@ -53,7 +53,7 @@ final class LeftOut {
                 "garp_group", "garp_extra_if", "vrrp_garp_interval", "vrrp_gna_interval",
                 "vrrp_garp_master_refresh_repeat",
                 "vrrp_garp_lower_prio_delay", "vrrp_garp_lower_prio_repeat");
-        put(all, "the address has the MAC address of its interface, and the neighbours are told of it",
+        put(all, "the address has the MAC address of its interface, and is announced to the neighbours",
                 "use_vmac",
                 "use_vmac_addr", "vmac_xmit_base", "use_ipvlan");
         put(all, "two nodes never have the addresses at once", "notify_master_rx_lower_pri");

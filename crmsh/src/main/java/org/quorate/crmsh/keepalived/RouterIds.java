@@ -19,8 +19,8 @@ public final class RouterIds {
             machine.global("router_id").flatMap(line -> line.argument(0)).ifPresent(id -> {
                 var before = routers.putIfAbsent(id.text(), id);
                 if (before != null) {
-                    findings.add(id.problem("router_id '" + id + "' is that of " + before.place()
-                            + " too; it should name the node, as " + machine.node()));
+                    findings.add(id.problem("router_id '" + id + "' is also used by " + before.place()
+                            + "; it should name the node, as " + machine.node()));
                 }
             });
             findings.addAll(instances(machine));
@@ -37,8 +37,8 @@ public final class RouterIds {
                     .orElse("");
             var before = seen.putIfAbsent(device + " " + id, id);
             if (before != null) {
-                findings.add(id.problem("virtual_router_id '" + id + "' is that of " + before.place()
-                        + " too, on the same interface; each instance needs its own"));
+                findings.add(id.problem("virtual_router_id '" + id + "' is also used by " + before.place()
+                        + ", on the same interface; each instance needs its own"));
             }
         }));
         return findings;

@@ -97,7 +97,7 @@ public final class LabProcess {
         } catch (TimeoutException _) {
             return Optional.empty();
         } catch (ExecutionException e) {
-            throw new IOException("lost sight of the program", e);
+            throw new IOException("the program's process cannot be found", e);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for a program");

@@ -52,7 +52,7 @@ public final class AgentResolver {
         if (!STANDARDS.contains(name.standard())
                 && (Suggestion.nearest(name.standard(), STANDARDS).isPresent()
                         || !agents.agents().isEmpty())) {
-            return new Resolution.Unknown("'" + name.standard() + "' is not a class of agents"
+            return new Resolution.Unknown("'" + name.standard() + "' is not an agent class"
                     + Suggestion.hint(name.standard(), STANDARDS));
         }
         return new Resolution.Agent(name);

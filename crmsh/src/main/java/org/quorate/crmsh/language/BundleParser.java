@@ -85,7 +85,7 @@ final class BundleParser {
         cursor.takeId("the id of a primitive").ifPresent(members::add);
         if (!cursor.atEnd() && !cursor.peekIsOneOf(KEYWORDS)) {
             cursor.problem(cursor.take(),
-                    "bundle: a primitive is named here by its id alone; define it before");
+                    "bundle: a primitive is named here only by its id; define it first");
             cursor.skipRest();
         }
     }

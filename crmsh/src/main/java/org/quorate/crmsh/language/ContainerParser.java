@@ -53,13 +53,13 @@ final class ContainerParser {
         extras = extras.withOrder(Layout.PARTS, parts);
         if (keyword.equals("group")) {
             if (members.isEmpty() && parts.isEmpty()) {
-                cursor.problem(cursor.keyword(), "group: a group has at least one member");
+                cursor.problem(cursor.keyword(), "group: a group needs at least one member");
                 return Optional.empty();
             }
             return Optional.of(new Resource.Group(id.get(), members, params, meta, extras));
         }
         if (members.size() != 1) {
-            cursor.problem(cursor.keyword(), keyword + ": a clone is of one primitive or one group, not of "
+            cursor.problem(cursor.keyword(), keyword + ": a clone contains one primitive or one group, not "
                     + members.size());
             return Optional.empty();
         }

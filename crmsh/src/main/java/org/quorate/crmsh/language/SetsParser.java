@@ -138,7 +138,8 @@ final class SetsParser {
             var word = member.qualifier();
             var known = words.stream().filter(word::equalsIgnoreCase).findFirst();
             if (!word.isEmpty() && known.isEmpty()) {
-                cursor.problem(token, "'" + word + "' is no " + qualifier + Suggestion.hint(word, words));
+                cursor.problem(token, "'" + word + "' is not a valid " + qualifier + Suggestion.hint(word,
+                        words));
             }
             if (!known.orElse("").equals(last)) {
                 end();

@@ -123,12 +123,12 @@ final class AddressRules {
         if (ip.width() == 32 && rest > 1 && (host.signum() == 0 || host.equals(ones))) {
             found("ip", "'" + parameters.get("ip") + "' is the "
                     + (host.signum() == 0 ? "network itself" : "broadcast address") + " of its /" + length
-                    + ", and no host can have it; take another");
+                    + ", and no host can have it; choose another");
         }
         IpAddress.parse(parameters.getOrDefault("broadcast", ""))
                 .filter(broadcast -> !broadcast.isInNetworkOf(ip, length) || broadcast.equals(ip))
                 .ifPresent(_ -> found("broadcast", "'" + parameters.get("broadcast")
-                        + "' is no broadcast address of the network of " + parameters.get("ip")
+                        + "' is not the broadcast address of the network of " + parameters.get("ip")
                         + "; leave it out to get the right one"));
     }
 }

@@ -35,8 +35,9 @@ final class DuplicateRules {
                         : null;
                 if (before != null) {
                     findings.add(
-                            PlainParameters.problem(primitive, name, "'" + value + "' is that of " + before
-                                    + " too; one resource is enough, or one of the two is mistyped"));
+                            PlainParameters.problem(primitive, name, "'" + value + "' is also used by "
+                                    + before
+                                    + "; one resource is enough, or one of the two is mistyped"));
                 }
             }
         }

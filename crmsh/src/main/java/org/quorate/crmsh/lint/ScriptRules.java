@@ -67,8 +67,8 @@ final class ScriptRules {
                 if ((parameter.startsWith("monitor") || parameter.equals(CHECKED))
                         && script.filter(ShellText::onlySucceeds).isPresent()) {
                     findings.add(PlainParameters.problem(primitive, parameter, "'" + path
-                            + "' always ends with 0, so it never reports a failure; "
-                            + "let it exit 1 when that does not work"));
+                            + "' always exits with 0, so it never reports a failure; let it exit 1 when that "
+                            + "does not work"));
                 }
             }
             case Look.Unknown() -> {
@@ -87,8 +87,8 @@ final class ScriptRules {
         if (machine.look("/etc/init.d/" + name) instanceof Look.Found(var script)
                 && script.filter(ShellText::statusOnlySucceeds).isPresent()) {
             findings.add(new Problem("primitive " + primitive.id(), "the status of " + primitive.agent()
-                    + " always ends with 0, so it seems to run everywhere and never to fail; let it exit 3"
-                    + " when it does not run, or use heartbeat:" + name + ", which reads its output"));
+                    + " always exits with 0, so it seems to run everywhere and never to fail; let it exit 3 "
+                    + "when it does not run, or use heartbeat:" + name + ", which reads its output"));
         }
     }
 }

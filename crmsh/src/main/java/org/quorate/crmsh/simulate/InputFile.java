@@ -64,7 +64,7 @@ public final class InputFile {
                 throw new Unreadable(saved.problems());
             }
             if (saved.text().isBlank()) {
-                throw new Unreadable(List.of(new Problem(name, "there is nothing in it")));
+                throw new Unreadable(List.of(new Problem(name, "the file is empty")));
             }
             return switch (kind(name.toLowerCase(Locale.ROOT), saved)) {
                 case JSON -> started(json(saved.bytes()));

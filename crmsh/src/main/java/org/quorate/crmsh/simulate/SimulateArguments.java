@@ -178,7 +178,7 @@ public final class SimulateArguments {
         var count = (input != null ? 1 : 0) + (inputs != null ? 1 : 0) + (isLive ? 1 : 0);
         if (count != 1) {
             throw new Wrong(count == 0
-                    ? "say what to simulate: --input FILE, --live, or --inputs DIR --out DIR"
+                    ? "specify what to simulate: --input FILE, --live, or --inputs DIR --out DIR"
                     : "give only one of --input, --live and --inputs");
         }
         if (isLive) {

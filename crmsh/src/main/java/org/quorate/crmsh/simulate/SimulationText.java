@@ -42,7 +42,10 @@ public final class SimulationText {
             var isLost = !simulation.after().resources().keySet()
                     .containsAll(simulation.before().resources().keySet());
             lines.add(simulation.plan().steps().stream().allMatch(step -> step.what().isPseudo())
-                    ? isLost ? "Nothing can be done for what no longer runs." : "Nothing is to be done."
+                    ? isLost
+                            ? "No action can recover the resources that have stopped."
+                            : "Nothing is "
+                                    + "to be done."
                     : "Nothing starts, stops or moves; the cluster only probes or monitors.");
         } else {
             lines.add("Transition:");

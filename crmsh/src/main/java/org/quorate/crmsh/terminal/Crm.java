@@ -22,7 +22,7 @@ public final class Crm {
 
     private Crm() {}
 
-    /** Exit codes: 0 done, 1 refused or failed, 2 usage. */
+    /** Exit codes: 0 done, 1 refused or failed, 2 usage, 3 no quorum. */
     public static void main(String[] arguments) {
         try (var screen = new PlainScreen(System.getenv())) {
             ExitStatus status;

@@ -146,10 +146,10 @@ class AgentLevelTest {
         run("ra validate Web prt=80 uzer=x");
         run("ra validate Web port");
 
-        assertThat(screen.out).containsExactly("ocf:heartbeat:Web: the parameters are right on this machine");
+        assertThat(screen.out).containsExactly("ocf:heartbeat:Web: the parameters are valid on this machine");
         assertThat(screen.err).contains(
-                "error: ocf:heartbeat:Web: no port 0 (not configured; validate-all ended with 6)",
-                "error: 'port' is no parameter: write NAME=VALUE")
+                "error: ocf:heartbeat:Web: no port 0 (not configured; validate-all exited with 6)",
+                "error: 'port' is not a parameter: write NAME=VALUE")
                 .anyMatch(line -> line.contains("'prt'") && line.contains("did you mean 'port'"))
                 .anyMatch(line -> line.contains("'uzer'"));
     }
@@ -173,8 +173,8 @@ class AgentLevelTest {
         assertThat(run("ra test Web port=80")).isEqualTo(ExitStatus.REFUSED);
 
         assertThat(screen.out).contains("  WRONG  stop when killed", "  WRONG  stop again");
-        assertThat(String.join(" ", screen.out)).contains("it ended with 1 (not there)");
-        assertThat(screen.err).singleElement().asString().endsWith(" steps went wrong");
+        assertThat(String.join(" ", screen.out)).contains("it exited with 1 (not there)");
+        assertThat(screen.err).singleElement().asString().endsWith(" steps failed");
     }
 
     @Test

@@ -72,7 +72,7 @@ class ConfigureLevelTest {
             get_property -t symmetric-cluster              | true                      | false
             default-timeouts b; show b                     | stop interval=0s timeout= | monitor
             primitive p Dummy; show p                      | op start                  | params
-            validate-all a                                 | parameters are right      | bad
+            validate-all a                                 | parameters are valid      | bad
             rsctest a                                      | nothing is wrong          | WRONG
             graph                                          | order o Mandatory: a g    | <svg
             graph dot - svg                                | >location l a 100: n1<    | digraph
@@ -160,7 +160,7 @@ class ConfigureLevelTest {
         crm.output("configure\nset a.fake theirs\nset b.fake other");
 
         assertThat(first.runAll("commit")).isEqualTo(ExitStatus.REFUSED);
-        assertThat(crm.errors()).contains("a: was changed by another", "refresh keep");
+        assertThat(crm.errors()).contains("a: was changed by someone else", "refresh keep");
         assertThat(first.runAll("refresh keep\ncommit")).isEqualTo(ExitStatus.DONE);
 
         assertThat(crm.output("configure show")).contains("fake=mine", "fake=other");

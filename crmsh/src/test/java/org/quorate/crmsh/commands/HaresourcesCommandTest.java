@@ -159,7 +159,7 @@ class HaresourcesCommandTest {
                 .isEqualTo(ExitStatus.REFUSED);
         assertThat(screen.out).isEmpty();
         assertThat(screen.err).filteredOn(line -> line.startsWith("error: ")).containsExactly(
-                "error: " + haresources + ", line 2: '10.0.0.256' is no address: 256 is above 255",
+                "error: " + haresources + ", line 2: '10.0.0.256' is not an address: 256 is above 255",
                 "error: " + haresources + ", line 3: 'VM2' has no resource: a line is NODE RESOURCE ...");
 
         var forced = new ShellOptions(Set.of(ShellOptions.Flag.FORCE), ShellOptions.LIMIT, "", null, null);

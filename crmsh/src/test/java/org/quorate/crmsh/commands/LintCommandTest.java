@@ -84,7 +84,8 @@ class LintCommandTest {
 
         var file = folder.resolve("keepalived.conf");
         assertThat(screen.out).anySatisfy(line -> assertThat(line)
-                .startsWith(file + ", line 18: virtual_router_id '51' is that of " + file + ", line 7 too"))
+                .startsWith(file + ", line 18: virtual_router_id '51' is also used by " + file
+                        + ", line 7 too"))
                 .anySatisfy(line -> assertThat(line).startsWith(file + ", line 9: ").contains("127.0.0.300"));
 
         lint("keepalived.conf", Files.readString(file).replace(".300", ".30"));
@@ -99,7 +100,7 @@ class LintCommandTest {
         lint("haresources", "n1 127.0.0.9/8/lo\nn2 127.0.0.9999 nginx\n");
 
         assertThat(screen.out).containsExactly(folder.resolve("haresources")
-                + ", line 2: '127.0.0.9999' is no address: 9999 is above 255");
+                + ", line 2: '127.0.0.9999' is not an address: 9999 is above 255");
     }
 
     @Test

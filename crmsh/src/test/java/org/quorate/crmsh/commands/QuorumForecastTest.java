@@ -27,8 +27,8 @@ class QuorumForecastTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"n1 n2 n3 | ''",
-            "n1 n2 -n3 | of 3 voters 1 will be left, which is no quorum",
-            "n1 n2 | of 2 voters 1 will be left, which is no quorum", "n1 | ''", "n1 n2 n3 n4 -n5 | ''",
+            "n1 n2 -n3 | of 3 voters 1 will be left, which is not a quorum",
+            "n1 n2 | of 2 voters 1 will be left, which is not a quorum", "n1 | ''", "n1 n2 n3 n4 -n5 | ''",
             "n1 n2 n3 -n4 -n5 | of 5 voters 2 will be left"})
     void warnsWhenAStopWouldLoseQuorum(String voters, String warning) {
         assertThat(QuorumForecast.afterStopOf("n1", status(voters)).orElse("")).startsWith(warning)
@@ -38,7 +38,7 @@ class QuorumForecastTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"n1 n2 -n3 | two voters are left", "n1 -n2 | one voter is left",
             "n1 n2 n3 -n4 | ''",
-            "n1 -n2 -n3 | of the remaining 2 voters 1 will be online, which is no quorum"})
+            "n1 -n2 -n3 | of the remaining 2 voters 1 will be online, which is not a quorum"})
     void warnsAboutTheEffectOfRemovingAVoter(String voters, String warning) {
         var absent = voters.substring(voters.lastIndexOf('-') + 1);
 

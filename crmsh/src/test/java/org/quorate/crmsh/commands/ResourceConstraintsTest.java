@@ -170,9 +170,9 @@ class ResourceConstraintsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"resource ban webb|there is no resource 'webb'; did you mean 'web'?",
             "resource ban web n3|there is no node 'n3'; did you mean 'n1'?",
-            "resource ban web n1 soon|'soon' is no lifetime, such as PT5M, P1D or 5min",
-            "resource promote web|web is no promotable clone, nor in one",
-            "resource failcount ip set n1 -3|'-3' is no fail count"})
+            "resource ban web n1 soon|'soon' is not a lifetime, such as PT5M, P1D or 5min",
+            "resource promote web|web is not a promotable clone, nor in one",
+            "resource failcount ip set n1 -3|'-3' is not a fail count"})
     void reportsTheErrorAndChangesNothing(String line, String why) {
         assertThat(crm(line)).isNotEqualTo(ExitStatus.DONE);
 

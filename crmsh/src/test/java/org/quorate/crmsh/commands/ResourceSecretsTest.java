@@ -78,7 +78,7 @@ class ResourceSecretsTest {
         crm("resource secret f1 show password");
 
         assertThat(screen.out).containsExactly("geheim");
-        assertThat(screen.err).singleElement().asString().contains("for all to read");
+        assertThat(screen.err).singleElement().asString().contains("as plain text");
     }
 
     @ParameterizedTest

@@ -25,10 +25,10 @@ class ShellTest extends ShellOnFakeDaemon {
             "status --jsn|2|error: status: unknown option '--jsn'; did you mean '--json'?",
             "configure monitor c|2|error: line 1, column 11: monitor: expected RESOURCE[:ROLE]"
                     + " INTERVAL[:TIMEOUT]",
-            "configure clone c a b|2|error: line 1, column 11: clone: a clone is of one primitive or one "
-                    + "group, not of 2",
+            "configure clone c a b|2|error: line 1, column 11: clone: a clone contains one primitive or one "
+                    + "group, not 2",
             "configure modgroup h add a|1|error: modgroup: there is no group 'h'; did you mean 'g'?",
-            "configure modgroup g remove x|1|error: modgroup: 'x' is no member of g; did you mean 'a'?",
+            "configure modgroup g remove x|1|error: modgroup: 'x' is not a member of g; did you mean 'a'?",
             "configure rename aa b|1|error: rename: there is no object 'aa'; did you mean 'a'?",
             "configure primitive c Dumy|2|error: line 1, column 23: there is no agent 'Dumy' "
                     + "here; did you mean 'Dummy'?",
@@ -106,8 +106,8 @@ class ShellTest extends ShellOnFakeDaemon {
     void restartFailsOnTimeout() {
         assertThat(oneShot("resource restart a")).isEqualTo(ExitStatus.REFUSED);
 
-        assertThat(screen.err).containsExactly("error: not yet after 1min, it goes on: stop a on "
-                + "n1 is running");
+        assertThat(screen.err).containsExactly("error: not done after 1min, still in progress: stop a on n1 "
+                + "is running");
     }
 
     @Test

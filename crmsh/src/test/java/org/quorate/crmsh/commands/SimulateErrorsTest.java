@@ -33,7 +33,7 @@ class SimulateErrorsTest extends SimulateFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "|2|say what to simulate: --input FILE, --live, or --inputs DIR --out DIR",
+            "|2|specify what to simulate: --input FILE, --live, or --inputs DIR --out DIR",
             "x.xml|2|'x.xml' belongs to no option; a file is given as --input x.xml",
             "--imput x|2|unknown option '--imput'; did you mean '--input'?",
             "--input|2|the value of --input is missing",

@@ -169,7 +169,7 @@ class StagedChangesTest extends ShellOnFakeDaemon {
         assertThat(shell.leave()).isEqualTo(ExitStatus.REFUSED);
 
         assertThat(screen.err).singleElement().asString()
-                .contains("was changed by another meanwhile (version 9)");
+                .contains("was changed by someone else meanwhile (version 9)");
         assertThat(daemon.posted("/v1/edit")).hasSize(1);
     }
 }

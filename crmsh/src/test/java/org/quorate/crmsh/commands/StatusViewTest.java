@@ -77,8 +77,8 @@ class StatusViewTest {
 
         assertThat(page).isEqualTo("""
                 demo  NO QUORUM, 2 of 3 nodes heard  (seen by n1)
-                ! Nothing can be decided or changed. What is said of other nodes is what was
-                  last known, 5 min ago.
+                ! Nothing can be decided or changed. Other nodes are shown as last known, 5
+                  min ago.
 
                   * n1  online        for 10 min
                   - n2  not heard     last known as online
@@ -111,7 +111,7 @@ class StatusViewTest {
                       ! a possible owner could still run it: n2 (lost 30 s ago); type crm node
                         confirm-dead n2
 
-                Failures  (forget them: crm resource cleanup)
+                Failures  (clear them: crm resource cleanup)
                   x httpd: monitor every 10s on n4: exit 7, gone (3 times), 2 min ago
 
                 Under way

@@ -175,7 +175,7 @@ class WrittenFormTest {
     void warnsOfWhatPacemakerWouldRefuse() throws IOException {
         shell.load("user u role:watcher\nprimitive q own:thing params @nowhere");
 
-        assertThat(shell.errors()).contains("user u: acl_target", "'own' is not a class",
+        assertThat(shell.errors()).contains("user u: acl_target", "'own' is not an agent class",
                 "reference nowhere");
     }
 

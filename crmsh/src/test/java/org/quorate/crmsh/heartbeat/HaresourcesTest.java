@@ -50,7 +50,7 @@ class HaresourcesTest {
         assertThat(imported.problems()).isEmpty();
         assertThat(said(imported.leftOut())).singleElement().asString()
                 .startsWith(
-                        "haresources, line 1: as by Heartbeat without stonith, AzureEndpoint will be taken");
+                        "haresources, line 1: as in Heartbeat without stonith, AzureEndpoint will be taken");
     }
 
     @Test
@@ -133,14 +133,16 @@ class HaresourcesTest {
                 """, "node n1 n2\nauto_failback maybe\nkepalive 2\ncrm on\n", AgentKnowledge.NONE);
 
         assertThat(said(imported.problems())).hasSize(13).anySatisfy(line -> assertThat(line)
-                .isEqualTo("haresources, line 2: '10.0.0.300' is no address: 300 is above 255"))
+                .isEqualTo("haresources, line 2: '10.0.0.300' is not an address: 300 is above 255"))
                 .anySatisfy(line -> assertThat(line)
                         .startsWith("haresources, line 3: '33' is not a prefix length"))
                 .anySatisfy(line -> assertThat(line).startsWith("haresources, line 4: 'n2' has no resource"))
-                .anySatisfy(line -> assertThat(line).startsWith("haresources, line 5: a line begins with"))
+                .anySatisfy(line -> assertThat(line).startsWith("haresources, line 5: a line must "
+                        + "begin with"))
                 .anySatisfy(line -> assertThat(line)
                         .startsWith("haresources, line 6: ha.cf names no node 'n3'"))
-                .anySatisfy(line -> assertThat(line).contains("line 7: 'drbddisk' names no single resource"))
+                .anySatisfy(line -> assertThat(line).contains("line 7: 'drbddisk' does not name a single "
+                        + "DRBD resource"))
                 .anySatisfy(line -> assertThat(line).contains("has 5 arguments; Filesystem takes at most 4"))
                 .anySatisfy(line -> assertThat(line).contains("too many parts"))
                 .anySatisfy(line -> assertThat(line).contains("line 9: '10.0.0.7' is on line 8 already"))

@@ -84,8 +84,8 @@ class CrmLanguageTest {
     @CsvSource(delimiter = '|', value = {
             "Dumy|there is no agent 'Dumy' here; did you mean 'Dummy'?",
             "quorate:Dummy|'quorate:Dummy' lacks its class; did you mean 'ocf:quorate:Dummy'?",
-            "sytemd:nginx|'sytemd' is not a class of agents; did you mean 'systemd'?",
-            "a:b:c:d|'a' is not a class of agents",
+            "sytemd:nginx|'sytemd' is not an agent class; did you mean 'systemd'?",
+            "a:b:c:d|'a' is not an agent class",
             "ocf:b:c:d|'ocf:b:c:d' is not the name of an agent (class:provider:type, class:type or type)"})
     void namesTheNearestAgent(String word, String message) {
         var parsed = CrmLanguage.parse("primitive a " + word, KnownAgents.of("ocf:quorate:Dummy"));
@@ -200,7 +200,7 @@ class CrmLanguageTest {
                 "line 1, column 1: unknown statement 'primitve'; did you mean 'primitive'?",
                 "line 2, column 11: '1a' is not an id (letters, digits, '_', '.', '-', beginning with a"
                         + " letter or '_')",
-                "line 3, column 1: group: a group has at least one member",
+                "line 3, column 1: group: a group needs at least one member",
                 "line 4, column 26: primitive: expected NAME=VALUE, got '7'",
                 "line 4, column 32: 'y' is given twice",
                 "line 5, column 6: 'monitr' is not an action; did you mean 'monitor'?",

@@ -65,14 +65,15 @@ class LintTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "ip=192.168.18.300 | params ip: '192.168.18.300' is no address: 300 is above 255",
-            "ip=192.168.1.18.24 | params ip: '192.168.1.18.24' is no address: it has 5 numbers",
+            "ip=192.168.18.300 | params ip: '192.168.18.300' is not an address: 300 is above 255",
+            "ip=192.168.1.18.24 | params ip: '192.168.1.18.24' is not an address: it has 5 numbers",
             "ip=192.168.81.24 | params ip: '192.168.81.24' is in no network of this node "
                     + "(192.168.18.5/24)",
             "ip=192.168.18.255 | params ip: '192.168.18.255' is the broadcast address of its /24",
             "ip=192.168.18.0 cidr_netmask=24 | params ip: '192.168.18.0' is the network itself",
             "ip=192.168.18.9 nic=eht0 | params nic: there is no interface 'eht0' on this node",
-            "ip=192.168.18.9 broadcast=192.168.1.111 | params broadcast: '192.168.1.111' is no broadcast"})
+            "ip=192.168.18.9 broadcast=192.168.1.111 | params broadcast: '192.168.1.111' is not the "
+                    + "broadcast"})
     void findsMistypedAddresses(String parameters, String expected) {
         assertThat(lint("primitive vip ocf:heartbeat:IPaddr2 params " + parameters + MONITOR)).singleElement()
                 .asString().startsWith("primitive vip " + expected);
@@ -90,7 +91,7 @@ class LintTest {
     void findsDuplicateResources() {
         assertThat(lint("primitive a ocf:quorate:IPaddr params ip=192.168.18.9" + MONITOR
                 + "primitive b ocf:heartbeat:IPaddr2 params ip=192.168.18.9" + MONITOR)).singleElement()
-                .asString().startsWith("primitive b params ip: '192.168.18.9' is that of a too");
+                .asString().startsWith("primitive b params ip: '192.168.18.9' is also used by a");
     }
 
     @Test
@@ -119,7 +120,7 @@ class LintTest {
                         + MONITOR,
                 Map.of("/scripts/check.sh", "#!/bin/sh\nexit 0\n", "/scripts/notify.sh", "")))
                 .satisfiesExactly(
-                        check -> assertThat(check).contains("'/scripts/check.sh' always ends with 0"),
+                        check -> assertThat(check).contains("'/scripts/check.sh' always exits with 0"),
                         notice -> assertThat(notice).contains("did you mean 'notify.sh'?"));
     }
 
@@ -165,7 +166,7 @@ class LintTest {
                 Map.of("/etc/init.d/AzureEndpoint", script));
 
         assertThat(findings).hasSize(isFound ? 1 : 0).allSatisfy(finding -> assertThat(finding)
-                .startsWith("primitive endpoint: the status of lsb:AzureEndpoint always ends with 0"));
+                .startsWith("primitive endpoint: the status of lsb:AzureEndpoint always exits with 0"));
     }
 
     @ParameterizedTest

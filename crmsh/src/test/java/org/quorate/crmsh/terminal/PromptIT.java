@@ -140,7 +140,7 @@ class PromptIT {
                 type(keyboard, "quit\r");
                 waitFor("Commit them? (yes/no/cancel) ");
                 type(keyboard, "jes\r");
-                waitFor("'jes' is no answer; yes commits");
+                waitFor("'jes' is not a valid answer; yes commits");
                 waitFor("Commit them? (yes/no/cancel) ");
                 type(keyboard, "yes\r");
 

@@ -138,7 +138,7 @@ final class InitialState {
             }
             whole = next;
         }
-        throw new IllegalStateException("no rest after " + MOST_ROUNDS + " rounds");
+        throw new IllegalStateException("not settled after " + MOST_ROUNDS + " rounds");
     }
 
     /** Takes each kind of fault-free step once. */
