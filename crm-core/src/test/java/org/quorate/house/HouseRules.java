@@ -62,7 +62,7 @@ final class HouseRules {
                 PURE.keySet().stream().map(HouseRules::noEffects),
                 PURE.keySet().stream().map(HouseRules::noClocks),
                 EDGES.entrySet().stream().map(entry -> edge(entry.getKey(), entry.getValue())),
-                Stream.of(jackson(), xml(), membershipAdapters(), noCycles()))
+                Stream.of(jackson(), xml(), membershipAdapters(), noCycles(), isolation()))
                 .flatMap(rules -> rules).toList();
     }
 
@@ -80,7 +80,7 @@ final class HouseRules {
 
     private static ArchRule noEffects(String name) {
         return noClasses().that(liveIn(name)).should().dependOnClassesThat(doEffects())
-                .as("pure package " + name + " does no I/O, starts no thread and draws no lots")
+                .as("pure package " + name + " does no I/O, starts no thread and uses no randomness")
                 .allowEmptyShould(true);
     }
 
@@ -120,6 +120,11 @@ final class HouseRules {
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(ROOT + "membership.*..", "org.apache.ratis.."))
                 .as("only daemon knows how membership is made: heartbeat, ratis and their assembly");
+    }
+
+    private static ArchRule isolation() {
+        return noClasses().that(liveIn("node.isolation")).should().dependOnClassesThat()
+                .resideInAPackage(ROOT + "node").as("node.isolation does not depend on node");
     }
 
     private static ArchRule noCycles() {

@@ -46,11 +46,27 @@ class TidyTest {
     }
 
     @Test
-    void noClassNameOccursTwiceInAModule() throws IOException {
-        assertThat(sources().stream()
-                .filter(file -> file.toString().contains("/src/main/") && !file.endsWith("package-info.java"))
-                .map(file -> ROOT.relativize(file).getName(0) + " " + file.getFileName()))
-                .doesNotHaveDuplicates();
+    void noClassNameOccursTwice() throws IOException {
+        var conventional = List.of("package-info.java", "ArchitectureTest.java");
+
+        assertThat(sources().stream().map(file -> file.getFileName().toString())
+                .filter(name -> !conventional.contains(name))).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void everyFileAbove300LinesIsListedWithItsOneJob() throws IOException {
+        var listed = Files.readAllLines(ROOT.resolve("config/long-files.txt")).stream()
+                .filter(line -> line.matches("\\w+\\.java +\\S.*"))
+                .map(line -> line.substring(0, line.indexOf(' '))).toList();
+        var found = new ArrayList<String>();
+        for (var file : sources()) {
+            if (Files.readAllLines(file).size() > 300) {
+                found.add(file.getFileName().toString());
+            }
+        }
+
+        assertThat(found).as("split a long file by job, or name its one job in config/long-files.txt")
+                .containsExactlyInAnyOrderElementsOf(listed);
     }
 
     static Stream<Arguments> untidy() {
