@@ -174,8 +174,4 @@ class ProbeResultTest {
 
         assertThat(story.owners("db")).isEmpty();
     }
-
-    /**
-     * The node may have begun the start before that loss, so its takeover question did not cover the owner.
-     */
 }

@@ -174,7 +174,7 @@ final class VoterAdministrator {
                         && (role == Role.PROMOTED || world.claim(entry.getKey()) != Claim.PROMOTE)))
                 && world.log().quietSince() < world.agenda().now() - SETTLED && hasNoPendingActions(newest);
         if (!owned.isEmpty() && runsElsewhere) {
-            throw new Violation("WhatRunsElsewhereIsFree",
+            throw new Violation("LostVoterIsReplaceable",
                     node + " cannot be replaced, because it is still a possible owner of "
                             + owned);
         }

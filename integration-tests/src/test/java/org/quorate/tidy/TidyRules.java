@@ -22,7 +22,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/** The limits of the style guide, section 6, for a source file; each breach is a line of text. */
+/** Checks the size and naming limits of source files. Each violation is one line of text. */
 final class TidyRules {
 
     static final int METHOD_LINES = 60;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every source file of every module keeps the limits of the style guide; and each limit is seen to bite. */
+/** Checks all source files against {@link TidyRules}, and that each rule detects a violation. */
 class TidyTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
