@@ -53,6 +53,24 @@ class NotificationsOnceTest {
         assertThat(notifications(second, "post")).filteredOn(action -> isOf(action, "demote")).hasSize(2);
     }
 
+    @Test
+    void repeatedDecisionsAddNoNotificationsWhileRoleChangesQueueUp() {
+        for (var role : List.of("Unpromoted", "Started", "Unpromoted", "Started")) {
+            story.apply(story.edit(new ConfigurationEdit.SetMeta(r("c"), "target-role", role)));
+            notifications(adoptNext(), "pre").stream().filter(action -> action.after().isEmpty())
+                    .forEach(action -> story.apply(Story.result(action, 0)));
+            var first = notifications(adoptNext(), "post");
+
+            assertThat(notifications(adoptNext(), "post")).as(role).isNotEmpty().hasSameSizeAs(first);
+        }
+    }
+
+    private Transition adoptNext() {
+        var next = Scheduler.schedule(story.state(), Story.NOON).transition();
+        story.apply(new Command.AdoptTransition(next, Story.NOON));
+        return next;
+    }
+
     private static boolean isOf(Action action, String operation) {
         return action.work() instanceof Work.Run run && operation.equals(run.told().get("notify_operation"));
     }

@@ -27,6 +27,7 @@ final class RecoveryPhase {
     private final Scenario scenario;
     private final long calm;
     private long watchedUntil = NOT_YET;
+    private long nextCleanup;
 
     RecoveryPhase(World world, Scenario scenario) {
         this.world = world;
@@ -74,6 +75,12 @@ final class RecoveryPhase {
             watchedUntil = scenario.seed() % LONGER_ONE_IN == 0 ? calm + WATCHED_LONGER : now + WATCHED;
             restoreResources();
         } else if (now < calm + scenario.rest().toNanos()) {
+            if (now >= calm + PATIENCE && now >= nextCleanup) {
+                // Every node may be stuck leaving behind a failed stop, which only a cleanup ends.
+                nextCleanup = now + PATIENCE;
+                world.machines().stream().filter(RecoveryPhase::isNode)
+                        .forEach(m -> world.operator().act(Operator.Act.CLEANUP, m.name()));
+            }
             world.agenda().in(LOOK_EVERY, this::look);
         }
     }

@@ -153,7 +153,10 @@ class SeedsSimulationTest {
             "930004637, 2+1",
             // A monitor wrongly reported promoted, and its next success counted as a failure. So two failures
             // were counted as three.
-            "930004472, 3"})
+            "930004472, 3",
+            // Two demotions of one instance waited for a slow stop. Each decision then added one more
+            // post-notification. Later both nodes were leaving, and a failed stop needed a cleanup.
+            "932006793, 2+1"})
     void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape) {
         var result = ScenarioRunner.run(
                 Scenario.draw(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),

@@ -1,10 +1,13 @@
 package org.quorate.decision.plan;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import org.quorate.decision.actions.Draft;
 import org.quorate.decision.ordering.Edge;
 import org.quorate.decision.situation.Situation;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 
@@ -17,17 +20,26 @@ import org.quorate.state.Work.Run;
  */
 record OwedNotifications(List<Draft> drafts, List<Edge> edges) {
 
+    /** One instance's notification about one action. */
+    private record Notice(ResourceId resource, NodeName node, Draft cause) {}
+
     static OwedNotifications of(Situation situation, List<Draft> planned, Steps steps) {
         var owed = new OwedNotifications(new ArrayList<>(), new ArrayList<>());
         var unplanned = planned.stream()
                 .filter(draft -> draft.isCarried() && Steps.changes(draft.work()) && !steps.has(draft))
                 .toList();
+        var covered = new HashSet<Notice>();
         var progress = situation.state().progress();
         for (var action : progress.transition().actions()) {
             if (action.work() instanceof Run told && told.task() == Work.Task.NOTIFY
                     && "post".equals(told.told().get("notify_type")) && !progress.hasEnded(action)) {
                 var causes = unplanned.stream().filter(draft -> isAbout(situation, told, draft)).toList();
-                if (!causes.isEmpty() && !situation.inFlight().contains(action) && listens(situation, told)) {
+                // The transition also has notifications that the new plan creates again. Keeping those too
+                // would add copies with every decision.
+                var notices = causes.stream().filter(cause -> namesNodeOf(told, cause))
+                        .map(cause -> new Notice(told.resource(), told.node(), cause)).toList();
+                if (!situation.inFlight().contains(action) && listens(situation, told)
+                        && covered.addAll(notices)) {
                     owed.add(Draft.fresh(told, action.reason()), told, causes, planned);
                 }
             }
@@ -40,6 +52,12 @@ record OwedNotifications(List<Draft> drafts, List<Edge> edges) {
         return draft.work() instanceof Run run
                 && run.task().word().equals(told.told().get("notify_operation"))
                 && configuration.topOf(run.resource()).equals(configuration.topOf(told.resource()));
+    }
+
+    private static boolean namesNodeOf(Run told, Draft cause) {
+        return cause.work() instanceof Run run
+                && List.of(told.told().getOrDefault("notify_" + run.task().word() + "_uname", "").split(" "))
+                        .contains(run.node().value());
     }
 
     private static boolean listens(Situation situation, Run told) {
