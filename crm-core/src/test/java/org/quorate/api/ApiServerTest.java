@@ -118,7 +118,7 @@ class ApiServerTest {
         assertThatThrownBy(() -> ApiServer.start(open.resolve("s"), "haclient", control))
                 .isInstanceOf(IOException.class).hasMessageContaining("chmod o-w");
         assertThatThrownBy(() -> ApiServer.start(folder.resolve("none/s"), "haclient", control))
-                .isInstanceOf(IOException.class).hasMessageContaining("is not there");
+                .isInstanceOf(IOException.class).hasMessageContaining("does not exist");
         assertThatThrownBy(() -> ApiServer.start(folder.resolve("x".repeat(120)), "haclient", control))
                 .isInstanceOf(IOException.class).hasMessageContaining("too long");
     }

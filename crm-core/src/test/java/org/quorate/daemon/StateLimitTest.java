@@ -100,7 +100,8 @@ class StateLimitTest {
         long now = StateCodec.encode(state).length;
 
         assertThat(limit.refusal(state, edit(3, put("b", 10_000)), now * 2)).hasValueSatisfying(
-                problem -> assertThat(problem.message()).contains("may take 1.0 MiB").contains("delete"));
+                problem -> assertThat(problem.message()).contains("is limited to 1.0 MiB")
+                        .contains("delete"));
         assertThat(limit.refusal(state, edit(3, put("b", 10)), now * 2)).isEmpty();
         assertThat(limit.refusal(state, edit(3, new ConfigurationEdit.Delete(List.of(new ResourceId("a")))),
                 now * 2)).isEmpty();

@@ -82,7 +82,7 @@ final class CheckReader {
         var words = KINDS.stream().map(Kind::word).toList();
         var found = KINDS.stream().filter(kind -> kind.word().equals(word)).findFirst();
         if (found.isEmpty()) {
-            wrong("kind", (word.isEmpty() ? "is not set" : "'" + word + "' is none") + "; use one of "
+            wrong("kind", (word.isEmpty() ? "is not set" : "'" + word + "' is unknown") + "; use one of "
                     + String.join(", ", words) + Suggestion.hint(word, words));
             return new Subject.File("");
         }

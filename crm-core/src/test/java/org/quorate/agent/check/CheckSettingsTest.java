@@ -92,7 +92,7 @@ class CheckSettingsTest {
                 "rise: '0' is not a number from 1 to 1000", "fall: 'many' is not a number from 1 to 1000",
                 "weight: '2000000' is not a number from -1000000 to 1000000");
         assertThat(problems(Map.of("kind", "htp", "target", "x"))).containsExactly(
-                "kind: 'htp' is not a record type; use one of dns, file, http, interface, ping, process, "
+                "kind: 'htp' is unknown; use one of dns, file, http, interface, ping, process, "
                         + "script, smtp, tcp, udp; did you mean 'http'?");
     }
 }

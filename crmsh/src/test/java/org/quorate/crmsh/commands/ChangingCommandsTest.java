@@ -51,7 +51,7 @@ class ChangingCommandsTest {
             resource move www --at +1h | needs the node
             resource move www arb --at +1h | is an arbiter
             resource move spare n2 --at +1h | has a ban on n2
-            resource move www n2 P99999Y | is no lifetime
+            resource move www n2 P99999Y | is not a lifetime
             resource stop www nothing | there is no resource
             site ticket revoke T | there is no ticket
             """)

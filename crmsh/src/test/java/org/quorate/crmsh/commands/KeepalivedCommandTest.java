@@ -199,7 +199,7 @@ class KeepalivedCommandTest {
                 .anyMatch(line -> line.contains("n2.conf, line 2: the block of 'vrrp_instance' has no '}'"));
 
         assertThat(crm("import", "keepalived", "n1=" + file("n1.conf", wrong))).isEqualTo(ExitStatus.REFUSED);
-        assertThat(screen.err).anyMatch(line -> line.contains("line 6: '300' is no priority"))
+        assertThat(screen.err).anyMatch(line -> line.contains("line 6: '300' is not a valid priority"))
                 .anyMatch(line -> line.contains("line 8: '10.0.0.999' is not an address"))
                 .anyMatch(line -> line.contains("line 11: there is no vrrp_script 'chk' on n1"));
         assertThat(screen.out).isEmpty();

@@ -85,7 +85,7 @@ class LintCommandTest {
         var file = folder.resolve("keepalived.conf");
         assertThat(screen.out).anySatisfy(line -> assertThat(line)
                 .startsWith(file + ", line 18: virtual_router_id '51' is also used by " + file
-                        + ", line 7 too"))
+                        + ", line 7, on"))
                 .anySatisfy(line -> assertThat(line).startsWith(file + ", line 9: ").contains("127.0.0.300"));
 
         lint("keepalived.conf", Files.readString(file).replace(".300", ".30"));

@@ -77,8 +77,8 @@ class StatusViewTest {
 
         assertThat(page).isEqualTo("""
                 demo  NO QUORUM, 2 of 3 nodes heard  (seen by n1)
-                ! Nothing can be decided or changed. Other nodes are shown as last known, 5
-                  min ago.
+                ! Nothing can be decided or changed. Other nodes are shown as last known, 5 min
+                  ago.
 
                   * n1  online        for 10 min
                   - n2  not heard     last known as online

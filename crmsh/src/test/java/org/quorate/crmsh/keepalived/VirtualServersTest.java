@@ -122,7 +122,7 @@ class VirtualServersTest {
         assertThat(said(wrong.problems())).satisfiesExactlyInAnyOrder(
                 line -> assertThat(line).startsWith("n1.conf, line 7: '' is not a port"),
                 line -> assertThat(line).startsWith("n1.conf, line 8: '192.168.182.1410' is not an address"),
-                line -> assertThat(line).startsWith("n1.conf, line 18: 'two' is no weight"));
+                line -> assertThat(line).startsWith("n1.conf, line 18: 'two' is not a valid weight"));
     }
 
     @Test
