@@ -248,10 +248,6 @@ class ResultTest {
         assertThat(story.state().progress().hasEnded(story.action(1))).isFalse();
     }
 
-    /**
-     * The node may have begun the start before that loss, so its takeover question did not cover the owner.
-     */
-
     @Test
     void aBatchHasTheSameEffectAsSingleResults() {
         var story = Story.ofMembers(2).configure(Story.primitive("web"));

@@ -156,7 +156,10 @@ class SeedsSimulationTest {
             "930004472, 3",
             // Two demotions of one instance waited for a slow stop. Each decision then added one more
             // post-notification. Later both nodes were leaving, and a failed stop needed a cleanup.
-            "932006793, 2+1"})
+            "932006793, 2+1",
+            // A possible owner's slow stop counted as done. Each decision then added one more stop, for a
+            // primitive and for an instance of a unique clone.
+            "933009882, 3", "933005111, 2+1"})
     void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape) {
         var result = ScenarioRunner.run(
                 Scenario.draw(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),

@@ -7,18 +7,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.quorate.membership.NodeName;
-import org.quorate.model.Operation;
-import org.quorate.model.ResourceId;
-import org.quorate.model.Role;
 import org.quorate.decision.actions.Draft;
 import org.quorate.decision.fencing.FencePlan;
 import org.quorate.decision.fencing.Takeover;
 import org.quorate.decision.fencing.Takeover.Held;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Operation;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
 import org.quorate.state.Action;
 import org.quorate.state.Claims;
+import org.quorate.state.OtherOwner;
 import org.quorate.state.Reason;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
@@ -142,7 +143,7 @@ final class ClaimCheck {
                         && run.resource().resource().equals(claim.resource().resource());
     }
 
-    /** Whether a planned or running action ends that node's ownership. */
+    /** Whether an action of the plan ends that node's ownership. */
     private boolean isEnded(Held held, Run claim) {
         return drafts.getOrDefault(held.resource(), List.of()).stream().map(Draft::work)
                 .map(Run.class::cast).anyMatch(run -> run.node().equals(held.node()) && ends(run, claim));
@@ -171,7 +172,7 @@ final class ClaimCheck {
                 held.resource().value());
         var task = claim.task() == Task.PROMOTE ? Task.MONITOR : Task.STOP;
         var key = Operation.key(task.word(), Duration.ZERO);
-        if (task == Task.STOP || !isBeingProbed(held)) {
+        if (task == Task.STOP ? !isBeingStopped(held, claim) : !isBeingProbed(held)) {
             situation.node(held.node()).ifPresent(node -> situation.state().definition(held.resource())
                     .ifPresent(primitive -> extras.add(Draft.fresh(new Run(held.node(), node.incarnation(),
                             held.resource(), task, Duration.ZERO, Role.STOPPED,
@@ -180,6 +181,20 @@ final class ClaimCheck {
         if (task == Task.MONITOR) {
             denials.add(new Denial(draft, claim, Term.SOON, List.of(why)));
         }
+    }
+
+    /**
+     * Whether a stop in flight already ends that ownership. The plan lacks such a stop if it counts as done.
+     * A stop from before the grant ends nothing.
+     */
+    private boolean isBeingStopped(Held held, Run claim) {
+        return OtherOwner.of(situation.state(), claim).stream()
+                .filter(other -> other.resource().equals(held.resource())
+                        && other.owner().node().equals(held.node()) && !other.owner().isLost())
+                .allMatch(other -> situation.inFlight().stream()
+                        .anyMatch(action -> action.work() instanceof Run run && ends(run, claim)
+                                && other.isEndedBy(run) && other.owner().is(run.node(), run.incarnation())
+                                && other.since().compareTo(action.id()) < 0));
     }
 
     /** Whether a probe is already in flight. One is enough, however long it takes. */
