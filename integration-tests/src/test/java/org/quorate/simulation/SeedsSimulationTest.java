@@ -159,7 +159,10 @@ class SeedsSimulationTest {
             "932006793, 2+1",
             // A possible owner's slow stop counted as done. Each decision then added one more stop, for a
             // primitive and for an instance of a unique clone.
-            "933009882, 3", "933005111, 2+1"})
+            "933009882, 3", "933005111, 2+1",
+            // A fence device that was active twice had no stickiness. Decisions moved it back and forth, and
+            // left out its start on the new node.
+            "933017004, 3"})
     void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape) {
         var result = ScenarioRunner.run(
                 Scenario.draw(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),

@@ -42,6 +42,7 @@ public final class ImplicitLocations {
             resource.requests().stream().flatMap(request -> goal(request).stream()).findFirst()
                     .ifPresent(to -> moves.putIfAbsent(top(situation, resource), to));
             locations.addAll(locks(situation, resource));
+            locations.addAll(copies(situation, resource));
             lastGranted(situation, resource).ifPresent(node -> locations.add(location(GRANT,
                     resource.id(), node, resource.options().stickiness())));
         }
@@ -53,6 +54,22 @@ public final class ImplicitLocations {
         });
         stays.forEach((resource, node) -> locations.add(location(STAY, resource, node, Score.INFINITY)));
         return locations;
+    }
+
+    /**
+     * Gives stickiness to each copy of a resource that is active on several nodes and may keep one of them.
+     * Policy gives it none, and would stop all copies for the smallest gain. An opt-in cluster is left out,
+     * because a location would admit the node there.
+     */
+    private static List<Element> copies(Situation situation, ResourceView resource) {
+        var stickiness = resource.options().stickiness();
+        if (!resource.hasSurplusCopies() || stickiness.value() < 1
+                || !situation.options().membership().symmetric()
+                || situation.configuration().cloneOf(resource.id()).isPresent()) {
+            return List.of();
+        }
+        return resource.history().activeNodes().stream()
+                .map(node -> location(STAY + node + "#", resource.id(), node, stickiness)).toList();
     }
 
     /** The node of the resource's shutdown lock. */

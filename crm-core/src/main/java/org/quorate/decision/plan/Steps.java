@@ -56,6 +56,8 @@ final class Steps {
     /** All predecessors of each new draft, by number. An action in flight gets no new prerequisite. */
     private final Map<Draft, BitSet> before = new HashMap<>();
     private final Map<Draft, Integer> numbers = new HashMap<>();
+    /** The resources whose start the plan replaces with a live migration. */
+    private final Set<String> migrating = new HashSet<>();
 
     private Steps(Situation situation, List<Action> inFlight) {
         this.situation = situation;
@@ -65,6 +67,8 @@ final class Steps {
     /** @param inFlight the actions in flight that the plan does not count as done */
     static Steps of(Situation situation, Plan plan, List<Action> inFlight) {
         var steps = new Steps(situation, inFlight);
+        plan.steps().stream().filter(step -> step.what().task().equals("migrate_from"))
+                .forEach(step -> steps.migrating.add(step.what().resource()));
         var behind = new HashMap<Integer, SequencedSet<Draft>>();
         var announced = steps.announced(plan);
         for (var step : plan.steps()) {
@@ -195,7 +199,7 @@ final class Steps {
     /** Empty for a step that no agent executes. */
     private Optional<Work> work(Plan.Step step) {
         var what = step.what();
-        var node = what.isPseudo() || !NodeName.isValid(what.node())
+        var node = !NodeName.isValid(what.node()) || (what.isPseudo() && !isSkippedStart(step))
                 ? Optional.<NodeView>empty()
                 : situation.node(new NodeName(what.node()));
         if (node.isEmpty() || !ResourceId.isKnown(what.resource())) {
@@ -218,6 +222,18 @@ final class Steps {
                             node.get().name(), node.get().incarnation(), resource, key));
             default -> Optional.empty();
         };
+    }
+
+    /**
+     * Under multiple-active=stop_unexpected, policy assumes that the assigned node runs a copy, and makes the
+     * start and promotion there pseudo actions. If it runs none, they must be executed.
+     */
+    private boolean isSkippedStart(Plan.Step step) {
+        var what = step.what();
+        return (what.task().equals("start") || what.task().equals("promote"))
+                && ResourceId.isKnown(what.resource()) && !migrating.contains(what.resource())
+                && situation.resource(new ResourceId(what.resource())).filter(view -> view.hasSurplusCopies()
+                        && !view.history().isActiveOn(new NodeName(what.node()))).isPresent();
     }
 
     /** Whether the monitor is still active. The record of its failure can outlive it. */

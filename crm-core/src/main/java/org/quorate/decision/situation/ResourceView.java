@@ -40,4 +40,10 @@ public record ResourceView(Primitive primitive, ResourceOptions options, History
             case Activity.Active _,Activity.Inactive _,Activity.Unknown _ -> false;
         };
     }
+
+    /** Whether it is active on several nodes under multiple-active=stop_unexpected. */
+    public boolean hasSurplusCopies() {
+        return options().recovery().multipleActive() == ResourceOptions.MultipleActive.STOP_UNEXPECTED
+                && history().activeNodes().size() > 1;
+    }
 }
