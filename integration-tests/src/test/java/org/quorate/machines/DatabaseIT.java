@@ -172,7 +172,8 @@ class DatabaseIT {
         test.crm(arbiter, "node", "standby", idle.name());
         test.awaitSettled();
         type(idle, """
-                sed /fencing/d /etc/drbd.d/mysql.res >alone.res && mv /etc/drbd.d/mysql.res . && set -e
+                sed /fencing/d /etc/drbd.d/mysql.res >alone.res
+                mv /etc/drbd.d/mysql.res aside.res && set -e
                 for step in new-resource new-minor attach 'primary --force'; do
                     drbdadm -c "$PWD/alone.res" $step mysql
                 done
@@ -183,7 +184,7 @@ class DatabaseIT {
         test.crm(arbiter, "node", "online", idle.name());
 
         awaitWhy("failed", idle.name() + " has no definition of DRBD mysql");
-        type(idle, "mv mysql.res /etc/drbd.d");
+        type(idle, "mv aside.res /etc/drbd.d/mysql.res");
         test.crm(arbiter, "resource", "cleanup", "disk", idle.name());
         var steps = STEPS.matcher(awaitWhy("warnings", "SPLIT BRAIN"));
         assertThat(steps.find()).isTrue();
