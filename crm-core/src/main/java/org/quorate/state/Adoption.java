@@ -59,7 +59,7 @@ final class Adoption {
                 var known = resources.getOrDefault(run.resource(), ResourceStatus.NONE);
                 resources.put(run.resource(), Claims.isExclusivePromotion(state, run)
                         ? Owners.promoted(known, owner)
-                        : Owners.granted(known, owner));
+                        : Owners.adopted(known, owner));
             }
         }
         return state.withResources(resources);

@@ -47,14 +47,15 @@ public final class Owners {
                 : Isolation.NONE;
     }
 
-    /** Applies a successful migrate_from. The node's usual isolation now covers the resource. */
+    /** Applies a successful start or migrate_from. The node's usual isolation now covers the resource. */
     static ResourceStatus arrived(ClusterState state, Run run, ActionId by) {
         var status = withoutCleared(state, run, by);
         var node = state.nodes().get(run.node());
         return status.withOwners(status.owners().stream()
                 .map(owner -> node != null && owner.is(run.node(), run.incarnation())
-                        ? owner.isolatedBy(node.traits().isolation())
-                        : owner)
+                        && owner.isolation() == Isolation.ARRIVING && owner.grantedBy().compareTo(by) <= 0
+                                ? owner.isolatedBy(node.traits().isolation())
+                                : owner)
                 .toList());
     }
 
@@ -72,6 +73,17 @@ public final class Owners {
         }
         owners.add(grant);
         return status.withOwners(owners);
+    }
+
+    /**
+     * Grants an adopted claim. The target of a migration stays unprotected, because its daemon may learn of
+     * neither the arrival nor this claim.
+     */
+    static ResourceStatus adopted(ResourceStatus status, PossibleOwner owner) {
+        boolean isArriving = status.owners().stream()
+                .anyMatch(known -> known.isolation() == Isolation.ARRIVING
+                        && known.is(owner.node(), owner.incarnation()));
+        return granted(status, isArriving ? owner.isolatedBy(Isolation.ARRIVING) : owner);
     }
 
     /** Records a promotion that the cluster did not schedule. */

@@ -159,9 +159,7 @@ final class Results {
         var status = state.resource(run.resource());
         var record = result.result();
         return switch (run.task()) {
-            case START -> Owners.withoutCleared(state, run, result.action()).with(run.node(),
-                    started(known, run, record));
-            case MIGRATE_FROM ->
+            case START, MIGRATE_FROM ->
                 Owners.arrived(state, run, result.action()).with(run.node(), started(known, run, record));
             case PROMOTE -> Owners.withoutCleared(state, run, result.action()).with(run.node(),
                     inRole(known, run, record));

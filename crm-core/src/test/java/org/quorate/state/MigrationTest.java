@@ -120,6 +120,25 @@ class MigrationTest {
         assertThat(first.owners("db")).isEqualTo("n1#1");
     }
 
+    /** The service may have arrived without the target's daemon knowing, so its guardian would not end it. */
+    @Test
+    void aStartInPlaceOfMigrateFromIsCoveredByTheGuardianOnlyOnceItHasSucceeded() {
+        var first = Story.ofMembers(1).started("n1", 1, "db");
+        first.apply(Story.joined("n2", 1, booted("first")));
+        first.adopt(fresh(half(Task.MIGRATE_TO, "n1")), fresh(half(Task.MIGRATE_FROM, "n2"), 1));
+        first.adopt(Story.carried(first.action(1)));
+        first.ended(1, 0);
+
+        first.adopt(fresh(Story.stop("n1", 1, "db")), fresh(Story.start("n2", 1, "db"), 1));
+        first.ended(1, 0);
+        assertThat(first.state().resource(Story.r("db")).owners()).extracting(PossibleOwner::isolation)
+                .containsExactly(Isolation.ARRIVING);
+
+        first.ended(2, 0);
+        assertThat(first.state().resource(Story.r("db")).owners()).extracting(PossibleOwner::isolation)
+                .containsExactly(Isolation.GUARDIAN);
+    }
+
     private static NodeStatus.Traits booted(String boot) {
         return new NodeStatus.Traits(NodeStatus.Kind.NODE, Isolation.GUARDIAN, FeatureLevel.NEWEST,
                 new Boot("machine", boot));

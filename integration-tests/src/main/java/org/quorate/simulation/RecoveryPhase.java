@@ -93,11 +93,22 @@ final class RecoveryPhase {
                 .keySet()
                 .stream().filter(name -> name.value().startsWith("n"))
                 .forEach(name -> operator.online(by, name))));
+        world.agenda().in(AGAIN.get(1), this::endLateStandbys);
         for (long after : AGAIN) {
             world.agenda().in(after + 500_000_000L,
                     () -> stayingMember().ifPresent(by -> operator.act(Operator.Act.START, by)));
             world.agenda().in(after + 1_000_000_000L,
                     () -> stayingMember().ifPresent(by -> operator.act(Operator.Act.CLEANUP, by)));
+        }
+    }
+
+    /** A delayed standby command may be committed after the command that was meant to undo it. */
+    private void endLateStandbys() {
+        for (var name : scenario.shape().machines().keySet()) {
+            if (world.log().newest().configuration().node(name)
+                    .filter(node -> "on".equals(node.attributes().values().get("standby"))).isPresent()) {
+                stayingMember().ifPresent(by -> world.operator().online(by, name));
+            }
         }
     }
 

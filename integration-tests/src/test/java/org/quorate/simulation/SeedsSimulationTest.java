@@ -162,7 +162,12 @@ class SeedsSimulationTest {
             "933009882, 3", "933005111, 2+1",
             // A fence device that was active twice had no stickiness. Decisions moved it back and forth, and
             // left out its start on the new node.
-            "933017004, 3"})
+            "933017004, 3",
+            // A start replaced the migrate_from of a target that was cut off from the log. The cluster then
+            // relied on the target's guardian, which did not know that the service had arrived.
+            "934007790, 3",
+            // Simulator bug: a delayed standby command was committed after the operator had undone it.
+            "934003819, 2+1"})
     void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape) {
         var result = ScenarioRunner.run(
                 Scenario.draw(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),
