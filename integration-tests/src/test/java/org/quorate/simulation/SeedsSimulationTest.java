@@ -167,7 +167,10 @@ class SeedsSimulationTest {
             // relied on the target's guardian, which did not know that the service had arrived.
             "934007790, 3",
             // Simulator bug: a delayed standby command was committed after the operator had undone it.
-            "934003819, 2+1"})
+            "934003819, 2+1",
+            // After a failed stop, another instance of the clone was started on that node, and then
+            // restarted by every decision.
+            "934005946, 3"})
     void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape) {
         var result = ScenarioRunner.run(
                 Scenario.draw(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),

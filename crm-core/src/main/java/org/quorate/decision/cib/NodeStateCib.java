@@ -47,8 +47,11 @@ final class NodeStateCib {
             List<Element> pairs) {
         observed.failures().forEach((key, failure) -> {
             if (resource.onFail(key) != FailureResponse.IGNORE) {
-                var isFatal = key.startsWith("start_")
-                        && situation.options().startFailure() == StartFailure.FATAL;
+                // Policy bans only the instance whose stop failed. The count keeps the others away too.
+                var isFatal = key.startsWith("stop_")
+                        ? situation.configuration().cloneOf(resource.id()).isPresent()
+                        : key.startsWith("start_")
+                                && situation.options().startFailure() == StartFailure.FATAL;
                 pairs.add(pair("fail-count-" + resource.id() + "#" + key,
                         (isFatal ? Score.INFINITY : new Score(failure.count())).toString()));
             }
