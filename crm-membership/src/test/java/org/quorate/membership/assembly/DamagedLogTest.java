@@ -123,10 +123,11 @@ class DamagedLogTest {
         crashAfter(30);
         var log = open();
         long size = Files.size(log);
-        DiskEdits.truncate(log, DiskEdits.written(log) / 2);
+        // Zeros from the start of an entry would look like a truncated log, so they begin inside one.
+        DiskEdits.truncate(log, Files.readString(log, StandardCharsets.ISO_8859_1).indexOf("line 15x"));
         DiskEdits.truncate(log, size);
 
-        refuses("the log", log);
+        refuses("the log is damaged", log);
     }
 
     @Test
