@@ -49,17 +49,17 @@ public final class MysqlDrbd implements Service {
         this.home = home.toAbsolutePath().normalize();
     }
 
-    /** The machines n1 and n2, with a disk each, and an arbiter. */
+    /** The machines n1 and n2, with a disk each, and an arbiter. Provides the packages for them. */
     public static LabPlan plan() throws IOException {
-        var missing = Installed.missing(List.of(new Installed("drbdadm", "drbd-utils"),
+        var plan = LabPlan.of("n1", "n2", "arb").withMachines("n1", "n2");
+        var needs = new ArrayList<>(plan.needs());
+        needs.addAll(List.of(new Installed("drbdadm", "drbd-utils"),
                 new Installed("/usr/lib/ocf/resource.d/linbit/drbd", "drbd-utils"),
                 new Installed("mariadbd", "mariadb-server"), new Installed("mariadb", "mariadb-client"),
                 new Installed("mkfs.ext4", "e2fsprogs"),
                 new Installed("/usr/lib/ocf/resource.d/heartbeat/Filesystem", "resource-agents")));
-        if (!missing.isEmpty()) {
-            throw new IOException("a database on DRBD needs " + Installed.say(missing));
-        }
-        return LabPlan.of("n1", "n2", "arb").withMachines("n1", "n2");
+        Installed.provide("a database on DRBD", needs);
+        return plan;
     }
 
     /** Sets up the cluster and starts its daemons without waiting for them. */

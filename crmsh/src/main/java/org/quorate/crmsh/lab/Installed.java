@@ -1,35 +1,34 @@
 package org.quorate.crmsh.lab;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 
-/** A required file and the Debian package that provides it. */
+/** A required command or absolute path, and the Debian package that provides it. */
 public record Installed(String file, String debianPackage) {
 
-    /** The folders to search for programs. */
-    private static final List<Path> FOLDERS = List.of(Path.of("/usr/sbin"), Path.of("/usr/bin"),
-            Path.of("/sbin"), Path.of("/bin"), Path.of("/usr/local/sbin"), Path.of("/usr/local/bin"));
+    private static final Duration LIMIT = Duration.ofMinutes(30);
 
-    /** Returns the entries that are not installed. */
-    public static List<Installed> missing(List<Installed> wanted) {
-        return wanted.stream().filter(each -> !each.isThere()).toList();
-    }
-
-    /** The end of an error message: the missing files and the command that installs them. */
-    public static String say(List<Installed> missing) {
-        var files = new ArrayList<String>();
-        var packages = new TreeSet<String>();
-        for (var each : missing) {
-            files.add(each.file());
-            packages.add(each.debianPackage());
+    /**
+     * Installs what is missing, as {@code ./verify} does, and says so on stdout. Without root or apt it
+     * throws an exception that names the packages.
+     *
+     * @param who what needs them, as the subject of a sentence
+     */
+    public static void provide(String who, List<Installed> wanted) throws IOException {
+        var words = new ArrayList<>(
+                List.of("sh", "-c", BundledScript.of(Lab.class, "packages.sh"), "packages.sh", who));
+        wanted.forEach(each -> words.add(each.file() + ":" + each.debianPackage()));
+        // It keeps the user's environment, because apt may need a proxy.
+        var process = new ProcessBuilder(words).redirectOutput(ProcessBuilder.Redirect.INHERIT).start();
+        if (!Commands.await(process, LIMIT)) {
+            throw new IOException("apt-get has not ended after " + LIMIT.toMinutes() + " minutes");
         }
-        return String.join(", ", files) + ": apt-get install " + String.join(" ", packages);
-    }
-
-    private boolean isThere() {
-        return FOLDERS.stream().anyMatch(folder -> Files.exists(folder.resolve(file)));
+        if (process.exitValue() != 0) {
+            throw new IOException(
+                    new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+        }
     }
 }

@@ -61,6 +61,11 @@ public record LabPlan(List<String> nodes, List<String> machines, @Nullable Path 
         return new LabPlan(nodes, List.of(names), disks, init);
     }
 
+    /** What the host must have installed for the machines. */
+    public List<Installed> needs() {
+        return machines.isEmpty() ? List.of() : MachineRoom.needs(init);
+    }
+
     /** A copy in which the machines run systemd. */
     public LabPlan withSystemd() {
         return new LabPlan(nodes, machines, disks, Init.SYSTEMD);

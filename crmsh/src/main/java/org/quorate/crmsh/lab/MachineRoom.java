@@ -30,10 +30,7 @@ final class MachineRoom {
 
     /** Prepares the storage, or throws an exception that names what the host lacks. */
     void open(boolean asRoot, List<String> machines) throws IOException {
-        var missing = missing();
-        if (!missing.isEmpty()) {
-            throw new IOException("machines with a kernel of their own need " + Installed.say(missing));
-        }
+        Installed.provide("a machine with a kernel of its own", needs(init));
         var here = holder.seenFromHere(ROOM);
         Files.createDirectories(here);
         for (var script : List.of("machine-init.sh", "wide-registers.c")) {
@@ -55,8 +52,8 @@ final class MachineRoom {
                 LIMIT);
     }
 
-    /** The requirements that are not installed. */
-    private List<Installed> missing() {
+    /** What the host must have installed. */
+    static List<Installed> needs(LabPlan.Init init) {
         var wanted = new ArrayList<>(List.of(new Installed("linux.uml", "user-mode-linux"),
                 new Installed("/usr/lib/uml/modules", "user-mode-linux"), new Installed("insmod", "kmod"),
                 new Installed("losetup", "mount"),
@@ -69,7 +66,7 @@ final class MachineRoom {
             wanted.addAll(List.of(new Installed("/lib/systemd/systemd", "systemd"),
                     new Installed("/lib/systemd/system/dbus.socket", "dbus")));
         }
-        return Installed.missing(wanted);
+        return wanted;
     }
 
     /** Whether this processor has registers that User Mode Linux does not support. See wide-registers.c. */
