@@ -32,10 +32,10 @@ final class CrmAdmin {
                 .out(given.has("quiet") ? cluster.dc() : "Designated Controller is: " + cluster.dc());
     }
 
-    /** A member counts as answering, because its heartbeats are recent. */
+    /** A reachable member counts as answering, because its heartbeats are recent. */
     private static ToolStep status(Given given, LocalCluster cluster) {
         var node = cluster.node(given.needed("status"));
-        if (!cluster.isMember(node)) {
+        if (!cluster.isReachable(node)) {
             throw new Refused(CrmExit.TIMEOUT, "node " + node + " does not answer");
         }
         var state = node.value().equals(cluster.dc()) ? "S_IDLE" : "S_NOT_DC";

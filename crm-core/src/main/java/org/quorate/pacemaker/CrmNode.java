@@ -20,8 +20,9 @@ final class CrmNode {
                     "a node is removed with: crm cluster remove " + given.needed("remove"));
         }
         if (given.has("partition")) {
-            return ToolStep.Says.out(cluster.nodes().stream().filter(cluster::isMember).map(NodeName::value)
-                    .collect(Collectors.joining(" ")));
+            return ToolStep.Says
+                    .out(cluster.nodes().stream().filter(cluster::isReachable).map(NodeName::value)
+                            .collect(Collectors.joining(" ")));
         }
         if (given.has("list")) {
             return new ToolStep.Says(CrmExit.OK, cluster.nodes().stream().map(node -> line(cluster, node))
@@ -43,7 +44,7 @@ final class CrmNode {
     }
 
     private static String line(LocalCluster cluster, NodeName node) {
-        return LocalCluster.number(node) + " " + node + " " + (cluster.isMember(node) ? "member" : "lost")
+        return LocalCluster.number(node) + " " + node + " " + (cluster.isReachable(node) ? "member" : "lost")
                 + "\n";
     }
 

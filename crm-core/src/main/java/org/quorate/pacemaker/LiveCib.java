@@ -70,14 +70,14 @@ final class LiveCib {
 
     private Element nodeState(NodeName node) {
         var state = Element.of("node_state", "id", id(node), "uname", node.value());
-        if (!cluster.isMember(node)) {
-            // An unclean node stays expected=member. DRBD's handler waits for that to change before it treats
-            // the peer as fenced.
-            return state.with("in_ccm", "false").with("crmd", "offline").with("join", "down").with("expected",
-                    cluster.unclean().contains(node) ? "member" : "down");
-        }
-        return state.with("in_ccm", "true").with("crmd", "online").with("join", "member")
-                .with("expected", "member").withChildren(List.of(attributes(node), history(node)));
+        boolean isReachable = cluster.isReachable(node);
+        // An unclean node is offline but expected. DRBD's handler polls until one of the two changes.
+        var seen = state.with("in_ccm", Boolean.toString(isReachable))
+                .with("crmd", isReachable ? "online" : "offline")
+                .with("join", isReachable ? "member" : "down")
+                .with("expected",
+                        cluster.isMember(node) || cluster.unclean().contains(node) ? "member" : "down");
+        return cluster.isMember(node) ? seen.withChildren(List.of(attributes(node), history(node))) : seen;
     }
 
     private Element attributes(NodeName node) {

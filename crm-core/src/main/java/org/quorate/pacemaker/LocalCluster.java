@@ -49,6 +49,11 @@ public record LocalCluster(ClusterState state, NodeName self, String dc, Quorum 
         return status != null && status.isMember();
     }
 
+    /** Whether a member is in this node's partition. Without quorum the log's word on others is stale. */
+    boolean isReachable(NodeName node) {
+        return isMember(node) && (quorum == Quorum.HELD || node.equals(self));
+    }
+
     /** The node of that name, ignoring case. */
     NodeName node(String name) {
         return nodes().stream().filter(node -> node.value().equalsIgnoreCase(name)).findFirst()

@@ -80,6 +80,12 @@ final class FakeControl implements ClusterControl {
         touch();
     }
 
+    synchronized void regainQuorum() {
+        lease = Duration.ofMillis(200);
+        agrees = true;
+        touch();
+    }
+
     synchronized void disagree() {
         agrees = false;
     }
