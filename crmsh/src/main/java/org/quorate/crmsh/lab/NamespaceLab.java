@@ -1,11 +1,14 @@
 package org.quorate.crmsh.lab;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lab whose nodes are namespaces. One outer {@link NamespaceSet}, the holder, contains the bridge, the
@@ -13,16 +16,21 @@ import java.util.List;
  */
 public final class NamespaceLab implements Lab {
 
+    /** A folder in memory that all namespace nodes and the client share, like a SAN. */
+    public static final Path SHARED = Path.of("/run/shared");
+
     static final int CLIENT_NUMBER = 200;
     private static final Duration STEP = Duration.ofSeconds(10);
 
     private final NamespaceSupport.Namespaces isolation;
     private final NamespaceSet holder;
+    private final @Nullable LabCgroups cgroups;
     private final List<LabNode> nodes = new ArrayList<>();
     private final NamespaceNode client;
 
-    private NamespaceLab(LabPlan plan, NamespaceSupport.Namespaces isolation, NamespaceSet holder)
-            throws IOException {
+    private NamespaceLab(LabPlan plan, NamespaceSupport.Namespaces isolation, NamespaceSet holder,
+            @Nullable LabCgroups cgroups) throws IOException {
+        this.cgroups = cgroups;
         this.isolation = isolation;
         this.holder = holder;
         var machines = new ArrayList<MachineNode>();
@@ -64,10 +72,11 @@ public final class NamespaceLab implements Lab {
         var command = new ArrayList<>(isolation.unshare());
         command.addAll(List.of("sh", "-c", BundledScript.of(Lab.class, "holder.sh")));
         var holder = NamespaceSet.begin("the laboratory", command, 1);
+        var cgroups = isolation.asRoot() ? LabCgroups.open().orElse(null) : null;
         try {
-            return new NamespaceLab(plan, isolation, holder);
+            return new NamespaceLab(plan, isolation, holder, cgroups);
         } catch (IOException e) {
-            holder.close();
+            close(holder, cgroups);
             throw e;
         }
     }
@@ -94,7 +103,28 @@ public final class NamespaceLab implements Lab {
 
     @Override
     public void close() {
+        close(holder, cgroups);
+    }
+
+    private static void close(NamespaceSet holder, @Nullable LabCgroups cgroups) {
         holder.close();
+        try {
+            if (cgroups != null) {
+                cgroups.remove();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether each namespace node has a cgroup v2 tree of its own. That needs root. */
+    public boolean hasCgroups() {
+        return cgroups != null;
+    }
+
+    /** A cgroup for one boot of a node, if the lab has cgroups. */
+    Optional<Path> newCgroup(String node) throws IOException {
+        return cgroups == null ? Optional.empty() : Optional.of(cgroups.newSubtree(node));
     }
 
     /** Runs a batch of {@code ip} commands in the bridge's namespace. */
@@ -111,16 +141,6 @@ public final class NamespaceLab implements Lab {
         var script = "ip link delete \"$1\" 2>/dev/null || ! ip link show \"$1\" 2>/dev/null";
         Commands.require(holder.enter(isRoot(), List.of("--net"), List.of("sh", "-c", script, "sh", cable)),
                 STEP);
-    }
-
-    /** Starts a world nested in this lab, as a child of the holder's PID 1. */
-    NamespaceSet beginNode(String name, List<String> arguments) throws IOException {
-        var command = new ArrayList<>(
-                List.of("unshare", "--net", "--mount", "--uts", "--ipc", "--pid", "--fork",
-                        "--kill-child", "--mount-proc", "sh", "-c", BundledScript.of(Lab.class, "node.sh"),
-                        "sh"));
-        command.addAll(arguments);
-        return NamespaceSet.begin("node " + name, holder.enter(isRoot(), command), 2);
     }
 
     NamespaceSet holder() {

@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** A node that is a nested set of namespaces on the host's kernel. */
 public final class NamespaceNode extends PluggedNode {
 
-    private @Nullable NamespaceSet world;
+    private volatile @Nullable NamespaceSet world;
+    /** The root of the node's cgroup namespace on the host. Null in a lab without cgroups. */
+    private volatile @Nullable Path cgroup;
 
     NamespaceNode(NamespaceLab lab, Place place) {
         super(lab, place);
@@ -64,8 +67,8 @@ public final class NamespaceNode extends PluggedNode {
         if (isAlive()) {
             throw new IOException("node " + name() + " is alive");
         }
-        var begun = lab().beginNode(name(),
-                List.of(name(), place().disk().toString(), address(), address6()));
+        cgroup = lab().newCgroup(name()).orElse(null);
+        var begun = begin();
         try {
             lab().atSwitch("link add name " + cable() + " type veth peer name eth0 netns " + begun.init(),
                     "link set " + cable() + " master switch up");
@@ -75,6 +78,17 @@ public final class NamespaceNode extends PluggedNode {
             begun.close();
             throw e;
         }
+    }
+
+    /** Starts a world nested in the lab, as a child of the holder's PID 1. */
+    private NamespaceSet begin() throws IOException {
+        var command = new ArrayList<>(List.of("unshare"));
+        command.addAll(namespaces());
+        command.addAll(List.of("--fork", "--kill-child", "--mount-proc", "sh", "-c",
+                BundledScript.of(Lab.class, "node.sh"), "sh", name(), place().disk().toString(), address(),
+                address6(), cgroup == null ? "-" : "cgroups"));
+        return NamespaceSet.begin("node " + name(), inCgroup(lab().holder().enter(lab().isRoot(), command)),
+                2);
     }
 
     @Override
@@ -95,7 +109,19 @@ public final class NamespaceNode extends PluggedNode {
     }
 
     private List<String> inside(List<String> command) {
-        return world().enter(lab().isRoot(), command);
+        return inCgroup(world().enter(lab().isRoot(), namespaces(), command));
+    }
+
+    private List<String> namespaces() {
+        var namespaces = new ArrayList<>(NamespaceSet.NAMESPACES);
+        if (cgroup != null) {
+            namespaces.add("--cgroup");
+        }
+        return namespaces;
+    }
+
+    private List<String> inCgroup(List<String> command) {
+        return cgroup == null ? command : LabCgroups.within(cgroup, command);
     }
 
     private NamespaceSet world() {

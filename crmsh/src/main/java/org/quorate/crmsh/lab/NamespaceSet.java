@@ -21,6 +21,8 @@ import java.util.concurrent.TimeoutException;
  */
 final class NamespaceSet implements AutoCloseable {
 
+    static final List<String> NAMESPACES = List.of("--net", "--mount", "--uts", "--ipc", "--pid");
+
     /** The parent shell. It keeps its own messages ("Killed") out of the command's stderr. */
     private static final String PARENT = "exec 3>&2 2>/dev/null; \"$@\" 2>&3 3>&-; exit $?";
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -78,7 +80,7 @@ final class NamespaceSet implements AutoCloseable {
      * As the parent, nsenter would stop itself whenever the command is stopped.
      */
     List<String> enter(boolean asRoot, List<String> command) {
-        return enter(asRoot, List.of("--net", "--mount", "--uts", "--ipc", "--pid"), command);
+        return enter(asRoot, NAMESPACES, command);
     }
 
     List<String> enter(boolean asRoot, List<String> namespaces, List<String> command) {

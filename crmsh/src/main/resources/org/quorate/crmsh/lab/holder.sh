@@ -2,7 +2,7 @@
 # close. That happens when the JVM exits for any reason. The kernel then kills every process in the lab.
 set -e
 mount -t tmpfs -o size=1g,mode=755 lab /run
-mkdir /run/lab
+mkdir /run/lab /run/shared
 ip link set lo up
 ip link add name switch type bridge forward_delay 0 stp_state 0
 ip link set switch up

@@ -1,10 +1,10 @@
-# Removes the folder $1 when stdin closes, which happens at the latest when the JVM exits. It retries, because
-# the nodes' programs may still write while they are being killed.
+# Removes the folder $1 when stdin closes, which happens at the latest when the JVM exits. It retries for 10 s,
+# because the nodes' programs may still be dying. Unlike rm, find also removes cgroups, whose files cannot go first.
 trap '' INT TERM HUP
 cat >/dev/null
-for _ in 1 2 3 4 5 6 7 8 9 10; do
-    rm -rf "$1" 2>/dev/null
+for _ in $(seq 100); do
+    find "$1" -depth -delete 2>/dev/null
     [ -e "$1" ] || exit 0
-    sleep 0.2
+    sleep 0.1
 done
 exit 1

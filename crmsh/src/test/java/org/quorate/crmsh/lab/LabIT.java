@@ -172,6 +172,16 @@ class LabIT {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("isolations")
+    void nodesShareAFolder(NamespaceSupport.Namespaces isolation) throws IOException {
+        try (var lab = NamespaceLab.open(LabPlan.of("n1", "n2"), isolation)) {
+            lab.node("n1").exec("touch", NamespaceLab.SHARED + "/seen");
+
+            assertThat(lab.node("n2").exec("ls", NamespaceLab.SHARED.toString()).text()).isEqualTo("seen\n");
+        }
+    }
+
     @Test
     void leavesNothingWhenItsJvmIsKilled() throws IOException, InterruptedException {
         leavesNothingWhenKilled(victim(System.getProperty("java.class.path")));
