@@ -30,7 +30,7 @@ class FencingIT {
     @BeforeAll
     void start() throws IOException {
         test = ClusterUnderTest.start(List.of("n1", "n2", "n3"), List.of(), PowerSwitch::install);
-        power = new PowerSwitch(test);
+        power = new PowerSwitch(test.lab());
         configure("primitive", "ipmi", "stonith:fence_lab", "params", "pcmk_host_list=n1,n2,n3", "op",
                 "monitor",
                 "interval=1s");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
@@ -15,7 +16,7 @@ import org.quorate.crmsh.lab.LabNode;
  * and waits for an answer. Only this class turns a node off. {@code fence_cut} simulates a device that cuts
  * off a node's storage and leaves it on.
  */
-final class PowerSwitch implements AutoCloseable {
+public final class PowerSwitch implements AutoCloseable {
 
     private static final Path BOX = Path.of("/run/disk/power");
     private static final long LOOK_MS = 20;
@@ -64,19 +65,24 @@ final class PowerSwitch implements AutoCloseable {
             mount --bind /run/sbin /usr/sbin
             """;
 
-    private final ClusterUnderTest test;
+    /** A node's power was off at that {@link System#nanoTime()}. */
+    public record Shot(String node, long nanos) {}
+
+    private final Lab lab;
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final List<String> passwords = new CopyOnWriteArrayList<>();
+    private final List<Shot> shots = new CopyOnWriteArrayList<>();
     private final Thread thread;
     private volatile boolean ended;
+    private volatile boolean isBroken;
 
-    PowerSwitch(ClusterUnderTest test) {
-        this.test = test;
+    public PowerSwitch(Lab lab) {
+        this.lab = lab;
         this.thread = Thread.ofPlatform().daemon().name("power-switch").start(this::serve);
     }
 
     /** Installs the fence agent. Call this before the node's daemon starts. */
-    static void install(LabNode node) throws IOException {
+    public static void install(LabNode node) throws IOException {
         var output = node.exec("sh", "-c", INSTALL);
         if (output.exit() != 0) {
             throw new IOException("fence_lab cannot be installed on " + node.name() + ": " + output.text());
@@ -84,7 +90,7 @@ final class PowerSwitch implements AutoCloseable {
     }
 
     /** The handled requests in order. Each has action, node and plug, such as {@code reboot n1 left}. */
-    List<String> asked() {
+    public List<String> asked() {
         return List.copyOf(asked);
     }
 
@@ -93,7 +99,22 @@ final class PowerSwitch implements AutoCloseable {
         return List.copyOf(passwords);
     }
 
-    void forget() {
+    /** Fails every request until {@link #repair}. */
+    public void breakDown() {
+        isBroken = true;
+    }
+
+    public void repair() {
+        isBroken = false;
+    }
+
+    /** The requests that turned a node off or found it off, in order. */
+    public List<Shot> shots() {
+        return List.copyOf(shots);
+    }
+
+    public void forget() {
+        shots.clear();
         asked.clear();
         passwords.clear();
     }
@@ -101,7 +122,7 @@ final class PowerSwitch implements AutoCloseable {
     private void serve() {
         while (!ended) {
             try {
-                for (var node : test.lab().nodes()) {
+                for (var node : lab.nodes()) {
                     look(node);
                 }
                 Thread.sleep(LOOK_MS);
@@ -135,14 +156,15 @@ final class PowerSwitch implements AutoCloseable {
         }
     }
 
-    private int act(Map<String, String> values) throws IOException {
+    /** Holds this switch's lock, so that a test can keep its own power changes apart. */
+    private synchronized int act(Map<String, String> values) throws IOException {
         var action = values.getOrDefault("action", "");
-        var target = test.node(values.getOrDefault("nodename", ""));
+        var target = lab.node(values.getOrDefault("nodename", ""));
         asked.add(action + " " + target.name() + " " + values.getOrDefault("plug", ""));
         if (values.containsKey("passwd")) {
             passwords.add(values.getOrDefault("passwd", ""));
         }
-        if (values.containsKey("broken")) {
+        if (isBroken || values.containsKey("broken")) {
             return 1;
         }
         if (values.getOrDefault("agent", "").equals("fence_cut")) {
@@ -151,8 +173,11 @@ final class PowerSwitch implements AutoCloseable {
         if (action.equals("status")) {
             return target.isAlive() ? 0 : 2;
         }
-        if (!action.equals("on") && target.isAlive()) {
-            target.kill9();
+        if (!action.equals("on")) {
+            if (target.isAlive()) {
+                target.kill9();
+            }
+            shots.add(new Shot(target.name(), System.nanoTime()));
         }
         if (!action.equals("off") && !target.isAlive()) {
             target.revive();

@@ -1,0 +1,59 @@
+package org.quorate.compare;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.crmsh.demo.LabCluster;
+import org.quorate.crmsh.demo.View;
+import org.quorate.crmsh.lab.Lab;
+import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.LabProcess;
+import org.quorate.crmsh.lab.Output;
+
+/** This checkout's distribution, as {@code quorated setup} configures it. */
+final class QuorateStack implements Stack {
+
+    private final LabCluster cluster;
+
+    QuorateStack(Lab lab) throws IOException {
+        cluster = LabCluster.setUp(lab,
+                new LabCluster.Plan("compare", ClusterUnderTest.HOME, List.of(), LabCluster.Security.TLS));
+    }
+
+    @Override
+    public LabProcess start(LabNode node) throws IOException {
+        return cluster.startDaemon(node);
+    }
+
+    @Override
+    public void killDaemon(LabNode node) throws IOException {
+        cluster.daemon(node).signal("KILL");
+    }
+
+    @Override
+    public Output crm(LabNode node, String... words) throws IOException {
+        return cluster.crm(node, words);
+    }
+
+    @Override
+    public Optional<String> dc(LabNode node) {
+        return Optional.of(view(node).dc()).filter(name -> !name.isEmpty());
+    }
+
+    @Override
+    public boolean isSettled(List<LabNode> members) {
+        return members.stream().map(this::view)
+                .allMatch(view -> view.isQuorate() && view.isSettled() && view.members() == members.size()
+                        && members.stream().map(LabNode::name).allMatch(view::isMember));
+    }
+
+    private View view(LabNode node) {
+        return cluster.status(node).map(View::of).orElse(View.NOTHING);
+    }
+
+    @Override
+    public String logTail(LabNode node, int lines) {
+        return cluster.logTail(node, lines);
+    }
+}

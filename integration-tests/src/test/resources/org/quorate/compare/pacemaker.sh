@@ -1,0 +1,16 @@
+# Runs Corosync and Pacemaker in the order of their systemd units. SIGTERM shuts both down; if Corosync dies,
+# Pacemaker exits by itself.
+corosync -f -c /run/disk/corosync.conf &
+corosync=$!
+for _ in $(seq 300); do
+    ! corosync-cfgtool -s >/dev/null 2>&1 || break
+    sleep 0.1
+done
+PCMK_logfile=/run/disk/pacemaker.log PCMK_logfacility=none pacemakerd &
+pacemaker=$!
+trap 'kill "$pacemaker"' TERM
+# The first wait also ends when the signal arrives.
+wait "$pacemaker"
+wait "$pacemaker"
+kill "$corosync"
+wait "$corosync"
