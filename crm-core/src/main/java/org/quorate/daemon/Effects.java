@@ -127,6 +127,7 @@ final class Effects {
                 guard(until.bootNanos());
             }
             case NodeEffect.Isolate isolate -> parts.isolator().isolate(isolate);
+            case NodeEffect.Instruct _,NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ -> throw new IllegalStateException("not requested by the controller");
             case NodeEffect.Exit(var why) -> ended.complete(why);
             case NodeEffect.WakeAt _,NodeEffect.Say _ ->
                 throw new IllegalStateException("done by the loop");

@@ -98,7 +98,7 @@ public final class NodeController {
             case NodeEvent.Isolated isolated -> IsolationPhase.isolated(step, isolated);
             case NodeEvent.LeaveAsked _ -> asked(step, Intent.LEAVE);
             case NodeEvent.RestartAsked _ -> asked(step, Intent.RESTART);
-            case NodeEvent.Woken _ -> {
+            case NodeEvent.Woken _,NodeEvent.Killed _,NodeEvent.Paused _,NodeEvent.Resumed _,NodeEvent.Examined _ -> {
             }
         }
     }

@@ -2,13 +2,16 @@ package org.quorate.node;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.quorate.agent.AgentCall;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardDeadline;
+import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ActionId;
 import org.quorate.state.Command;
+import org.quorate.state.Frozen;
 import org.quorate.state.Work;
 
 /** An effect that the node controller requests. */
@@ -53,6 +56,43 @@ public sealed interface NodeEffect {
          */
         public boolean hasPassed(long nowBootNanos) {
             return bootNanos != NOTHING && nowBootNanos >= bootNanos;
+        }
+    }
+
+    /** Give the guardian these orders, in place of the last ones, before any later effect is performed. */
+    record Instruct(GuardOrders orders) implements NodeEffect {}
+
+    /**
+     * Pause the resource at once: end its running agent, suspend its monitors, remove its addresses, freeze its
+     * processes, and record that. It may be paused already, or resuming. If the pause is not certain, kill it.
+     * Answer with {@link NodeEvent.Paused}.
+     */
+    record Pause(ResourceId resource) implements NodeEffect {}
+
+    /**
+     * Resume paused resources: thaw all, run the start of those that had an address removed, and run their
+     * monitors at once. Answer with {@link NodeEvent.Resumed} for each that no later Pause has overtaken.
+     */
+    record Resume(List<AgentCall> starts) implements NodeEffect {
+
+        public Resume {
+            starts = List.copyOf(starts);
+        }
+    }
+
+    /** Kill a resource whose agent cannot be called. Answer with {@link NodeEvent.Isolated}. */
+    record Kill(ResourceId resource) implements NodeEffect {}
+
+    /**
+     * Find out whether these running resources would end as their holds say. Answer with
+     * {@link NodeEvent.Examined}.
+     *
+     * @param basedOn the log index of the state that their terms come from
+     */
+    record Examine(long basedOn, Set<ResourceId> resources) implements NodeEffect {
+
+        public Examine {
+            resources = Frozen.of(resources);
         }
     }
 

@@ -2,6 +2,7 @@ package org.quorate.node;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedSet;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.membership.Incarnation;
@@ -9,6 +10,7 @@ import org.quorate.membership.Timings;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Frozen;
 import org.quorate.state.Outcome;
 
 /** An event that the node controller reacts to. */
@@ -59,6 +61,28 @@ public sealed interface NodeEvent {
 
     /** A resource has been released: its agent took it down, or its processes and addresses were removed. */
     record Isolated(ResourceId resource, String how) implements NodeEvent {}
+
+    /** A stop was late, and the resource's processes and addresses are gone. Its stop may still run. */
+    record Killed(ResourceId resource) implements NodeEvent {}
+
+    /** A pause has ended. If it is not certain, the resource was killed. */
+    record Paused(ResourceId resource, boolean isCertain) implements NodeEvent {}
+
+    /** A paused resource runs again, or could not be resumed. */
+    record Resumed(ResourceId resource, boolean runs) implements NodeEvent {}
+
+    /**
+     * The answer to {@link NodeEffect.Examine}. With {@code basedOn} 0 it comes unasked, when a monitor finds
+     * a resource running that the guardian would not find.
+     *
+     * @param unguarded the resources that neither killing nor the watchdog would end
+     */
+    record Examined(long basedOn, Set<ResourceId> unguarded) implements NodeEvent {
+
+        public Examined {
+            unguarded = Frozen.of(unguarded);
+        }
+    }
 
     /** The administrator asked for a clean shutdown of this node. */
     record LeaveAsked() implements NodeEvent {}

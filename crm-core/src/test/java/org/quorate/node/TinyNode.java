@@ -228,6 +228,7 @@ final class TinyNode {
             case NodeEffect.Isolate(var chains, _) -> chains.forEach(chain -> isolate(chain, mine));
             case NodeEffect.WakeAt(var when) ->
                 cluster.at(when, () -> alive(mine, () -> local(new NodeEvent.Woken())));
+            case NodeEffect.Instruct _,NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ -> throw new IllegalStateException("not requested by the controller");
             case NodeEffect.Exit _ -> isUp = false;
             case NodeEffect.Say(var line) -> said.add(line);
         }

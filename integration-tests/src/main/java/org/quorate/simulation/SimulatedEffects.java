@@ -92,6 +92,7 @@ final class SimulatedEffects {
             case NodeEffect.Isolate(var chains, var deadline) -> chains.forEach(chain -> executor
                     .isolate(chain, deadline,
                             resource -> daemon.loops().offer(new NodeEvent.Isolated(resource, "let go"))));
+            case NodeEffect.Instruct _,NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ -> throw new IllegalStateException("not requested by the controller");
             case NodeEffect.Exit(var why) -> machine.exit(why);
             case NodeEffect.WakeAt _,NodeEffect.Say _ ->
                 throw new IllegalStateException("done by the loop");

@@ -261,6 +261,7 @@ final class HostStep extends HostSite {
                 offer(new NodeEvent.Isolated(new ResourceId(call.resource()), "stopped"));
             }));
             case NodeEffect.WakeAt(var when) -> nodeWake = when;
+            case NodeEffect.Instruct _,NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ -> throw new IllegalStateException("not requested by the controller");
             case NodeEffect.Exit _ -> health = Health.DOWN;
             case NodeEffect.RunFence _,NodeEffect.Say _ -> {
             }
