@@ -68,6 +68,10 @@ final class HistoryCib {
                     ? observed.known().operations().get(current)
                     : failure.last());
         }
+        if (observed.activity().equals(new Activity.Failing(Role.UNPROMOTED, "promote_0"))) {
+            // The instance has been demoted since. Policy takes a failed promote for the promoted role.
+            history.add("demote_0", OK, OK, 0);
+        }
         var agent = resource.primitive().agent();
         return Element.of("lrm_resource", "id", resource.id().value(), "class", agent.standard(), "provider",
                 agent.provider(), "type", agent.type()).withChildren(history.operations);

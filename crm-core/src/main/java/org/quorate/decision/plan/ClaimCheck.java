@@ -143,10 +143,16 @@ final class ClaimCheck {
                         && run.resource().resource().equals(claim.resource().resource());
     }
 
-    /** Whether an action of the plan ends that node's ownership. */
+    /**
+     * Whether an action of the plan ends that node's ownership. The stop of a restart does not end the
+     * promotion that was granted with it.
+     */
     private boolean isEnded(Held held, Run claim) {
-        return drafts.getOrDefault(held.resource(), List.of()).stream().map(Draft::work)
-                .map(Run.class::cast).anyMatch(run -> run.node().equals(held.node()) && ends(run, claim));
+        return drafts.getOrDefault(held.resource(), List.of()).stream()
+                .filter(draft -> !draft.isCarried() || claim.task() != Task.PROMOTE
+                        || isBeingStopped(held, claim))
+                .map(Draft::work).map(Run.class::cast)
+                .anyMatch(run -> run.node().equals(held.node()) && ends(run, claim));
     }
 
     /**

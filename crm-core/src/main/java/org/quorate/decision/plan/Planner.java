@@ -119,8 +119,7 @@ public final class Planner {
         var freshest = new FreshestReplica(this::look, restraints);
         for (int round = 1; round < ROUNDS; round++) {
             var look = freshest.look();
-            if (!countMoreAsDone(look) && !restrain(look, denied) && !awaitStops(look, denied)
-                    && !freezeDependencies(look)
+            if (!countMoreAsDone(look) && !restrain(look, denied) && !freezeDependencies(look)
                     && !cancelUnstableMoves(look)) {
                 return planned(freshest, denied, List.of());
             }
@@ -204,19 +203,6 @@ public final class Planner {
         return !restraints.equals(before);
     }
 
-    /** Defers the promotion of a restarting instance to a later plan. */
-    private boolean awaitStops(Round look, List<Denied> denied) {
-        var before = restraints;
-        for (var promotion : Restarts.promotedTooEarly(look.situation(), look.steps().drafts())) {
-            var id = promotion.resource();
-            var nodes = new TreeSet<>(Restarts.waiting(look.situation(), promotion));
-            nodes.addAll(restraints.stale().getOrDefault(id, List.of()));
-            restraints = restraints.notPromoting(id, nodes);
-            denied.add(new Denied(id, List.of(), true));
-        }
-        return !restraints.equals(before);
-    }
-
     /** Freezes the resources that another resource still depends on. */
     private boolean freezeDependencies(Round look) {
         var before = restraints;
@@ -242,8 +228,10 @@ public final class Planner {
         return !restraints.equals(before);
     }
 
-    private Planned planned(FreshestReplica freshest, List<Denied> denied, List<Denial> left) {
+    private Planned planned(FreshestReplica freshest, List<Denied> denied, List<Denial> stillDenied) {
         var look = freshest.look();
+        var left = new ArrayList<>(stillDenied);
+        left.addAll(Restarts.deferred(look.situation(), look.steps().drafts()));
         denied.addAll(freshest.denials());
         var drafts = new ArrayList<Draft>();
         inFlight.stream().filter(action -> !look.steps().has(action))

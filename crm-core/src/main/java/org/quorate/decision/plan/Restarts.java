@@ -1,43 +1,58 @@
 package org.quorate.decision.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.membership.NodeName;
-import org.quorate.model.Role;
 import org.quorate.decision.actions.Draft;
+import org.quorate.decision.plan.ClaimCheck.Denial;
+import org.quorate.decision.plan.ClaimCheck.Term;
 import org.quorate.decision.situation.Situation;
-import org.quorate.state.Activity;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 
 /**
- * Defers the promotion of a restarting instance until its stop has ended. An agent withdraws its promotion
- * score when it stops, and may prefer another instance after it starts. A node runs its adopted actions
- * without a new decision, so the promotion must not be in the same transition.
+ * Keeps a restarting instance from being promoted on a score that its agent withdraws when it stops.
+ *
+ * <p>The promotion stays in the transition if it waits for a notification on another node. It is not in
+ * flight until then, so the decision that follows a changed score can still drop it. Otherwise the node would
+ * run stop, start and promote without a new decision, and the promotion is left to the plan after the stop.
+ * The notification variables name it either way: agents recognise a recovery by that.
  */
 final class Restarts {
 
     private Restarts() {}
 
-    /** The new promotions that rely on the score of an instance that stops first. */
-    static List<Run> promotedTooEarly(Situation situation, List<Draft> drafts) {
-        return runs(drafts.stream().filter(draft -> !draft.isCarried()), Work.Task.PROMOTE)
-                .filter(promotion -> situation.node(promotion.node())
-                        .flatMap(node -> node.facts().attribute("master-" + promotion.resource()))
-                        .isPresent())
-                .filter(promotion -> !promotion.resource().isInstance()
-                        && runs(drafts.stream(), Work.Task.STOP)
-                                .anyMatch(stop -> stop.resource().equals(promotion.resource())
-                                        && stop.node().equals(promotion.node())))
-                .toList();
+    /** The promotions that are left to a later plan, and their notifications. */
+    static List<Denial> deferred(Situation situation, List<Draft> drafts) {
+        var deferred = new ArrayList<Denial>();
+        for (var draft : drafts) {
+            if (!draft.isCarried() && draft.work() instanceof Run promotion
+                    && reliesOnOldScore(situation, promotion, drafts)) {
+                var notices = drafts.stream().filter(other -> announces(situation, other, promotion))
+                        .toList();
+                if (runs(notices.stream(), Work.Task.NOTIFY)
+                        .allMatch(notice -> notice.node().equals(promotion.node()))) {
+                    Stream.concat(Stream.of(draft), notices.stream())
+                            .forEach(one -> deferred.add(new Denial(one, promotion, Term.SOON, List.of())));
+                }
+            }
+        }
+        return deferred;
     }
 
-    /** The nodes on which promotion must wait: all but the other nodes that are already promoted. */
-    static List<NodeName> waiting(Situation situation, Run promotion) {
-        return situation.nodes().keySet().stream().filter(node -> node.equals(promotion.node())
-                || !situation.state().resource(promotion.resource()).on(node).activity()
-                        .equals(new Activity.Active(Role.PROMOTED)))
-                .toList();
+    private static boolean reliesOnOldScore(Situation situation, Run run, List<Draft> drafts) {
+        return run.task() == Work.Task.PROMOTE && !run.resource().isInstance()
+                && situation.node(run.node())
+                        .flatMap(node -> node.facts().attribute("master-" + run.resource())).isPresent()
+                && runs(drafts.stream(), Work.Task.STOP).anyMatch(
+                        stop -> stop.resource().equals(run.resource()) && stop.node().equals(run.node()));
+    }
+
+    private static boolean announces(Situation situation, Draft draft, Run promotion) {
+        var configuration = situation.configuration();
+        return !draft.isCarried() && draft.work() instanceof Run run && Announcements.isBefore(run)
+                && Announcements.operation(run).equals(promotion.task().word())
+                && configuration.topOf(run.resource()).equals(configuration.topOf(promotion.resource()));
     }
 
     /** The runs of one task. */

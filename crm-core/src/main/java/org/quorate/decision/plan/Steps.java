@@ -70,13 +70,13 @@ final class Steps {
         plan.steps().stream().filter(step -> step.what().task().equals("migrate_from"))
                 .forEach(step -> steps.migrating.add(step.what().resource()));
         var behind = new HashMap<Integer, SequencedSet<Draft>>();
-        var announced = steps.announced(plan);
+        var announced = steps.announcements(plan);
         for (var step : plan.steps()) {
             var firsts = new LinkedHashSet<Draft>();
             for (var id : step.after()) {
                 firsts.addAll(behind.getOrDefault(id, new LinkedHashSet<>()));
             }
-            var draft = steps.draft(step).filter(one -> !steps.announcesAgain(one, announced));
+            var draft = steps.draft(step, announced);
             if (draft.isEmpty()) {
                 behind.put(step.id(), firsts);
                 continue;
@@ -98,31 +98,10 @@ final class Steps {
         return steps;
     }
 
-    /** An upcoming operation of a clone. */
-    private record Occasion(ResourceId top, String operation) {}
-
-    /** The operations whose planned steps are all in flight. Their pre-notifications have been sent. */
-    private Set<Occasion> announced(Plan plan) {
-        var hasBegun = new HashMap<Occasion, Boolean>();
-        if (!inFlight.isEmpty()
-                && plan.steps().stream().anyMatch(step -> step.what().task().equals("notify"))) {
-            for (var step : plan.steps()) {
-                if (work(step).orElse(null) instanceof Run run && changes(run)) {
-                    hasBegun.merge(
-                            new Occasion(situation.configuration().topOf(run.resource()), run.task().word()),
-                            inFlight.containsKey(shape(run)), Boolean::logicalAnd);
-                }
-            }
-        }
-        hasBegun.values().removeIf(has -> !has);
-        return hasBegun.keySet();
-    }
-
-    private boolean announcesAgain(Draft draft, Set<Occasion> announced) {
-        return !draft.isCarried() && draft.work() instanceof Run run && run.task() == Task.NOTIFY
-                && "pre".equals(run.told().get("notify_type"))
-                && announced.contains(new Occasion(situation.configuration().topOf(run.resource()),
-                        run.told().getOrDefault("notify_operation", "")));
+    private Announcements announcements(Plan plan) {
+        var told = plan.steps().stream().filter(step -> Announcements.hasLists(step.meta()))
+                .flatMap(step -> work(step).stream()).filter(Run.class::isInstance).map(Run.class::cast);
+        return Announcements.of(situation, told.toList(), inFlight.keySet());
     }
 
     /** Adds edges from the direct predecessors only. The others follow transitively. */
@@ -171,17 +150,22 @@ final class Steps {
         };
     }
 
-    private Optional<Draft> draft(Plan.Step step) {
-        return work(step).map(work -> {
+    private Optional<Draft> draft(Plan.Step step, Announcements announced) {
+        return work(step).flatMap(work -> {
             var action = inFlight.get(shape(work));
-            return action == null
-                    ? Draft.fresh(work, Reasons.of(situation, step, work))
-                    : Draft.carried(action);
+            if (action != null) {
+                return Optional.of(Draft.carried(action));
+            }
+            if (work instanceof Run run && announced.isRepeated(run)) {
+                return Optional.empty();
+            }
+            return Optional.of(Draft.fresh(work instanceof Run run ? announced.asAnnounced(run) : work,
+                    Reasons.of(situation, step, work)));
         });
     }
 
     /** The identity of an action. It ignores the timeout and the extra variables. */
-    private static Work shape(Work work) {
+    static Work shape(Work work) {
         return switch (work) {
             case Run run -> new Run(run.node(), run.incarnation(), run.resource(), run.task(), run.interval(),
                     Role.STOPPED, Duration.ZERO, run.isMigration()

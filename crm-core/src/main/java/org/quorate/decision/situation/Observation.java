@@ -2,6 +2,7 @@ package org.quorate.decision.situation;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +10,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
 import org.quorate.rules.ResourceOptions.Recovery;
 import org.quorate.state.Action;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Failures;
+import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Work;
 
@@ -48,7 +52,7 @@ final class Observation {
         var onNodes = new TreeMap<NodeName, Observed>();
         for (var node : members) {
             var running = inFlight.getOrDefault(resource, Map.of()).getOrDefault(node, List.of());
-            onNodes.put(node, observe(status.on(node), running, recovery));
+            onNodes.put(node, stillFailing(resource, node, observe(status.on(node), running, recovery)));
         }
         return new History(resource, status, onNodes);
     }
@@ -74,6 +78,36 @@ final class Observation {
         }
         var failures = FailureHistory.counting(known.failures(), recovery, now);
         return new Observed(known, activity, running, failures, monitors);
+    }
+
+    /**
+     * A demote does not mend a failed instance, although the log then records it as unpromoted. It stays
+     * failed until the stop that was planned for that failure, unless the failure is cleaned up.
+     */
+    private Observed stillFailing(ResourceId resource, NodeName node, Observed observed) {
+        if (observed.failures().isEmpty()
+                || !observed.activity().equals(new Activity.Active(Role.UNPROMOTED))
+                || observed.inFlight().stream().anyMatch(action -> isStop(action, node))
+                || state.progress().transition().with(resource).stream()
+                        .noneMatch(action -> isStop(action, node) && !state.progress().hasEnded(action)
+                                && action.reason().kind() == Reason.Kind.FAILED)) {
+            return observed;
+        }
+        var start = observed.known().operations().get("start_0");
+        return observed.failures().entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(Failures.MANUAL))
+                .filter(entry -> start == null
+                        || entry.getValue().last().action().compareTo(start.action()) > 0)
+                .max(Comparator.comparing(entry -> entry.getValue().last().action()))
+                .map(entry -> new Observed(observed.known(),
+                        new Activity.Failing(Role.UNPROMOTED, entry.getKey()), observed.inFlight(),
+                        observed.failures(), observed.monitors()))
+                .orElse(observed);
+    }
+
+    private static boolean isStop(Action action, NodeName node) {
+        return action.work() instanceof Work.Run run && run.task() == Work.Task.STOP
+                && run.node().equals(node);
     }
 
     private static Activity after(Work.Run run, Activity before) {
