@@ -1,7 +1,6 @@
 package org.quorate.api;
 
 import java.time.Duration;
-import org.quorate.membership.Timings;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Vitals;
 
@@ -11,7 +10,5 @@ import org.quorate.membership.Vitals;
  * @param loop the event loop's priority
  * @param loopDelay how long an event waited for the loop
  * @param guardLeft the time left until the guardian's deadline when it was extended; zero if it was not
- * @param raft the timings with which Raft was started
  */
-public record Punctuality(Vitals heartbeats, ThreadPriority loop, Duration loopDelay, Duration guardLeft,
-        Timings raft) {}
+public record Punctuality(Vitals heartbeats, ThreadPriority loop, Duration loopDelay, Duration guardLeft) {}

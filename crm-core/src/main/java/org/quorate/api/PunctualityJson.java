@@ -4,12 +4,11 @@ import static org.quorate.codec.Json.list;
 import static org.quorate.codec.Json.object;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.codec.Json;
-import org.quorate.membership.Timings;
 import org.quorate.membership.ThreadPriority;
+import org.quorate.membership.Timings;
 import org.quorate.model.Durations;
 import org.quorate.model.EnumWords;
 
@@ -31,8 +30,8 @@ final class PunctualityJson {
                 .put("loopLate", millis(punctuality.loopDelay()))
                 .put("leaseLeft", millis(heartbeats.leaseLeft()))
                 .put("guardLeft", millis(punctuality.guardLeft()))
-                .put("raftElection", millis(punctuality.raft().raftElection()))
-                .put("raftElectionAtMost", millis(punctuality.raft().raftElectionAtMost()))
+                .put("raftElection", millis(Timings.RAFT_ELECTION))
+                .put("raftElectionAtMost", millis(Timings.RAFT_ELECTION_AT_MOST))
                 .put("gaps", list(heartbeats.gaps().entrySet(), gap -> object()
                         .put("node", gap.getKey().value()).put("gap", millis(gap.getValue())).done()))
                 .put("leasesEnded", heartbeats.leasesEnded())
@@ -43,12 +42,9 @@ final class PunctualityJson {
         return duration.toMillis() + "ms";
     }
 
-    /** Advice on priorities and timings; empty if none is needed. */
+    /** Advice on priorities; empty if none is needed. */
     static List<String> advice(Punctuality punctuality, Timings inForce) {
-        var advice = new ArrayList<String>();
-        ofPriority(punctuality.heartbeats().urgency(), inForce.failureDetection()).ifPresent(advice::add);
-        ofRaft(punctuality.raft(), inForce).ifPresent(advice::add);
-        return advice;
+        return ofPriority(punctuality.heartbeats().urgency(), inForce.failureDetection()).stream().toList();
     }
 
     private static Optional<String> ofPriority(ThreadPriority urgency, Duration detection) {
@@ -66,14 +62,5 @@ final class PunctualityJson {
                 + Durations.text(detection) + " it may be considered dead when it is busy; " + grant
                 + ", or set failure-detection=" + Durations.text(Timings.CALM_WITHOUT_PRIORITY)
                 + " or more");
-    }
-
-    private static Optional<String> ofRaft(Timings started, Timings inForce) {
-        return started.hasSameRaftTimeouts(inForce)
-                ? Optional.empty()
-                : Optional.of("Raft on this node still uses the timeouts of failure-detection="
-                        + Durations.text(started.failureDetection()) + ", not of the "
-                        + Durations.text(inForce.failureDetection())
-                        + " in force: to fix that, run 'crm cluster restart' on this node");
     }
 }

@@ -212,8 +212,7 @@ final class Daemon implements AutoCloseable {
     }
 
     private Punctuality punctuality() {
-        return new Punctuality(membership.vitals(), loop.urgency(), loop.delay(), effects.guardLeft(),
-                detection.atStart());
+        return new Punctuality(membership.vitals(), loop.urgency(), loop.delay(), effects.guardLeft());
     }
 
     /** Waits until the daemon must exit, and returns the reason. */

@@ -18,19 +18,14 @@ import java.time.Duration;
  *    killing                  0.1 B or 20 ms  20 ms    the larger one; time to scan all processes
  *    takeover wait            1.03 (L + B)    515 ms   two clocks drift apart by at most 3 %
  *    stalled log              10 D            5 s      a node that applies nothing loses its membership
- *    Raft's election, least   4 D, 2 to 3 s   2 s      a fallback: heartbeats find a dead leader after D
- *    Raft's election, most    6 D, 3 to 15 s  3 s
- *    Raft's first election    least / 8       250 ms   up to twice as long
  * </pre>
  *
  * <p>D is at least {@link #SHORTEST}; a smaller value would leave no time between stopping and killing.
  * Heartbeats never wait for a disk. But a disk that blocks a commit for 10 D stalls the log, and the node
  * loses its membership.
  *
- * <p>A change of D takes effect on each node when that node applies it. Only Raft's timeouts are fixed at
- * daemon start, so they may differ between nodes. A leader sends Raft heartbeats at half of its own minimum
- * timeout. The minimum timeouts of two nodes therefore differ by less than a factor of two. Otherwise a
- * follower with short timeouts would keep losing its leader and standing for election.
+ * <p>A change of D takes effect on each node when that node applies it. Raft's own timeouts do not depend on
+ * D, because Ratis cannot change them while it runs.
  *
  * @param failureDetection D: a node is lost if a majority does not hear it for this long; in [200 ms, 60 s]
  * @param lease L: how long a node may keep its resources, counted from its request; in [0.4 D, D]
@@ -44,9 +39,10 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
 
     private static final Duration LONGEST_BUDGET = Duration.ofMinutes(10);
     private static final Duration LEAST_KILLING = Duration.ofMillis(20);
-    private static final Duration RAFT_LEAST = Duration.ofSeconds(2);
-    private static final Duration RAFT_BETWEEN = Duration.ofSeconds(3);
-    private static final Duration RAFT_MOST = Duration.ofSeconds(15);
+
+    /** The bounds of Raft's random election timeout. It is a fallback: heartbeats start elections sooner. */
+    public static final Duration RAFT_ELECTION = Duration.ofSeconds(2);
+    public static final Duration RAFT_ELECTION_AT_MOST = Duration.ofSeconds(3);
 
     /**
      * The shortest failure detection that kept a cluster stable on a busy machine without real-time priority
@@ -130,30 +126,5 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
             least = least.plusMillis(100);
         }
         return least;
-    }
-
-    /** The lower bound of Raft's random election timeout. */
-    public Duration raftElection() {
-        return within(RAFT_LEAST, failureDetection.multipliedBy(4), RAFT_BETWEEN);
-    }
-
-    /** The upper bound of Raft's random election timeout. */
-    public Duration raftElectionAtMost() {
-        return within(RAFT_BETWEEN, failureDetection.multipliedBy(6), RAFT_MOST);
-    }
-
-    private static Duration within(Duration least, Duration wanted, Duration most) {
-        return wanted.compareTo(least) < 0 ? least : wanted.compareTo(most) > 0 ? most : wanted;
-    }
-
-    /** The lower bound of the shorter timeout for the first election. The upper bound is twice this. */
-    public Duration raftFirstElection() {
-        return raftElection().dividedBy(8);
-    }
-
-    /** Whether both timings give the same Raft timeouts. */
-    public boolean hasSameRaftTimeouts(Timings other) {
-        return raftElection().equals(other.raftElection())
-                && raftElectionAtMost().equals(other.raftElectionAtMost());
     }
 }

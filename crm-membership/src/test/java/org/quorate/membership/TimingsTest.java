@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,9 +22,6 @@ class TimingsTest {
         assertThat(times.guarding()).hasMillis(180);
         assertThat(times.takeoverWait()).hasMillis(515);
         assertThat(times.stallLimit()).hasSeconds(5);
-        assertThat(times.raftElection()).hasSeconds(2);
-        assertThat(times.raftElectionAtMost()).hasSeconds(3);
-        assertThat(times.raftFirstElection()).hasMillis(250);
     }
 
     /** Each rule prevents either two owners of one resource or the needless loss of a lease. */
@@ -39,26 +35,6 @@ class TimingsTest {
         assertThat(times.stopping()).isPositive().isLessThan(times.guarding());
         assertThat(times.guarding().plusMillis(20)).isLessThanOrEqualTo(times.isolationBudget());
         assertThat(times.takeoverWait()).isGreaterThan(times.lease().plus(times.isolationBudget()));
-        assertThat(times.raftElection()).isLessThan(times.raftElectionAtMost());
-        // A leader sends heartbeats at half of its minimum timeout. Allow 500 ms for delivery.
-        for (var other : List.of(Timings.SHORTEST, Timings.DEFAULT.failureDetection(), Timings.LONGEST)) {
-            assertThat(times.raftElection().dividedBy(2).plusMillis(500))
-                    .isLessThanOrEqualTo(Timings.from(other).raftElection());
-            assertThat(Timings.from(other).raftElection().dividedBy(2).plusMillis(500))
-                    .isLessThanOrEqualTo(times.raftElection());
-        }
-    }
-
-    @Test
-    void raftTimeoutsFollowFailureDetection() {
-        var slow = Timings.from(Duration.ofSeconds(2));
-
-        assertThat(slow.raftElection()).hasSeconds(3);
-        assertThat(slow.raftElectionAtMost()).hasSeconds(12);
-        assertThat(slow.hasSameRaftTimeouts(Timings.DEFAULT)).isFalse();
-        assertThat(
-                Timings.from(Duration.ofSeconds(5)).hasSameRaftTimeouts(Timings.from(Duration.ofSeconds(60))))
-                .isTrue();
     }
 
     @Test

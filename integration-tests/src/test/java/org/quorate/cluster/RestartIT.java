@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
@@ -100,15 +98,7 @@ class RestartIT {
     @Order(4)
     void aPlannedRestartOfTheDaemonLeavesItsServiceRunning() throws IOException {
         lowerByHalves("10s", "5s", "2s");
-        assertServiceSurvives("failure-detection=1s", server -> {
-            assertThat(raftNotes(server)).hasSize(1);
-            test.crm(server, "cluster", "restart");
-        });
-
-        var server = test.active("web");
-        assertThat(raftNotes(server)).isEmpty();
-        assertThat(test.cluster().get(server, "/v1/metrics").orElseThrow().text("raftElectionAtMost"))
-                .isEqualTo("6000ms");
+        assertServiceSurvives("failure-detection=1s", server -> test.crm(server, "cluster", "restart"));
     }
 
     /** Lowers failure detection in steps, because one large step would end the leases. See docs/timing.md. */
@@ -117,12 +107,6 @@ class RestartIT {
             test.crm(test.active("web"), "configure", "property", "failure-detection=" + detection);
             test.awaitSettled();
         }
-    }
-
-    /** A node's status notes about Raft's timeouts, which are fixed at its start. */
-    private List<String> raftNotes(LabNode node) {
-        return test.cluster().get(node, "/v1/status").orElseThrow().list("notes", JsonAt::text).stream()
-                .filter(note -> note.startsWith("Raft on this node")).toList();
     }
 
     private interface Restart {

@@ -2,6 +2,7 @@ package org.quorate.membership.ratis;
 
 import java.time.Duration;
 import org.apache.ratis.conf.RaftProperties;
+import org.quorate.membership.Timings;
 
 /** The Ratis properties that we set. See docs/design/log.md for the reasons. */
 final class RaftOptions {
@@ -27,16 +28,14 @@ final class RaftOptions {
      */
     static RaftProperties of(LogSettings settings, Duration requestTimeout) {
         var properties = new RaftProperties();
-        var timings = settings.timings();
-        long firstElectionMs = timings.raftFirstElection().toMillis();
         properties.set("raft.rpc.type", "GRPC");
         properties.set("raft.server.storage.dir", settings.raftFolder().toString());
         properties.set("raft.server.removed.groups.dir", settings.dataFolder().resolve("removed").toString());
         properties.set("raft.server.storage.free-space.min", LEAST_FREE + "B");
-        properties.set("raft.server.rpc.timeout.min", timings.raftElection().toMillis() + "ms");
-        properties.set("raft.server.rpc.timeout.max", timings.raftElectionAtMost().toMillis() + "ms");
-        properties.set("raft.server.rpc.first-election.timeout.min", firstElectionMs + "ms");
-        properties.set("raft.server.rpc.first-election.timeout.max", firstElectionMs * 2 + "ms");
+        properties.set("raft.server.rpc.timeout.min", Timings.RAFT_ELECTION.toMillis() + "ms");
+        properties.set("raft.server.rpc.timeout.max", Timings.RAFT_ELECTION_AT_MOST.toMillis() + "ms");
+        properties.set("raft.server.rpc.first-election.timeout.min", "250ms");
+        properties.set("raft.server.rpc.first-election.timeout.max", "500ms");
         properties.set("raft.server.rpc.request.timeout", requestTimeout.toMillis() + "ms");
         properties.set("raft.server.rpc.slowness.timeout", "60s");
         properties.set("raft.server.leaderelection.pre-vote", "true");

@@ -17,17 +17,17 @@ import org.quorate.membership.setup.Security;
 class RaftOptionsTest {
 
     @Test
-    void ratisGetsTheTimeoutsDerivedFromFailureDetection() {
+    void ratisTimeoutsDoNotDependOnFailureDetection() {
         var n1 = new NodeName("n1");
         var settings = new LogSettings(n1, new TreeMap<>(Map.of(n1, new HostPort("127.0.0.1", 1))),
                 Path.of("data"), new Security.Insecure(), Timings.from(Duration.ofSeconds(2)));
 
         var properties = RaftOptions.of(settings, Duration.ofSeconds(1));
 
-        assertThat(millis(RaftServerConfigKeys.Rpc.timeoutMin(properties))).isEqualTo(3000);
-        assertThat(millis(RaftServerConfigKeys.Rpc.timeoutMax(properties))).isEqualTo(12_000);
-        assertThat(millis(RaftServerConfigKeys.Rpc.firstElectionTimeoutMin(properties))).isEqualTo(375);
-        assertThat(millis(RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(properties))).isEqualTo(750);
+        assertThat(millis(RaftServerConfigKeys.Rpc.timeoutMin(properties))).isEqualTo(2000);
+        assertThat(millis(RaftServerConfigKeys.Rpc.timeoutMax(properties))).isEqualTo(3000);
+        assertThat(millis(RaftServerConfigKeys.Rpc.firstElectionTimeoutMin(properties))).isEqualTo(250);
+        assertThat(millis(RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(properties))).isEqualTo(500);
     }
 
     private static long millis(TimeDuration duration) {
