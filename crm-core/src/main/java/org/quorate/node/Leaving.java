@@ -2,11 +2,17 @@ package org.quorate.node;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.quorate.model.Configuration;
 import org.quorate.model.Durations;
 import org.quorate.model.OptionCatalog;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.HeldResources;
 import org.quorate.node.isolation.IsolationScope;
+import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
@@ -14,10 +20,21 @@ import org.quorate.state.NodeStatus.Presence;
 /**
  * Shuts a node down cleanly. It asks to leave, waits until its resources have moved, reports that and exits.
  * Without a lease it cannot ask. It then stops everything itself, and the others will declare it lost.
+ *
+ * <p>An idle node stays while its vote carries another node that is still stopping its resources.
  */
-final class Leaving {
+public final class Leaving {
 
     private static final Duration LONGEST = Duration.ofMinutes(20);
+
+    /**
+     * Machines that are shut down together get their signals at different times. The last voter that a busy
+     * node needs waits this long for that node to ask too.
+     */
+    static final Duration STRAGGLERS = Duration.ofSeconds(5);
+
+    /** How long a node whose shutdown is under way waits for a lease that has ended. */
+    static final Duration HICCUP = Duration.ofSeconds(5);
 
     private Leaving() {}
 
@@ -35,33 +52,91 @@ final class Leaving {
             return;
         }
         if (!step.holdsLease()) {
-            IsolationPhase.begin(step, IsolationScope.EVERYTHING, "leaving, and no lease is held");
-            return;
-        }
-        if (known.presence() == Presence.LEAVING
-                && !step.now.wall().isBefore(escalation(step.state, known))) {
-            IsolationPhase.begin(step, IsolationScope.EVERYTHING,
-                    "leaving, and not everything was stopped within shutdown-escalation");
+            if (!awaitsLease(step, known)) {
+                IsolationPhase.begin(step, IsolationScope.EVERYTHING, "leaving, and no lease is held");
+            }
             return;
         }
         if (known.presence() == Presence.MEMBER) {
             step.offer(new Command.NodeLeaving(step.self(), mine, step.now.wall()));
-        } else if (known.presence() == Presence.LEAVING && isIdle(step)) {
+            return;
+        }
+        if (known.presence() != Presence.LEAVING) {
+            return;
+        }
+        boolean isLate = !step.now.wall().isBefore(escalation(step.cluster(), known));
+        if (isIdle(step) && (isLate || !isVoteNeeded(step, known))) {
             step.offer(new Command.NodeLeft(step.self(), mine, step.now.wall()));
+        } else if (isLate) {
+            IsolationPhase.begin(step, IsolationScope.EVERYTHING,
+                    "leaving, and not everything was stopped within shutdown-escalation");
         }
     }
 
-    /** The time at which a leaving node stops waiting for its resources to move or stop. */
-    static Instant escalation(LocalState state, NodeStatus known) {
-        var limit = OptionCatalog.property(state.cluster().configuration(), "shutdown-escalation");
-        return known.since().plus(Durations.parse(limit).orElse(LONGEST));
+    /** The longest time that a leaving node waits for resources to move or stop. */
+    public static Duration limit(Configuration configuration) {
+        return Durations.parse(OptionCatalog.property(configuration, "shutdown-escalation")).orElse(LONGEST);
+    }
+
+    private static Instant escalation(ClusterState cluster, NodeStatus known) {
+        return known.since().plus(limit(cluster.configuration()));
+    }
+
+    /** The future times at which a wait of this leaving node ends, in boottime nanoseconds. */
+    static LongStream wakeUps(LocalState state, NodeStatus known, Now now) {
+        var waits = Stream.of(escalation(state.cluster(), known), known.since().plus(STRAGGLERS))
+                .mapToLong(end -> now.plus(Duration.between(now.wall(), end)));
+        return LongStream.concat(waits, LongStream.of(hiccupEnd(state))).filter(at -> at > now.bootNanos());
+    }
+
+    private static long hiccupEnd(LocalState state) {
+        return state.lease().untilBootNanos() + HICCUP.toNanos();
+    }
+
+    /** A missing lease cuts no stop short, and a short gap does not end an orderly shutdown. */
+    private static boolean awaitsLease(NodeStep step, NodeStatus known) {
+        if (known.presence() != Presence.LEAVING
+                || !step.now.wall().isBefore(escalation(step.cluster(), known))) {
+            return false;
+        }
+        return !step.state.actions().begun().isEmpty() || (step.now.bootNanos() < hiccupEnd(step.state)
+                && (!isIdle(step) || isVoteNeeded(step, known)));
+    }
+
+    /**
+     * Whether this node's exit could end the quorum of a node that is stopping its resources, or is about to.
+     * Idle nodes that are leaving count as gone, because they may exit at the same moment.
+     */
+    private static boolean isVoteNeeded(NodeStep step, NodeStatus known) {
+        var cluster = step.cluster();
+        var voters = cluster.voters().areKnown() ? cluster.voters().names() : cluster.nodes().keySet();
+        boolean awaitsStragglers = step.now.wall().isBefore(known.since().plus(STRAGGLERS));
+        int staying = 0;
+        boolean carries = false;
+        for (var node : cluster.nodes().entrySet()) {
+            var status = node.getValue();
+            if (node.getKey().equals(step.self()) || !status.isMember()) {
+                continue;
+            }
+            boolean isBusy = !isIdle(
+                    new HeldResources(cluster, node.getKey(), status.incarnation(), Set.of()));
+            boolean isStopping = isBusy && status.presence() == Presence.LEAVING;
+            carries |= isStopping || (isBusy && awaitsStragglers);
+            if (voters.contains(node.getKey()) && (isStopping || status.presence() == Presence.MEMBER)) {
+                staying++;
+            }
+        }
+        return carries && staying <= voters.size() / 2;
     }
 
     private static boolean isIdle(NodeStep step) {
-        var mine = step.mine();
-        var progress = step.cluster().progress();
-        return step.state.actions().begun().isEmpty() && step.state.holdings().here().isEmpty()
+        return step.state.actions().begun().isEmpty() && isIdle(step.state.holdings());
+    }
+
+    private static boolean isIdle(HeldResources held) {
+        var progress = held.cluster().progress();
+        return held.here().isEmpty()
                 && progress.transition().actions().stream().noneMatch(action -> !progress.hasEnded(action)
-                        && ActionStarter.isFor(action.work(), step.self(), mine));
+                        && ActionStarter.isFor(action.work(), held.node(), held.incarnation()));
     }
 }

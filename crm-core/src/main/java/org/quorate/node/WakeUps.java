@@ -1,6 +1,5 @@
 package org.quorate.node;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -39,7 +38,7 @@ final class WakeUps {
                 || known.presence() != Presence.LEAVING) {
             return LongStream.empty();
         }
-        return LongStream.of(now.plus(Duration.between(now.wall(), Leaving.escalation(state, known))));
+        return Leaving.wakeUps(state, known, now);
     }
 
     private static LongStream leftoverLimit(LocalState state, Now now) {
