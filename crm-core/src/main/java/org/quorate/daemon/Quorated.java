@@ -7,12 +7,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
-import org.quorate.membership.LogStartFailed;
 import org.quorate.executor.PlainCheck;
+import org.quorate.membership.LogStartFailed;
+import org.quorate.membership.Timings;
+import org.quorate.membership.assembly.MembershipAssembly;
+import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 import org.quorate.model.Suggestion;
+import org.quorate.node.Leaving;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,13 +30,14 @@ public final class Quorated {
     static final int REFUSED = 1;
     static final int USAGE = 2;
 
-    /** How long a daemon that was told to end (SIGTERM) may take to move its resources away. */
-    private static final Duration LEAVE_LIMIT = Duration.ofMinutes(2);
+    /** How long after shutdown-escalation a daemon that was told to end (SIGTERM) exits in any case. */
+    private static final Duration LEAVE_MARGIN = Duration.ofMinutes(5);
 
     private static final String HELP = """
             quorated - the cluster resource manager daemon
 
               quorated [run] [--settings FILE]   run in the foreground (default /etc/quorate/quorated.conf)
+              quorated check [--settings FILE]   check the settings, keys and certificates; start nothing
               quorated setup --help              make the keys, certificates and settings of a new cluster,
                                                  or of one more node
               quorated rejoin --help             let a node that lost its data return
@@ -51,7 +57,7 @@ public final class Quorated {
     private final PrintStream out;
     private final PrintStream err;
 
-    private Quorated(PrintStream out, PrintStream err) {
+    Quorated(PrintStream out, PrintStream err) {
         this.out = out;
         this.err = err;
     }
@@ -84,7 +90,7 @@ public final class Quorated {
         });
     }
 
-    private int run(List<String> args) {
+    int run(List<String> args) {
         var first = args.isEmpty() ? "run" : args.getFirst();
         return switch (first) {
             case "--help", "-h", "help" -> {
@@ -99,10 +105,12 @@ public final class Quorated {
             case "rejoin" -> new Rejoin(out, err).run(args.subList(1, args.size()));
             case "--check" -> PlainCheck.run(args.subList(1, args.size()), System.getenv(), err);
             case "--train" -> Training.run(args.subList(1, args.size()), err);
-            case "run" -> runDaemon(args.isEmpty() ? args : args.subList(1, args.size()));
-            case "--settings" -> runDaemon(args);
+            case "run" -> withSettings(args.isEmpty() ? args : args.subList(1, args.size()), this::serve);
+            case "--settings" -> withSettings(args, this::serve);
+            case "check" -> withSettings(args.subList(1, args.size()), this::check);
             default -> usage("unknown argument '" + first + "'" + Suggestion
-                    .nearest(first, List.of("run", "setup", "rejoin", "--settings", "--version", "--help"))
+                    .nearest(first,
+                            List.of("run", "check", "setup", "rejoin", "--settings", "--version", "--help"))
                     .map(near -> "; did you mean '" + near + "'?").orElse(""));
         };
     }
@@ -113,7 +121,7 @@ public final class Quorated {
         return USAGE;
     }
 
-    private int runDaemon(List<String> args) {
+    private int withSettings(List<String> args, ToIntFunction<DaemonSettings> work) {
         var file = SettingsFile.DEFAULT;
         if (args.size() == 2 && args.getFirst().equals("--settings")) {
             file = Path.of(args.get(1));
@@ -122,8 +130,23 @@ public final class Quorated {
         }
         return switch (SettingsFile.read(file, Program.folder())) {
             case SettingsFile.Result.Wrong(var problems) -> refused(problems);
-            case SettingsFile.Result.Read(var settings) -> serve(settings);
+            case SettingsFile.Result.Read(var settings) -> work.applyAsInt(settings);
         };
+    }
+
+    /** Changes nothing, so that it can run beside a daemon. */
+    private int check(DaemonSettings settings) {
+        try {
+            MembershipAssembly.check(new MembershipSettings(settings.node(), settings.peers(),
+                    settings.folders().data(), settings.security(), Timings.DEFAULT));
+            return 0;
+        } catch (LogStartFailed e) {
+            return refused(List.of(problem(e)));
+        }
+    }
+
+    private static Problem problem(LogStartFailed failure) {
+        return new Problem(failure.file(), failure.what() + ". " + failure.advice());
     }
 
     private int refused(List<Problem> problems) {
@@ -147,7 +170,7 @@ public final class Quorated {
             }
             log().info("quorated ends why=\"{}\"", why);
         } catch (LogStartFailed e) {
-            return refusedToServe(new Problem(e.file(), e.what() + ". " + e.advice()));
+            return refusedToServe(problem(e));
         } catch (IOException e) {
             return refusedToServe(new Problem("", String.valueOf(e.getMessage())));
         } catch (InterruptedException e) {
@@ -163,9 +186,10 @@ public final class Quorated {
      */
     private static void leave(Daemon daemon) {
         daemon.leave();
+        var limit = Leaving.limit(daemon.control().state().configuration()).plus(LEAVE_MARGIN);
         try {
-            Thread.sleep(LEAVE_LIMIT);
-            log().warn("did not leave the cluster within {} s", LEAVE_LIMIT.toSeconds());
+            Thread.sleep(limit);
+            log().warn("did not leave the cluster within {} s", limit.toSeconds());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,5 +157,23 @@ class RejoinTest {
 
         assertThat(said()).contains("'n 4' is not a node name").contains("--out DIR is missing")
                 .contains("unknown option '--nummer'").contains("expected: node|arbiter");
+    }
+
+    private int check() {
+        return new Quorated(out, out)
+                .run(List.of("check", "--settings", folder.resolve("n1/quorated.conf").toString()));
+    }
+
+    @Test
+    void aCheckFindsAnotherNodesCertificateAndAMistypedKey() throws IOException {
+        assertThat(check()).as(said()).isZero();
+
+        Files.write(folder.resolve("n1/node.pem"), Files.readAllBytes(folder.resolve("n2/node.pem")));
+        assertThat(check()).isOne();
+        assertThat(said()).contains("node.pem");
+
+        Files.writeString(folder.resolve("n1/quorated.conf"), "wachdog = none\n", StandardOpenOption.APPEND);
+        assertThat(check()).isOne();
+        assertThat(said()).contains("did you mean 'watchdog'");
     }
 }

@@ -98,6 +98,13 @@ public final class MembershipAssembly implements Membership {
         }
     }
 
+    /** Checks what {@link #open} needs besides the log and the ports, which a running daemon holds. */
+    public static void check(MembershipSettings settings) throws LogStartFailed {
+        var marker = StoredLog
+                .checkIdentity(logSettings(settings, Listening.of(settings, new AddressBook())));
+        var _ = ClusterKey.read(settings.security(), marker.cluster().toString());
+    }
+
     /**
      * Waits for other voters to report the applied index that they remember for this node. Usually they
      * already have.

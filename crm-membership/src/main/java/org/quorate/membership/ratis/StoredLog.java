@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.setup.Advice;
+import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
@@ -22,12 +23,7 @@ public record StoredLog(VoterMarker marker, long last) {
 
     /** Refuses a folder that belongs to another voter, or whose log is missing or damaged. */
     public static StoredLog check(LogSettings settings) throws LogStartFailed {
-        var marker = VoterMarker.read(settings.dataFolder());
-        if (!marker.node().equals(settings.self())) {
-            throw new LogStartFailed("this data folder belongs to node " + marker.node() + ", not to "
-                    + settings.self(), settings.dataFolder().resolve(VoterMarker.FILE).toString(),
-                    "Start the node with its own folder and name");
-        }
+        var marker = ownMarker(settings);
         var group = settings.raftFolder().resolve(marker.cluster().toString());
         var meta = group.resolve("current").resolve(TermFile.NAME);
         if (!Files.exists(meta)) {
@@ -47,6 +43,26 @@ public record StoredLog(VoterMarker marker, long last) {
             throw new LogStartFailed("the log cannot be read or repaired", group.toString(),
                     String.valueOf(e.getMessage()));
         }
+    }
+
+    private static VoterMarker ownMarker(LogSettings settings) throws LogStartFailed {
+        var marker = VoterMarker.read(settings.dataFolder());
+        if (!marker.node().equals(settings.self())) {
+            throw new LogStartFailed("this data folder belongs to node " + marker.node() + ", not to "
+                    + settings.self(), settings.dataFolder().resolve(VoterMarker.FILE).toString(),
+                    "Start the node with its own folder and name");
+        }
+        return marker;
+    }
+
+    /** Checks that the folder and the certificates belong to this voter. It does not touch the log. */
+    public static VoterMarker checkIdentity(LogSettings settings) throws LogStartFailed {
+        var marker = ownMarker(settings);
+        if (settings.security() instanceof Security.Secured secured) {
+            var _ = PeerTls.of(secured, marker.cluster(), settings.self(),
+                    new PeerTls.Calls(new PeerAddresses(settings.peers()), _ -> {}));
+        }
+        return marker;
     }
 
     /**

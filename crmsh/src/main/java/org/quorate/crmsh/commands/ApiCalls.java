@@ -14,6 +14,9 @@ import org.quorate.model.Durations;
 /** Sends a session's API calls to the cluster or a shadow CIB, with timeouts and idempotency keys. */
 final class ApiCalls implements AutoCloseable {
 
+    /** The longest that the daemon lets one call wait. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+
     /** The timeout of calls that do not wait for the cluster to act. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
     /** Added to the timeout of a waiting call, to allow for delays in the network and the daemon. */
@@ -117,7 +120,13 @@ final class ApiCalls implements AutoCloseable {
 
     /** Waits until a condition holds. Refuses on timeout. */
     void waitUntil(String what, Duration limit) {
-        var reply = getWithin("/v1/wait?until=" + what + "&limit=" + Durations.text(limit), limit);
+        JsonAt reply;
+        var left = limit;
+        do {
+            var wait = left.compareTo(LONGEST_WAIT) < 0 ? left : LONGEST_WAIT;
+            reply = getWithin("/v1/wait?until=" + what + "&limit=" + Durations.text(wait), wait);
+            left = left.minus(wait);
+        } while (left.isPositive() && !reply.text("ended").equals("holds"));
         if (!reply.text("ended").equals("holds")) {
             var says = reply.list("says", JsonAt::text);
             throw Refusal.because("not done after " + Durations.text(limit)

@@ -6,19 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.ApiClient;
-import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.CallResult;
+import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.Durations;
 
 /** {@code crm cluster}: starts and stops daemons, and lists the level's other commands. */
 final class ClusterLevel implements Level {
 
-    /** The timeout for leaving the cluster, which includes moving or stopping all local resources. */
-    private static final Duration STOP_LIMIT = Duration.ofMinutes(5);
+    /** The timeout for a restart, which waits for running operations. */
+    private static final Duration RESTART_LIMIT = Duration.ofMinutes(5);
+    /** How often a long wait for the daemon says what it waits for. */
+    private static final Duration REPORT_EVERY = Duration.ofMinutes(1);
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
@@ -87,14 +90,17 @@ final class ClusterLevel implements Level {
 
     private void stop(Arguments arguments) {
         var options = new CommandOptions(arguments, ALL, TIMEOUT + "=", SETTINGS + "=");
-        var limit = limit(options, STOP_LIMIT);
+        var given = options.value(TIMEOUT).map(_ -> limit(options, LONGEST));
         if (ClusterServices.namesNodes(options)) {
-            at(options, there -> new ClusterServices(there, limit).stop(options.words()));
+            var timeout = given.map(time -> List.of(TIMEOUT, Durations.text(time))).orElse(List.of());
+            at(options, there -> new ClusterServices(there, given.orElseGet(() -> ShutdownLimit.of(there)))
+                    .stop(options.words(), timeout));
             return;
         }
         at(options, there -> {
             QuorumForecast.tell(there, forecast(there));
-            end(there, "/v1/cluster/stop", Json.object().put("message", session.message()), limit);
+            end(there, "/v1/cluster/stop", () -> Json.object().put("message", session.message()),
+                    given.orElseGet(() -> ShutdownLimit.of(there)));
             session.say("this node has left the cluster; quorated has ended");
         });
     }
@@ -111,12 +117,15 @@ final class ClusterLevel implements Level {
     /** Restarts only the daemon. Resources keep running. */
     private void restart(Arguments arguments) {
         var options = new CommandOptions(arguments, ALL, TIMEOUT + "=", SETTINGS + "=");
-        var limit = limit(options, STOP_LIMIT);
+        var limit = limit(options, RESTART_LIMIT);
         if (ClusterServices.namesNodes(options)) {
             at(options, there -> new ClusterServices(there, limit).restart(options.words()));
             return;
         }
-        at(options, there -> end(there, "/v1/cluster/restart", Json.object(), limit));
+        at(options, there -> {
+            new DaemonStarter(there).checkSettings();
+            end(there, "/v1/cluster/restart", Json::object, limit);
+        });
         new DaemonStarter(session).start(settings(options));
     }
 
@@ -137,8 +146,23 @@ final class ClusterLevel implements Level {
         }
     }
 
-    private static void end(Session session, String path, Json.Fields body, Duration limit) {
-        var reply = session.api().tryPost(path, body.put("wait", Durations.text(limit)), limit);
+    /** Repeats the request while the daemon is still leaving, because one call waits only briefly. */
+    private static CallResult awaitEnd(Session session, String path, Supplier<Json.Fields> body,
+            Duration limit) {
+        for (var left = limit;; left = left.minus(REPORT_EVERY)) {
+            boolean isLast = left.compareTo(REPORT_EVERY) <= 0;
+            var wait = isLast ? left : REPORT_EVERY;
+            var reply = session.api().tryPost(path, body.get().put("wait", Durations.text(wait)), wait);
+            if (isLast || !(reply instanceof CallResult.Done(var said))
+                    || !said.text("ended", "left").equals("leaving")) {
+                return reply;
+            }
+            session.say("still leaving: " + String.join("; ", said.list("says", JsonAt::text)));
+        }
+    }
+
+    private static void end(Session session, String path, Supplier<Json.Fields> body, Duration limit) {
+        var reply = awaitEnd(session, path, body, limit);
         if (reply instanceof CallResult.Done(var said) && !said.text("ended", "left").equals("left")) {
             throw Refusal.because((said.text("ended").equals("stays")
                     ? "this node stays in the cluster: "

@@ -57,6 +57,11 @@ final class ClusterServices {
     }
 
     void stop(List<String> named) {
+        stop(named, List.of());
+    }
+
+    /** @param options the options for each node's own {@code cluster stop} */
+    void stop(List<String> named, List<String> options) {
         var nodes = new ArrayList<>(selfLast(named));
         for (var probe : hosts.runOnAll(List.copyOf(nodes), hosts.crm("cluster", "status"))) {
             if (probe.error().contains(Replies.NOT_RUNNING)) {
@@ -69,9 +74,10 @@ final class ClusterServices {
         if (nodes.size() > 1) {
             drain(nodes);
         }
+        var words = new ArrayList<>(List.of("cluster", "stop"));
+        words.addAll(options);
         for (var node : nodes) {
-            hosts.report(List
-                    .of(hosts.run(node, hosts.crm("cluster", "stop", "--timeout", Durations.text(limit)))));
+            hosts.report(List.of(hosts.run(node, hosts.crm(words.toArray(String[]::new)))));
         }
     }
 

@@ -52,6 +52,17 @@ final class DaemonStarter {
         }
     }
 
+    /** Refuses if a new daemon could not start with the settings as they are now. */
+    void checkSettings() {
+        var hosts = new Hosts(session, START_LIMIT);
+        var checked = hosts.run(hosts.self(), Hosts.program("quorated", "check", "--settings",
+                session.place().settings().toAbsolutePath().toString()));
+        if (checked.exit() != 0) {
+            throw Refusal.because("nothing was restarted, because a new daemon could not start: "
+                    + String.join("; ", checked.error().lines().toList()));
+        }
+    }
+
     private static boolean answers(DaemonPlace place) {
         if (!Files.exists(place.socket())) {
             return false;

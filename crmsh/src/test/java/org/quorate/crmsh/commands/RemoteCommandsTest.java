@@ -81,8 +81,34 @@ class RemoteCommandsTest {
 
         crm.ok("cluster stop --all");
 
-        assertThat(crm.calls()).endsWith("arb: crm cluster stop --timeout 5min",
-                "n1: crm cluster stop --timeout 5min");
+        assertThat(crm.calls()).endsWith("arb: crm cluster stop", "n1: crm cluster stop");
+    }
+
+    @Test
+    void passesAGivenTimeoutOn() throws IOException {
+        crm.ok("cluster stop n2 --timeout 90s");
+
+        assertThat(crm.calls()).endsWith("n2: crm cluster stop --timeout 90s");
+    }
+
+    @Test
+    void aStopWaitsLongerThanShutdownEscalationAndSaysForWhat() {
+        crm.answers.put("/v1/cluster/stop", "{\"ended\":\"leaving\",\"says\":[\"db still runs here\"]}");
+        crm.ok("configure property shutdown-escalation=40min");
+
+        assertThat(crm.refused("cluster stop")).contains("still leaving after 45min: db still runs here");
+
+        assertThat(crm.daemon.posted("/v1/cluster/stop")).hasSize(45);
+        assertThat(crm.screen.out).contains("still leaving: db still runs here");
+    }
+
+    @Test
+    void aRestartLeavesTheDaemonAloneIfTheSettingsAreWrong() throws IOException {
+        crm.fake("quorated", "echo \"quorated: line 3: unknown key 'nod'\" >&2; exit 1");
+
+        assertThat(crm.refused("cluster restart")).contains("nothing was restarted", "unknown key 'nod'");
+
+        assertThat(crm.daemon.posted("/v1/cluster/restart")).isEmpty();
     }
 
     @Test
