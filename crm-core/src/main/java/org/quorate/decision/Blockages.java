@@ -6,13 +6,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.quorate.model.ResourceId;
+import org.jspecify.annotations.Nullable;
+import org.quorate.decision.fencing.FencePlan;
 import org.quorate.decision.placement.Candidate;
 import org.quorate.decision.placement.Placement;
 import org.quorate.decision.placement.Placement.Choice;
 import org.quorate.decision.plan.Bindings;
 import org.quorate.decision.plan.Planner.Planned;
 import org.quorate.decision.situation.ResourceView;
+import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
 import org.quorate.state.Reason;
 import org.quorate.state.Request;
@@ -24,6 +26,8 @@ final class Blockages {
     private final Planned planned;
     private final Set<ResourceId> started = new HashSet<>();
     private final Set<ResourceId> stopped = new HashSet<>();
+    /** Computed when a stop has failed. */
+    private @Nullable FencePlan fencing;
 
     private Blockages(Planned planned) {
         this.planned = planned;
@@ -50,6 +54,7 @@ final class Blockages {
             var placement = placements.get(resource.id());
             if (placement != null) {
                 reasons.addAll(obstacles(resource, placement.choice()));
+                reasons.addAll(notFenced(resource));
                 reasons.addAll(refusedMove(resource, placement));
             }
             if (!reasons.isEmpty()) {
@@ -78,6 +83,19 @@ final class Blockages {
                             this::runs).stream().toList();
             case Choice.OnEach _ -> List.of();
         };
+    }
+
+    /** Why the nodes where its stop has failed are not fenced. */
+    private List<Reason> notFenced(ResourceView resource) {
+        var reasons = new ArrayList<Reason>();
+        resource.history().on().forEach((node, observed) -> {
+            if (observed.activity() instanceof Activity.StopFailed
+                    && planned.situation().options().fencing().enabled()) {
+                fencing = fencing == null ? FencePlan.of(planned.situation()) : fencing;
+                fencing.whyNotFenced(node).ifPresent(reasons::add);
+            }
+        });
+        return reasons;
     }
 
     /** Whether the resource will run after the transition. */

@@ -1,5 +1,6 @@
 package org.quorate.decision;
 
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Reason;
@@ -31,7 +32,9 @@ final class Remedies {
             case THRESHOLD, BLOCKED, FAILED ->
                 Optional.of("fix the cause, then crm resource cleanup " + named + " "
                         + node);
-            case FENCING -> Optional.of(fencing(facts.getOrDefault("why", ""), node));
+            case FENCING -> facts.containsKey("spared")
+                    ? Optional.empty()
+                    : Optional.of(fencing(facts, node, named));
             case UNMANAGED -> Optional.of(switch (facts.getOrDefault("scope", "node")) {
                 case "cluster" -> "crm configure property maintenance-mode=false";
                 case "resource" -> "crm resource manage " + named;
@@ -65,8 +68,12 @@ final class Remedies {
         };
     }
 
-    private static String fencing(String why, String node) {
-        if (why.equals("it is being fenced")) {
+    private static String fencing(Map<String, String> facts, String node, String resource) {
+        if (facts.containsKey("paused")) {
+            return "repair the fence device, then wait or try at once with crm resource cleanup " + resource
+                    + "; or, when " + node + " is certainly off, crm node confirm-dead " + node;
+        }
+        if (facts.getOrDefault("why", "").equals("it is being fenced")) {
             return "wait until " + node + " has been fenced";
         }
         return "configure a fence device that covers " + node + " (crm configure primitive ... stonith:...);"

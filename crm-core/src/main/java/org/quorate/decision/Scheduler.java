@@ -3,11 +3,12 @@ package org.quorate.decision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.model.ResourceId;
+import org.quorate.decision.fencing.FencePlan;
 import org.quorate.decision.ordering.Lanes;
 import org.quorate.decision.ordering.Numbering;
 import org.quorate.decision.placement.Candidate;
@@ -16,6 +17,7 @@ import org.quorate.decision.placement.Placements;
 import org.quorate.decision.plan.Planner;
 import org.quorate.decision.plan.Planner.Planned;
 import org.quorate.decision.situation.TimedChanges;
+import org.quorate.model.ResourceId;
 import org.quorate.state.Action;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Reason;
@@ -103,7 +105,8 @@ public final class Scheduler {
     }
 
     private static Instant nextLook(Planned planned, Instant now) {
-        var next = TimedChanges.next(planned.situation());
+        var next = Collections.min(
+                List.of(TimedChanges.next(planned.situation()), FencePlan.nextAttempt(planned.situation())));
         if (!planned.isWaiting()) {
             return next;
         }

@@ -148,6 +148,12 @@ public final class Sentences {
     }
 
     private String fencing() {
+        if (facts.containsKey("spared")) {
+            return "node " + of("node") + " is not fenced for it: " + of("spared");
+        }
+        if (facts.containsKey("paused")) {
+            return "node " + of("node") + " is lost and may still run it; " + of("paused");
+        }
         if (of("why").equals("it is being fenced")) {
             return "node " + of("node") + " is being fenced, and may run it until that is done";
         }

@@ -19,7 +19,7 @@ public record ClusterOptions(Membership membership, Fencing fencing, StartFailur
      *
      * @param keepsWithoutQuorum whether a takeover from a node without quorum always needs fencing
      * @param timeout how long one attempt may take
-     * @param maxAttempts the number of failed attempts on one target after which fencing gives up
+     * @param maxAttempts the number of failed attempts on one target after which fencing pauses
      */
     public record Fencing(boolean enabled, Duration timeout, int maxAttempts, boolean keepsWithoutQuorum) {}
 

@@ -1,5 +1,6 @@
 package org.quorate.decision.fencing;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,20 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.decision.situation.Availability;
+import org.quorate.decision.situation.NodeView;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.OptionCatalog;
-import org.quorate.rules.ResourceOptions.Control;
 import org.quorate.rules.BooleanWords;
-import org.quorate.decision.situation.Availability;
-import org.quorate.decision.situation.NodeView;
-import org.quorate.decision.situation.Observed;
-import org.quorate.decision.situation.FailureResponse;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
 import org.quorate.state.Activity;
 import org.quorate.state.Claims;
-import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
@@ -33,26 +30,48 @@ import org.quorate.state.Work.FenceKind;
  * The nodes that must be fenced, and whether fencing each is possible.
  *
  * @param needs the reason for fencing, by node
+ * @param spared why a node is not fenced although a resource has failed there, in words
  */
-public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, FenceVerdict> verdicts) {
+public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, FenceVerdict> verdicts,
+        SortedMap<NodeName, String> spared) {
 
     public FencePlan {
         needs = Collections.unmodifiableSortedMap(new TreeMap<>(needs));
         verdicts = Collections.unmodifiableSortedMap(new TreeMap<>(verdicts));
+        spared = Collections.unmodifiableSortedMap(new TreeMap<>(spared));
     }
 
     public static FencePlan of(Situation situation) {
         var needs = new TreeMap<NodeName, Reason>();
         for (var resource : situation.resources().values()) {
             addLost(situation, resource, needs);
-            addFailed(situation, resource, needs);
         }
         addUnconfigured(situation, needs);
         addRequested(situation, needs);
         LostTickets.add(situation, needs);
+        var failures = FailureFencing.of(situation, needs.keySet());
+        failures.needs().forEach(needs::putIfAbsent);
         var verdicts = new TreeMap<NodeName, FenceVerdict>();
         needs.keySet().forEach(node -> verdicts.put(node, verdict(situation, node, needs.keySet())));
-        return new FencePlan(needs, verdicts);
+        return new FencePlan(needs, verdicts, failures.spared());
+    }
+
+    /** The end of the next pause between two series of attempts; {@link Instant#MAX} if there is none. */
+    public static Instant nextAttempt(Situation situation) {
+        if (situation.state().fencings().stream().noneMatch(f -> f.ending() == Progress.Ending.FAILED)) {
+            return Instant.MAX;
+        }
+        return of(situation).verdicts.values().stream().filter(FenceVerdict.Paused.class::isInstance)
+                .map(verdict -> ((FenceVerdict.Paused) verdict).until()).min(Instant::compareTo)
+                .orElse(Instant.MAX);
+    }
+
+    /** Why a member is not being fenced for a failure; empty if it is, or if nobody asks for that. */
+    public Optional<Reason> whyNotFenced(NodeName node) {
+        var why = verdicts.get(node) instanceof FenceVerdict.Paused paused
+                ? Optional.of(paused.words())
+                : Optional.ofNullable(spared.get(node));
+        return why.map(words -> Reason.of(Reason.Kind.FENCING, "node", node.value(), "spared", words));
     }
 
     /** The value of the option {@code fencing-action}. */
@@ -127,29 +146,6 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         });
     }
 
-    /** Failures with on-fail=fence. */
-    private static void addFailed(Situation situation, ResourceView resource,
-            SortedMap<NodeName, Reason> needs) {
-        if (situation.options().membership().maintenance()
-                || resource.options().control() != Control.MANAGED) {
-            return;
-        }
-        resource.history().on().forEach((node, observed) -> failedOperation(observed)
-                .filter(key -> resource.onFail(key) == FailureResponse.FENCE)
-                .filter(_ -> situation.node(node).filter(n -> n.availability() != Availability.MAINTENANCE)
-                        .isPresent())
-                .ifPresent(key -> needs.putIfAbsent(node, Reason.of(Reason.Kind.FAILED, "operation", key,
-                        "node", node.value(), "resource", resource.id().value(), "on-fail", "fence"))));
-    }
-
-    private static Optional<String> failedOperation(Observed observed) {
-        return switch (observed.activity()) {
-            case Activity.Failing(_, var key) -> Optional.of(key);
-            case Activity.StopFailed _ -> Optional.of("stop_0");
-            case Activity.Active _,Activity.Inactive _,Activity.Unknown _ -> Optional.empty();
-        };
-    }
-
     /** One attempt: the devices, and the node that runs them. */
     private record Way(FenceMethod means, NodeName by) {}
 
@@ -167,13 +163,12 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         if (ways.isEmpty()) {
             return new FenceVerdict.Impossible(FenceVerdict.Why.NOBODY);
         }
-        int failed = failedAttempts(situation, target);
-        long most = (long) situation.options().fencing().maxAttempts() * means.size();
-        if (failed >= Math.min(most, Fencing.HISTORY)) {
-            return new FenceVerdict.Impossible(FenceVerdict.Why.GAVE_UP);
+        var series = FenceSeries.of(situation, target, means);
+        if (series.isPausedAt(situation.now())) {
+            return new FenceVerdict.Paused(series.next());
         }
-        var way = ways.get(failed % ways.size());
-        return new FenceVerdict.Possible(way.means().name(), way.by(), failed);
+        var way = ways.get(Math.floorMod(series.turn(), ways.size()));
+        return new FenceVerdict.Possible(way.means().name(), way.by(), series.failed());
     }
 
     private static List<Way> ways(Situation situation, FenceDevices devices, List<FenceMethod> means,
@@ -210,15 +205,5 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
                 .sorted(Comparator.<NodeView, Boolean>comparing(n -> n.availability() == Availability.LEAVING)
                         .thenComparing(n -> busyNodes.contains(n.name())).thenComparing(NodeView::name))
                 .toList();
-    }
-
-    /** The failed attempts since the node's state last changed. */
-    private static int failedAttempts(Situation situation, NodeName target) {
-        var status = situation.state().nodes().get(target);
-        return status == null
-                ? 0
-                : (int) situation.state().fencings().stream().filter(f -> f.target().equals(target))
-                        .filter(f -> f.ending() == Progress.Ending.FAILED)
-                        .filter(f -> !f.at().isBefore(status.since())).count();
     }
 }

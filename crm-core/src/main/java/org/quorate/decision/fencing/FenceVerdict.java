@@ -1,5 +1,7 @@
 package org.quorate.decision.fencing;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 
@@ -12,6 +14,15 @@ public sealed interface FenceVerdict {
      */
     record Possible(ResourceId device, NodeName by, int failed) implements FenceVerdict {}
 
+    /** A series of attempts has failed. The next one begins at {@code until}. */
+    record Paused(Instant until) implements FenceVerdict {
+
+        public String words() {
+            return "fencing failed too often (fencing-max-attempts) and is tried again at "
+                    + until.truncatedTo(ChronoUnit.SECONDS);
+        }
+    }
+
     /** The node cannot be fenced. */
     record Impossible(Why why) implements FenceVerdict {}
 
@@ -19,8 +30,7 @@ public sealed interface FenceVerdict {
     enum Why {
 
         DISABLED("fencing-enabled is false"), NO_DEVICE("no fence device covers it"), NOBODY(
-                "no other node is available to fence it"), GAVE_UP(
-                        "fencing failed too often (fencing-max-attempts)");
+                "no other node is available to fence it");
 
         private final String words;
 

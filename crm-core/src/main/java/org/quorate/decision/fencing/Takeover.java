@@ -116,6 +116,12 @@ public sealed interface Takeover {
                     answers.fences().add(owner.node());
                 }
             }
+            case FenceVerdict.Paused paused -> {
+                if (!isHarmless) {
+                    answers.reasons().add(Reason.of(Reason.Kind.FENCING, "node", owner.node().value(),
+                            "resource", resource.id().value(), "paused", paused.words()));
+                }
+            }
             case FenceVerdict.Impossible(var why) -> {
                 if (!isHarmless && (why != FenceVerdict.Why.DISABLED || owner.requiresFencing())) {
                     answers.reasons().add(Reason.of(Reason.Kind.FENCING, "node", owner.node().value(),

@@ -48,10 +48,13 @@ public final class TimedChanges {
         if (next.equals(Instant.MAX)) {
             return next;
         }
-        var recheck = Durations
-                .parse(OptionCatalog.property(situation.configuration(), "cluster-recheck-interval"))
+        return earlier(next, situation.now().plus(recheck(situation)), situation.now());
+    }
+
+    /** The option cluster-recheck-interval; a day if it is turned off. */
+    public static Duration recheck(Situation situation) {
+        return Durations.parse(OptionCatalog.property(situation.configuration(), "cluster-recheck-interval"))
                 .filter(Duration::isPositive).orElse(Duration.ofDays(1));
-        return earlier(next, situation.now().plus(recheck), situation.now());
     }
 
     private static Instant earlier(Instant one, Instant other, Instant now) {
