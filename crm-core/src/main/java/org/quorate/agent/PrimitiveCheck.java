@@ -7,9 +7,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.model.Durations;
+import org.quorate.model.Fall;
+import org.quorate.model.Operation;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
-import org.quorate.model.Operation;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.Secrets;
@@ -25,7 +26,7 @@ public final class PrimitiveCheck {
     private static final Set<String> TRACING = Set.of("trace_ra", "trace_dir");
 
     /** Operation parameters that the agent does not declare. */
-    private static final Set<String> OPERATION_EXTRAS = Set.of("OCF_CHECK_LEVEL", "depth");
+    private static final Set<String> OPERATION_EXTRAS = Set.of(Fall.NAME, "OCF_CHECK_LEVEL", "depth");
 
     private final Primitive primitive;
     private final AgentMetadata metadata;

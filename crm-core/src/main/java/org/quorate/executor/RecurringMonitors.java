@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
+import org.quorate.agent.FailuresInARow;
 import org.quorate.agent.MonitorRunner;
 
 /**
@@ -103,6 +104,7 @@ final class RecurringMonitors implements MonitorRunner {
         private final Duration interval;
         private AgentRun run = new AgentRun();
         private @Nullable AgentOutcome reported;
+        private FailuresInARow failures;
         private boolean ended;
         /** The timer of the next run. */
         private @Nullable Future<?> pause;
@@ -111,6 +113,7 @@ final class RecurringMonitors implements MonitorRunner {
             this.ticket = ticket;
             this.call = call;
             this.interval = interval;
+            failures = FailuresInARow.of(call);
         }
 
         synchronized void end() {
@@ -154,8 +157,13 @@ final class RecurringMonitors implements MonitorRunner {
                 exits.runs(call);
                 events.runs(call);
             }
-            finish(new AgentResult(ticket, outcome, started, now));
+            finish(new AgentResult(ticket, counted(outcome), started, now));
             scheduleNext(operations.rest(call));
+        }
+
+        private synchronized AgentOutcome counted(AgentOutcome outcome) {
+            failures = failures.after(outcome);
+            return failures.told(outcome);
         }
 
         /** Reports under the lock, so that no result follows {@link #end}. */

@@ -55,6 +55,9 @@ public final class LiveLimits {
 
     private void resource(Resource resource) {
         var path = Validation.path(resource);
+        configuration.primitive(resource.id()).stream().flatMap(one -> one.operations().stream())
+                .forEach(operation -> Fall.problem(operation).ifPresent(why -> problems
+                        .add(new Problem(path + " op " + operation.name() + " " + Fall.NAME, why))));
         switch (resource) {
             case Resource.Bundle _ -> refuse(path, "a running cluster does not support bundles yet");
             case Resource.Clone clone -> clone(path, clone);

@@ -8,8 +8,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
+import org.quorate.decision.fencing.Admissions;
+import org.quorate.decision.situation.DefinitionDigests;
 import org.quorate.membership.NodeName;
 import org.quorate.model.CloneFacts;
+import org.quorate.model.Fall;
 import org.quorate.model.Operation;
 import org.quorate.model.OperationTimes;
 import org.quorate.model.Resource.Primitive;
@@ -17,8 +20,6 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
-import org.quorate.decision.fencing.Admissions;
-import org.quorate.decision.situation.DefinitionDigests;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
@@ -56,7 +57,9 @@ final class Calls {
             meta.putAll(told);
         });
         meta.putAll(run.told());
-        meta.keySet().removeAll(List.of(OperationTimes.DELAY, OperationTimes.ORIGIN));
+        meta.keySet().removeAll(List.of(OperationTimes.DELAY, OperationTimes.ORIGIN, Fall.NAME));
+        effective.operation(primitive, run.key()).map(op -> op.params().values().get(Fall.NAME))
+                .ifPresent(fall -> meta.put(Fall.NAME, fall));
         if (run.task() != Task.STOP && run.task() != Task.DEMOTE && !run.isProbe()) {
             // An action that ends or finds an owner is never delayed.
             meta.putAll(effective.times(primitive, run.key()).meta());

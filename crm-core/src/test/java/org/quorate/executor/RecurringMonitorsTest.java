@@ -8,13 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentAction;
-import org.quorate.model.AgentName;
+import org.quorate.agent.AgentCall;
 import org.quorate.agent.ExitCode;
+import org.quorate.model.AgentName;
 
 class RecurringMonitorsTest {
 
@@ -60,6 +62,19 @@ class RecurringMonitorsTest {
         assertThat(shop.monitored).extracting(result -> result.outcome().code()).containsExactly(ExitCode.OK,
                 ExitCode.NOT_RUNNING);
         assertThat(Files.readAllLines(shop.file("runs"))).containsOnly("monitor 100");
+    }
+
+    @Test
+    void reportsDegradedUntilEnoughRunsHaveFailed() throws IOException {
+        Files.createFile(shop.file("bad"));
+        var call = ExecutorFixture.call(agent, AgentAction.MONITOR, Map.of());
+
+        shop.executor.monitors().repeat(1, new AgentCall(call.resource(), agent, call.action(),
+                call.parameters(), new TreeMap<>(Map.of("fall", "3")), call.timeout()), INTERVAL);
+
+        await().atMost(Duration.ofSeconds(20)).until(() -> shop.monitored.size() == 3);
+        assertThat(shop.monitored).extracting(result -> result.outcome().code())
+                .containsExactly(ExitCode.DEGRADED, ExitCode.DEGRADED, ExitCode.NOT_RUNNING);
     }
 
     @Test

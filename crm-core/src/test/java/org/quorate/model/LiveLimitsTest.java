@@ -28,6 +28,24 @@ class LiveLimitsTest {
         return LiveLimits.problems(configuration).stream().map(Problem::path).toList();
     }
 
+    private static List<String> withFall(String action, String interval, String fall) {
+        var operation = new Operation(action, new TreeMap<>(Map.of("interval", interval)),
+                NvSet.of(Map.of("fall", fall)));
+        return LiveLimits.problems(of(List.of(primitive("a").withOperations(List.of(operation))), List.of()))
+                .stream().map(Problem::message).toList();
+    }
+
+    @Test
+    void fallIsANumberOnARecurringMonitor() {
+        assertThat(withFall("monitor", "5s", "1000")).isEmpty();
+        for (var bad : List.of("0", "-1", "1001", "2.5", "three", "", "99999999999")) {
+            assertThat(withFall("monitor", "5s", bad))
+                    .containsExactly("'" + bad + "' is not a number of failures in a row, from 1 to 1000");
+        }
+        assertThat(withFall("start", "0", "2")).singleElement().asString().startsWith("only a monitor");
+        assertThat(withFall("monitor", "0", "2")).hasSize(1);
+    }
+
     @Test
     void acceptsSupportedFeatures() {
         var described = new Resource.Primitive(id("b"), primitive("b").agent(), List.of(), List.of(),

@@ -15,9 +15,10 @@ import org.quorate.crmsh.language.CrmLanguage.Source;
 import org.quorate.model.AgentName;
 import org.quorate.model.Durations;
 import org.quorate.model.Extras;
-import org.quorate.model.OpaqueElement;
+import org.quorate.model.Fall;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Operation;
 import org.quorate.model.Part;
 import org.quorate.model.Resource;
@@ -230,10 +231,8 @@ final class PrimitiveParser {
             }
             return;
         }
-        if (!values.isEmpty()) {
-            cursor.problem(token,
-                    "'" + name + "' must come before '" + values.sequencedKeySet().getFirst() + "'");
-        }
+        values.keySet().stream().filter(before -> !before.equals(Fall.NAME)).findFirst().ifPresent(
+                before -> cursor.problem(token, "'" + name + "' must come before '" + before + "'"));
         checkAttribute(token, name, value);
         if (attributes.put(name, value) != null) {
             cursor.problem(token, "'" + name + "' is given twice");
