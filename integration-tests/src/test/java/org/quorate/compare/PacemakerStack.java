@@ -25,10 +25,7 @@ final class PacemakerStack implements Stack {
     private static final String LOG = "pacemaker.log";
 
     PacemakerStack(Lab lab) throws IOException {
-        var missing = Installed.missing(NEEDS);
-        if (!missing.isEmpty()) {
-            throw new IOException("the comparison needs " + Installed.say(missing));
-        }
+        Installed.provide("the comparison", NEEDS);
         if (!lab.isolation().equals(new NamespaceSupport.Namespaces(true))) {
             throw new IOException("Pacemaker needs a lab of namespaces and root, because it switches users");
         }
