@@ -134,6 +134,24 @@ class AliyunTest {
         assertThat(ended.text()).contains("did not answer within 1 s");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {HA_VIP, EIP})
+    void isDegradedWhileTheCloudHangs(String agent) throws IOException {
+        assertThat(agent(agent, "start").status()).isZero();
+        cloud.set("hang", "");
+
+        assertThat(agent(agent, "monitor", "CRM_meta_timeout=2000", "CRM_meta_interval=30000").status())
+                .isEqualTo(190);
+    }
+
+    @Test
+    void aPublicAddressThatWasNeverAskedForStopsWithoutTheCloud() throws IOException {
+        cloud.set("hang", "");
+
+        assertThat(agent(EIP, "monitor", "CRM_meta_timeout=2000").status()).isEqualTo(7);
+        assertThat(agent(EIP, "stop", "CRM_meta_timeout=2000").status()).isZero();
+    }
+
     @Test
     void aPublicAddressThatTheCloudDoesNotMoveHasFailed() throws IOException {
         cloud.set("deaf", "");

@@ -102,7 +102,7 @@ class AzureEndpointTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"start,1", "stop,1", "monitor,1"})
+    @CsvSource({"start,1", "stop,1", "monitor,7"})
     void endsInTimeWhenAzureHangs(String action, int status) throws IOException {
         azure.set("hang", "");
 
@@ -139,23 +139,53 @@ class AzureEndpointTest {
     }
 
     @Test
-    void aMonitorWithoutAnAnswerFailsTheThirdTimeInARow() throws IOException {
+    void aMonitorWithoutAnAnswerIsDegradedForAsLongAsThatLasts() throws IOException {
         var recurring = with(kind("pool"), "CRM_meta_interval=60000");
         agent("n1", "start", kind("pool"));
         azure.set("refuse", "(InternalServerError) oops");
 
-        assertThat(agent("n1", "monitor", kind("pool")).status()).as("a probe").isEqualTo(1);
+        for (int run = 0; run < 5; run++) {
+            var ended = agent("n1", "monitor", recurring);
+            assertThat(ended.status()).isEqualTo(190);
+            assertThat(ended.text()).contains("ocf-exit-reason:cannot tell", "oops");
+        }
+
         azure.unset("refuse");
-        agent("n1", "monitor", recurring);
-        azure.set("refuse", "(InternalServerError) oops");
-        assertThat(agent("n1", "monitor", recurring).text()).contains("assumed to be unchanged, 1 of 3");
         assertThat(agent("n1", "monitor", recurring).status()).isZero();
+    }
+
+    @Test
+    void patienceLimitsTheMonitorsWithoutAnAnswer() throws IOException {
+        var recurring = with(with(kind("pool"), "CRM_meta_interval=60000"), "patience=2");
+        agent("n1", "start", kind("pool"));
+        azure.set("refuse", "(InternalServerError) oops");
+
+        assertThat(agent("n1", "monitor", recurring).status()).isEqualTo(190);
         assertThat(agent("n1", "monitor", recurring).status()).isEqualTo(1);
 
         azure.unset("refuse");
         assertThat(agent("n1", "monitor", recurring).status()).isZero();
         azure.set("refuse", "(InternalServerError) oops");
-        assertThat(agent("n1", "monitor", recurring).status()).as("counted anew").isZero();
+        assertThat(agent("n1", "monitor", recurring).status()).as("counted anew").isEqualTo(190);
+    }
+
+    @Test
+    void withoutAnAnswerTheOwnerIsNotHidden() throws IOException {
+        agent("n1", "start", kind("pool"));
+        azure.set("refuse", "(InternalServerError) oops");
+
+        assertThat(agent("n1", "monitor", kind("pool")).status()).isEqualTo(190);
+        assertThat(agent("n1", "stop", kind("pool")).status()).isEqualTo(1);
+        assertThat(agent("n1", "monitor", kind("pool")).status()).as("after the failed stop").isEqualTo(1);
+    }
+
+    @Test
+    void withoutAnAnswerNoOwnerIsMadeUp() throws IOException {
+        azure.set("refuse", "(InternalServerError) oops");
+
+        assertThat(agent("n1", "monitor", kind("pool")).status()).isEqualTo(7);
+        assertThat(agent("n1", "start", kind("pool")).status()).isEqualTo(1);
+        assertThat(agent("n1", "stop", kind("pool")).status()).as("it asked for nothing").isZero();
     }
 
     @Test
