@@ -114,11 +114,11 @@ final class Calls {
     }
 
     /**
-     * The digest to record with a start, reload or recurring monitor, so that a changed definition is
+     * The digest to record with a start, reload, probe or monitor, so that a changed definition is
      * noticed.
      */
     static String digest(LocalState state, Run run) {
-        return bringsUp(run.task()) || run.isRecurring()
+        return bringsUp(run.task()) || run.task() == Task.MONITOR
                 ? digest(state, run.resource(),
                         (effective, primitive, node) -> DefinitionDigests.of(effective, primitive, node, run))
                 : "";

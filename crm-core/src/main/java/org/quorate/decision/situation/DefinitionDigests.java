@@ -25,12 +25,12 @@ public final class DefinitionDigests {
     private DefinitionDigests() {}
 
     /**
-     * The digest of the parameters on that node. For a recurring monitor it includes its timeout and own
+     * The digest of the parameters on that node. For a probe or monitor it includes its timeout and own
      * parameters.
      */
     public static String of(EffectiveAttributes attributes, Primitive primitive, NodeFacts node,
             Work.Run run) {
-        return run.isRecurring()
+        return run.task() == Work.Task.MONITOR
                 ? ofMonitor(attributes, primitive, node, run.key())
                 : ofParameters(attributes, primitive, node);
     }
