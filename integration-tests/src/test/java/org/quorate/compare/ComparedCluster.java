@@ -23,6 +23,7 @@ import org.quorate.crmsh.lab.Output;
  */
 public final class ComparedCluster implements AutoCloseable {
 
+    public static final LabPlan NODES = LabPlan.of("n1", "n2", "n3");
     /** The configuration of a fence device for all nodes. */
     public static final String FENCE_DEVICE = """
             primitive power stonith:fence_lab params pcmk_host_list="n1 n2 n3"
@@ -53,7 +54,13 @@ public final class ComparedCluster implements AutoCloseable {
      * @param preparation runs on a node before each start of its daemons
      */
     public static ComparedCluster start(Stack.Product product, Preparation preparation) throws IOException {
-        var lab = Lab.open(LabPlan.of("n1", "n2", "n3"));
+        return start(product, NODES, preparation);
+    }
+
+    /** Like {@link #start(Stack.Product, Preparation)}, with a variant of {@link #NODES}. */
+    public static ComparedCluster start(Stack.Product product, LabPlan plan, Preparation preparation)
+            throws IOException {
+        var lab = Lab.open(plan);
         try {
             var cluster = new ComparedCluster(product, lab, preparation);
             cluster.mend();

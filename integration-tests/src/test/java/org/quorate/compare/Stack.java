@@ -1,6 +1,7 @@
 package org.quorate.compare;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.crmsh.lab.Lab;
@@ -13,16 +14,23 @@ public sealed interface Stack permits QuorateStack, PacemakerStack {
 
     enum Product {
 
-        QUORATE("Quorate"), PACEMAKER("Pacemaker");
+        QUORATE("Quorate", "quorate/data"), PACEMAKER("Pacemaker", "var/lib/pacemaker");
 
         private final String title;
+        private final String data;
 
-        Product(String title) {
+        Product(String title, String data) {
+            this.data = data;
             this.title = title;
         }
 
         public String title() {
             return title;
+        }
+
+        /** The folder in which the daemons keep the configuration, as a path inside the node. */
+        public Path data(LabNode node) {
+            return node.disk().resolve(data);
         }
 
         /** Writes the default settings for the lab's nodes, and starts nothing. */

@@ -1,11 +1,11 @@
 package org.quorate.faults;
 
-/** Prints the progress of these tests. */
-final class ProgressPrinter {
+/** Prints the progress of long tests. */
+public final class ProgressPrinter {
 
     private ProgressPrinter() {}
 
-    static void say(String line) {
+    public static void say(String line) {
         System.out.println(line);
     }
 }

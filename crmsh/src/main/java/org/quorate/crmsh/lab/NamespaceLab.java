@@ -127,6 +127,15 @@ public final class NamespaceLab implements Lab {
         return cgroups == null ? Optional.empty() : Optional.of(cgroups.newSubtree(node));
     }
 
+    /** Makes the switch drop every packet. The links keep their carrier. */
+    public void beginBlackout() throws IOException {
+        atSwitch("link set switch down");
+    }
+
+    public void endBlackout() throws IOException {
+        atSwitch("link set switch up");
+    }
+
     /** Runs a batch of {@code ip} commands in the bridge's namespace. */
     void atSwitch(String... commands) throws IOException {
         var words = holder.enter(isRoot(), List.of("--net"),

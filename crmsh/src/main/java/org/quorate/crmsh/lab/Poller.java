@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +46,17 @@ public final class Poller implements AutoCloseable {
         return List.of("perl", "-e", BundledScript.of(Lab.class, "poller.pl"), "--", address,
                 Integer.toString(port),
                 Integer.toString(INTERVAL_MS), Integer.toString(LIMIT_MS));
+    }
+
+    /**
+     * A client for {@link Lab#poll(List)} that speaks another protocol than HTTP.
+     *
+     * @param good a Perl pattern that matches a good answer; its first group is the answer's text
+     */
+    public static List<String> command(String address, int port, byte[] request, String good) {
+        var words = new ArrayList<>(command(address, port));
+        words.addAll(List.of(HexFormat.of().formatHex(request), good));
+        return words;
     }
 
     static Poller start(Process process) {

@@ -1,6 +1,7 @@
 # Requests http://ADDRESS:PORT/ every INTERVAL ms on a new connection. A hanging request delays no other. Each
 # prints its end time (CLOCK_MONOTONIC, in microseconds), "ok" or "fail", and the first line of the body or
 # the reason. Needs only perl-base. Exits when stdin closes.
+# For another protocol, two more arguments give the request in hex, and a pattern for the text of a good answer.
 use strict;
 use warnings;
 use Errno qw(EINPROGRESS EINTR EAGAIN);
@@ -8,12 +9,12 @@ use Fcntl;
 use POSIX ();
 use Socket;
 
-my ($address, $port, $interval, $limit) = @ARGV;    # interval and limit in ms
+my ($address, $port, $interval, $limit, $hex, $pattern) = @ARGV;    # interval and limit in ms
 my $ipv6 = index($address, ':') >= 0;
 my $family = $ipv6 ? AF_INET6 : AF_INET;
 my $packed = Socket::inet_pton($family, $address) or die "not an address: $address\n";
 my $target = $ipv6 ? Socket::pack_sockaddr_in6($port, $packed) : pack_sockaddr_in($port, $packed);
-my $request = "GET / HTTP/1.0\r\nHost: lab\r\nConnection: close\r\n\r\n";
+my $request = defined $hex ? pack('H*', $hex) : "GET / HTTP/1.0\r\nHost: lab\r\nConnection: close\r\n\r\n";
 
 my $hires = eval { require Time::HiRes; Time::HiRes::clock_gettime(1) > 0 };
 my $call = (POSIX::uname())[4] =~ /^(?:aarch64|riscv64)/ ? 113 : 228;
@@ -57,6 +58,11 @@ sub read_answer {
     my $got = sysread $probes{$fd}[0], $probes{$fd}[3], 4096, length $probes{$fd}[3];
     return if !defined $got && ($! == EAGAIN || $! == EINTR);
     return finish($fd, 'fail', "$!") if !defined $got;
+    if (defined $pattern) {
+        return finish($fd, 'ok', $1) if $probes{$fd}[3] =~ $pattern;
+        return finish($fd, 'fail', 'no good answer') if $got == 0 || length $probes{$fd}[3] > 65536;
+        return;
+    }
     my $good = $probes{$fd}[3] =~ m{^HTTP/1\.[01] 200 };
     if ($probes{$fd}[3] =~ /\r?\n\r?\n([^\n]*)(\n?)/ && ($2 ne '' || $got == 0)) {
         finish($fd, $good ? 'ok' : 'fail', $1);

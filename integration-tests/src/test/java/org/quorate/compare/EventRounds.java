@@ -1,0 +1,70 @@
+package org.quorate.compare;
+
+import static org.quorate.compare.ComparedService.DATABASE;
+import static org.quorate.compare.ComparedService.NGINX;
+import static org.quorate.compare.ComparedService.NGINX_WITH_GRACE;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * All events, in rounds. The lanes of a round run side by side, each on both products. The finer a round's
+ * figures are, the fewer lanes it has.
+ */
+final class EventRounds {
+
+    private EventRounds() {}
+
+    static List<List<EventLane>> all() {
+        return List.of(List.of(fineFigures()), List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()), mishaps());
+    }
+
+    private static EventLane fineFigures() {
+        return new EventLane(NGINX, List.of(IdleCost.event(), OutageEvents.powerLossOfNginx(),
+                OutageEvents.serverKilled(3), OutageEvents.plannedMove(3)));
+    }
+
+    private static EventLane hiccupsOfNginx() {
+        return lane(NGINX, Stream.of(HiccupEvents.ofTheServingNode(NGINX, 400),
+                HiccupEvents.ofTheServingNode(NGINX, 2000),
+                HiccupEvents.blackouts(200, 500, 1000, 2000, 3000, 6000, 30_000),
+                HiccupEvents.pausesOfTheOthers(NGINX, 200, 1000, 3000, 30_000)));
+    }
+
+    private static EventLane hiccupsOfTheDatabase() {
+        return lane(DATABASE,
+                Stream.of(List.of(OutageEvents.powerLossOfTheDatabase(), HiccupEvents.daemonKilled()),
+                        HiccupEvents.ofTheServingNode(DATABASE, 3000),
+                        HiccupEvents.blackouts(200, 3000, 6000, 30_000),
+                        HiccupEvents.pausesOfTheOthers(DATABASE, 200, 3000, 30_000)));
+    }
+
+    private static List<EventLane> mishaps() {
+        return List.of(
+                lane(NGINX_WITH_GRACE, Stream.of(HiccupEvents.ofTheServingNode(NGINX_WITH_GRACE, 3000),
+                        HiccupEvents.blackouts(3000), HiccupEvents.pausesOfTheOthers(NGINX_WITH_GRACE, 3000),
+                        List.of(HiccupEvents.daemonKilled()))),
+                lane(NGINX, Stream.of(OperatorEvents.inMaintenance(),
+                        List.of(OperatorEvents.notInstalled(), OperatorEvents.addressAddedByHand(),
+                                OperatorEvents.routeOnACutOffNode(), OperatorEvents.restartedByHand(),
+                                OperatorEvents.allDaemonsKilled(),
+                                OperatorEvents.allShutDown(Duration.ofSeconds(5))))),
+                new EventLane(NGINX,
+                        List.of(EquipmentEvents.ownDiskStalls(), EquipmentEvents.diskOfTheDcStalls(),
+                                EquipmentEvents.dcAfterBlackout())),
+                lane(DATABASE, Stream.of(OperatorEvents.inMaintenance(),
+                        List.of(OperatorEvents.notInstalled(), OutageEvents.serverKilled(1),
+                                OutageEvents.plannedMove(1), EquipmentEvents.deviceRefuses()))),
+                new EventLane(DATABASE,
+                        List.of(EquipmentEvents.ownDiskStalls(), EquipmentEvents.diskOfTheDcStalls(),
+                                EquipmentEvents.switchReturns(), OperatorEvents.addressAddedByHand())),
+                new EventLane(DATABASE,
+                        List.of(OperatorEvents.slowShutdown(),
+                                OperatorEvents.allShutDown(Duration.ofSeconds(15)))));
+    }
+
+    private static EventLane lane(ComparedService service, Stream<List<ComparedEvent>> events) {
+        return new EventLane(service, events.flatMap(List::stream).toList());
+    }
+}

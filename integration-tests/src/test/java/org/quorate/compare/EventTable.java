@@ -1,0 +1,112 @@
+package org.quorate.compare;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.quorate.compare.Stack.Product;
+
+/** Collects outcomes, and prints each row when it is complete. Thread-safe. */
+final class EventTable {
+
+    static final String HEAD = "| event | Quorate | Pacemaker | goal |\n|---|---|---|---|";
+
+    private record Row(String title, ComparedEvent event, Map<Product, EventOutcome> outcomes) {
+
+        boolean isMet() {
+            var ours = outcomes.get(Product.QUORATE);
+            var theirs = outcomes.get(Product.PACEMAKER);
+            return ours != null && event.goal().isMetBy(ours)
+                    && (theirs == null || event.goal().beside().test(ours, theirs));
+        }
+
+        String cells(Function<EventOutcome, String> words) {
+            var cells = new StringBuilder();
+            for (var product : Product.values()) {
+                cells.append(
+                        Optional.ofNullable(outcomes.get(product)).map(words).orElse("").replace('|', '/'))
+                        .append(" | ");
+            }
+            return cells.toString().strip();
+        }
+
+        String line() {
+            return "| %s%s | %s %s: %s |".formatted(title,
+                    event.runs() == 1 ? "" : " (" + event.runs() + " runs)",
+                    cells(EventOutcome::words), event.goal().words(), isMet() ? "met" : "**missed**");
+        }
+    }
+
+    private final Map<String, Row> rows = new LinkedHashMap<>();
+    private final List<Product> products;
+    private final Consumer<String> printer;
+
+    EventTable(List<EventLane> lanes, List<Product> products, Consumer<String> printer) {
+        this.products = List.copyOf(products);
+        this.printer = printer;
+        for (var service : ComparedService.values()) {
+            lanes.stream().filter(lane -> lane.service() == service)
+                    .forEach(lane -> lane.events().forEach(event -> rows.put(lane.title(event),
+                            new Row(lane.title(event), event, new EnumMap<>(Product.class)))));
+        }
+    }
+
+    synchronized void add(String title, Product product, EventOutcome outcome) {
+        var row = row(title).orElseThrow();
+        row.outcomes().put(product, outcome);
+        if (row.outcomes().size() == products.size()) {
+            printer.accept(row.line());
+        }
+    }
+
+    private Optional<Row> row(String title) {
+        return Optional.ofNullable(rows.get(title));
+    }
+
+    /** The titles of the events whose goal is missed. */
+    synchronized List<String> missed() {
+        return rows.values().stream().filter(row -> !row.isMet()).map(Row::title).toList();
+    }
+
+    /** Writes the whole table, and README's excerpt, for {@code bin/paste-figures}. */
+    synchronized void writeTo(Path folder) throws IOException {
+        var lines = new ArrayList<>(List.of(HEAD));
+        rows.values().forEach(row -> lines.add(row.line()));
+        Files.write(folder.resolve("events.md"), lines);
+        Files.write(folder.resolve("headlines.md"), headlines());
+    }
+
+    private List<String> headlines() {
+        Function<EventOutcome, String> silence = outcome -> Optional.ofNullable(outcome.silence())
+                .map(EventOutcome::seconds).orElse("not measured");
+        return List.of(
+                "| default settings, Debian's agents, two cores ([method](docs/measurements.md)) | Quorate"
+                        + " | Pacemaker |",
+                "|---|---|---|",
+                headline("outage of an address and nginx when their node dies",
+                        "nginx: " + OutageEvents.POWER_LOSS,
+                        silence),
+                headline("the same for MariaDB, with fencing", "database: " + OutageEvents.POWER_LOSS,
+                        silence),
+                headline("nginx in a blackout of 3 s", "nginx: blackout of 3 s", EventOutcome::words),
+                headline("MariaDB in a blackout of 30 s", "database: blackout of 30 s", EventOutcome::words),
+                headline("planned move of nginx, whose agent sleeps a second",
+                        "nginx: " + OutageEvents.PLANNED_MOVE,
+                        silence),
+                headline("memory per node", "nginx: " + IdleCost.NAME,
+                        outcome -> outcome.notes().getOrDefault(IdleCost.MEMORY, "")),
+                headline("idle processor time, share of a core", "nginx: " + IdleCost.NAME,
+                        outcome -> outcome.notes().getOrDefault(IdleCost.PROCESSOR, "")));
+    }
+
+    private String headline(String label, String title, Function<EventOutcome, String> words) {
+        return "| " + label + " | " + row(title).orElseThrow().cells(words);
+    }
+}

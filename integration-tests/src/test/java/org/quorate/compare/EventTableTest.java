@@ -1,0 +1,78 @@
+package org.quorate.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.compare.EventOutcome.Fate;
+import org.quorate.compare.Stack.Product;
+
+class EventTableTest {
+
+    private static final String BLACKOUT = "nginx: blackout of 3 s";
+    private static final String POWER_LOSS = "nginx: power loss";
+
+    private final List<EventLane> lanes = EventRounds.all().stream().flatMap(List::stream).toList();
+    private final List<String> printed = new ArrayList<>();
+    private final EventTable table = new EventTable(lanes, List.of(Product.values()), printed::add);
+
+    private static EventOutcome outcome(int silenceMs, Fate fate, String... fenced) {
+        return new EventOutcome(Duration.ofMillis(silenceMs), fate, List.of(fenced), List.of(),
+                new LinkedHashMap<>());
+    }
+
+    private boolean meets(String title, EventOutcome ours) {
+        table.add(title, Product.QUORATE, ours);
+        table.add(title, Product.PACEMAKER, outcome(8000, Fate.KILLED));
+        return !table.missed().contains(title);
+    }
+
+    @Test
+    void aHiccupMayCostHalfASecondMoreAndNothingElse() {
+        assertThat(meets(BLACKOUT, outcome(3500, Fate.SAME))).isTrue();
+        assertThat(printed).containsExactly("| nginx: blackout of 3 s | 3.50 s, same process | 8.00 s, killed"
+                + " | untouched, at most 3.50 s: met |");
+        assertThat(meets(BLACKOUT, outcome(3501, Fate.SAME))).isFalse();
+        assertThat(meets(BLACKOUT, outcome(3000, Fate.ENDED))).isFalse();
+        assertThat(meets(BLACKOUT, outcome(3000, Fate.SAME, "n2"))).isFalse();
+    }
+
+    @Test
+    void aPowerLossIsJudgedBesidePacemakers() {
+        assertThat(meets(POWER_LOSS, outcome(790, Fate.KILLED))).isTrue();
+        assertThat(meets(POWER_LOSS, outcome(810, Fate.KILLED))).isFalse();
+    }
+
+    @Test
+    void runsGiveTheMedianSilenceAndHideNoFailure() {
+        var runs = EventOutcome.of(
+                List.of(outcome(100, Fate.SAME), EventOutcome.failed("no start"), outcome(300, Fate.SAME)));
+
+        assertThat(runs.words()).isEqualTo("0.30 s, not measured, no start");
+        assertThat(meets(POWER_LOSS, runs)).isFalse();
+    }
+
+    @Test
+    void wordsSelectWholeWordsOfTitles() {
+        assertThat(lanes.stream().map(lane -> lane.only("database blackout 3, nginx power"))
+                .flatMap(lane -> lane.events().stream().map(lane::title)))
+                .containsExactly(POWER_LOSS, "database: blackout of 3 s");
+    }
+
+    @Test
+    void titlesAreUniqueAndEveryHeadlineHasItsEvent(@TempDir Path folder) throws IOException {
+        assertThat(lanes.stream().flatMap(lane -> lane.events().stream().map(lane::title)))
+                .doesNotHaveDuplicates();
+        table.add(POWER_LOSS, Product.QUORATE, outcome(640, Fate.KILLED));
+
+        table.writeTo(folder);
+
+        assertThat(folder.resolve("headlines.md")).content().contains("their node dies | 0.64 s |");
+    }
+}

@@ -1,0 +1,75 @@
+package org.quorate.compare;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import org.quorate.crmsh.lab.LabNode;
+
+/** Measures what an idle cluster costs. Run no second cluster of a product then: they would share memory. */
+final class IdleCost {
+
+    static final String NAME = "nothing happens";
+    static final String MEMORY = "memory";
+    static final String PROCESSOR = "processor";
+
+    private static final Duration WARM_UP = Duration.ofSeconds(20);
+    private static final Duration LENGTH = Duration.ofSeconds(30);
+
+    private IdleCost() {}
+
+    static ComparedEvent event() {
+        return new ComparedEvent(NAME, EventGoal.UNTOUCHED, IdleCost::measure);
+    }
+
+    private static void measure(EventScene scene) throws IOException {
+        scene.sendClientAway();
+        var nodes = new ArrayList<>(scene.others());
+        nodes.add(scene.serving());
+        EventScene.sleep(WARM_UP);
+        var before = processorMicros(nodes);
+        EventScene.sleep(LENGTH);
+        var after = processorMicros(nodes);
+        var percents = new ArrayList<Double>();
+        var mebibytes = new ArrayList<Double>();
+        for (var index = 0; index < nodes.size(); index++) {
+            percents.add(100.0 * (after.get(index) - before.get(index)) / (LENGTH.toNanos() / 1000.0));
+            mebibytes.add(memoryKib(nodes.get(index)) / 1024.0);
+        }
+        var serving = percents.removeLast();
+        scene.note(MEMORY, range("%.0f to %.0f MiB", mebibytes));
+        scene.note(PROCESSOR, range("%.1f to %.1f %%", percents));
+        scene.note("with the monitors", String.format(Locale.ROOT, "%.1f %%", serving));
+    }
+
+    /** The time that everything on each node has used so far. It is read from outside, to add none. */
+    private static List<Long> processorMicros(List<LabNode> nodes) throws IOException {
+        var micros = new ArrayList<Long>();
+        for (var node : nodes) {
+            micros.add(number(node, "/sys/fs/cgroup/cpu.stat", "usage_usec"));
+        }
+        return micros;
+    }
+
+    private static long memoryKib(LabNode node) throws IOException {
+        var sum = 0L;
+        for (var pid : NodeScript.daemons(node)) {
+            sum += number(node, "/proc/" + pid + "/smaps_rollup", "Pss:");
+        }
+        return sum;
+    }
+
+    private static long number(LabNode node, String file, String name) throws IOException {
+        return Files.readAllLines(node.seenFromHere(Path.of(file))).stream().map(line -> line.split(" +", -1))
+                .filter(fields -> fields[0].equals(name)).map(fields -> Long.valueOf(fields[1])).findFirst()
+                .orElseThrow(() -> new IOException(file + " on " + node.name() + " has no " + name));
+    }
+
+    private static String range(String format, List<Double> values) {
+        return String.format(Locale.ROOT, format, Collections.min(values), Collections.max(values));
+    }
+}
