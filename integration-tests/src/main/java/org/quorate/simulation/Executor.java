@@ -115,6 +115,8 @@ final class Executor {
         @Nullable
         Job job;
         boolean ended;
+        /** Counts suspensions and resumes. What an earlier round has scheduled is void. */
+        int round;
 
         Watch(AgentCall call, Duration interval, BiConsumer<AgentOutcome, Duration> report) {
             this.call = call;
@@ -126,22 +128,42 @@ final class Executor {
     void watch(long ticket, AgentCall call, Duration interval, BiConsumer<AgentOutcome, Duration> report) {
         var watch = new Watch(call, interval, report);
         watches.put(ticket, watch);
-        life.in(interval.toNanos(), () -> look(watch));
+        life.in(interval.toNanos(), () -> look(watch, 0));
     }
 
-    private void look(Watch watch) {
-        if (watch.ended) {
+    /** Ends the resource's agents, and suspends its monitors. */
+    void suspend(ResourceId resource) {
+        watchesOf(resource).forEach(watch -> watch.round++);
+        var queue = queues.get(resource.value());
+        if (queue != null) {
+            List.copyOf(queue).reversed().forEach(Executor::cancel);
+        }
+    }
+
+    /** Runs the resource's monitors now, and then at their intervals. */
+    void monitorAtOnce(ResourceId resource) {
+        watchesOf(resource).forEach(watch -> look(watch, ++watch.round));
+    }
+
+    private List<Watch> watchesOf(ResourceId resource) {
+        return watches.values().stream().filter(watch -> watch.call.resource().equals(resource.value()))
+                .toList();
+    }
+
+    private void look(Watch watch, int round) {
+        if (watch.ended || watch.round != round
+                || machine.services().isPaused(new ResourceId(watch.call.resource()))) {
             return;
         }
         var job = new Job(watch.call, Purpose.ORDERED, (outcome, took) -> {
-            if (watch.ended) {
+            if (watch.ended || watch.round != round) {
                 return;
             }
             if (watch.last == null || !outcome.repeats(watch.last)) {
                 watch.last = outcome;
                 watch.report.accept(outcome, took);
             }
-            life.in(watch.interval.toNanos(), () -> look(watch));
+            life.in(watch.interval.toNanos(), () -> look(watch, round));
         });
         watch.job = job;
         enqueue(job);
@@ -211,7 +233,7 @@ final class Executor {
     }
 
     private void killed(ResourceId id, Consumer<ResourceId> told) {
-        machine.kill(id);
+        machine.processes().kill(id);
         told.accept(id);
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.simulation;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,6 +12,8 @@ import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Boot;
+import org.quorate.state.FeatureLevel;
+import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Kind;
 
 /** One simulated machine, with its clock, disk, guardian, services and current daemon. */
@@ -26,7 +29,9 @@ final class Machine {
     private final Disk disk;
     private final Services services;
     private final AgentBehaviour behaviour;
+    private final Processes processes;
     private final SimulatedGuardian guardian;
+    private final OneDeadlineGuardian oldGuardian = new OneDeadlineGuardian(this);
     private final LongestLease longestLease = new LongestLease();
     private Set<ResourceId> exempt = new TreeSet<>();
     private Configuration exemptBy = Configuration.EMPTY;
@@ -47,6 +52,7 @@ final class Machine {
         this.disk = new Disk(world.peersAtSetUp());
         this.services = new Services(world::claim);
         this.behaviour = new AgentBehaviour(dice, world.happenings());
+        this.processes = new Processes(this);
         this.guardian = new SimulatedGuardian(this);
     }
 
@@ -76,6 +82,14 @@ final class Machine {
 
     AgentBehaviour behaviour() {
         return behaviour;
+    }
+
+    Processes processes() {
+        return processes;
+    }
+
+    OneDeadlineGuardian oldGuardian() {
+        return oldGuardian;
     }
 
     SimulatedGuardian guardian() {
@@ -117,10 +131,11 @@ final class Machine {
         if (!world.seams().newLifeSparesAgents()) {
             killOrphans();
         }
-        guardian.inherit();
+        oldGuardian.inherit();
+        var inheritance = guardian.inherit();
         var life = new Life(world.agenda(), ++lives);
         world.trace().add(this, () -> "daemon starts, life " + life.number());
-        var next = new SimulatedDaemon(this, life);
+        var next = new SimulatedDaemon(this, life, inheritance);
         daemon = next;
         next.begin();
     }
@@ -190,8 +205,16 @@ final class Machine {
         killDaemon();
         services.clear();
         guardian.forget();
+        oldGuardian.forget();
         longestLease.forget();
         world.off(this);
+    }
+
+    /** Simulates the reset by a watchdog. */
+    void reset() {
+        world.trace().add(this, () -> "is reset by its watchdog");
+        crash();
+        world.agenda().in(world.dice().millis(200, 1200), this::boot);
     }
 
     /** Cuts the power until {@link #plugIn}. */
@@ -210,6 +233,14 @@ final class Machine {
             powered = true;
             startDaemon();
         }
+    }
+
+    /** What the daemon reports about this machine when it joins. */
+    NodeStatus.Traits traits() {
+        return new NodeStatus.Traits(kind,
+                world.power().isGuarded(name) ? NodeStatus.Isolation.GUARDIAN : NodeStatus.Isolation.NONE,
+                FeatureLevel.NEWEST, currentBoot(),
+                world.graces().hasWatchdog(name) ? SimulatedWatchdog.RESET_TAKES : Duration.ZERO);
     }
 
     Boot currentBoot() {
@@ -286,21 +317,10 @@ final class Machine {
         longestLease.told(clock.worldAt(untilBoot));
     }
 
-    /** Kills the resource's processes and removes its addresses. An unkillable resource survives this. */
-    void kill(ResourceId resource) {
-        services.runs().stream().filter(run -> run.resource().equals(resource))
-                .forEach(SimulatedAgentRun::kill);
-        if (services.isActive(resource) && !world.power().isUnkillable(resource)) {
-            world.trace().add(this, () -> "killed " + resource);
-            world.happened(FaultEffect.SERVICE_DIED);
-            services.die(resource);
-        }
-    }
-
     void killGuarded() {
         var concerned = new TreeSet<ResourceId>(services.active().keySet());
         services.runs().forEach(run -> concerned.add(run.resource()));
         concerned.removeAll(exempt);
-        List.copyOf(concerned).forEach(this::kill);
+        List.copyOf(concerned).forEach(processes::kill);
     }
 }

@@ -15,11 +15,10 @@ import org.quorate.model.ConfigurationEdit;
  * @param seed the seed of all random choices during the run
  * @param ppm the drift of each machine's clock
  * @param chaos the length of the fault phase
- * @param rest the time that the cluster has to recover
  * @param power the fencing set-up
  */
 record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeName, Long> ppm,
-        Duration chaos, Duration rest,
+        Duration chaos, GraceSetup graces,
         List<Trouble> troubles, FencingSetup power) {
 
     /** Clocks drift by at most 1 %, the bound that the takeover margin is designed for. */
@@ -90,7 +89,7 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
         var cib = dice.pick(SimulatedCib.PLAIN);
         var chaos = Duration.ofSeconds(dice.between(4, 14));
         var troubles = new TroubleDraw(dice.split(), shape, Duration.ofSeconds(3), chaos).draw();
-        return new Scenario(dice.seed(), shape, cib, ppm, chaos, Duration.ofSeconds(20), troubles,
+        return new Scenario(dice.seed(), shape, cib, ppm, chaos, GraceSetup.DEFAULT, troubles,
                 FencingSetup.NONE);
     }
 
@@ -116,11 +115,20 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     Scenario with(SimulatedCib other) {
-        return new Scenario(seed, shape, other, ppm, chaos, rest, troubles, power);
+        return new Scenario(seed, shape, other, ppm, chaos, graces, troubles, power);
+    }
+
+    Scenario with(GraceSetup other) {
+        return new Scenario(seed, shape, cib, ppm, chaos, other, troubles, power);
+    }
+
+    /** The time that the cluster has to recover. */
+    Duration rest() {
+        return graces.rest();
     }
 
     Scenario with(FencingSetup other) {
-        return new Scenario(seed, shape, cib, ppm, chaos, rest, troubles, other);
+        return new Scenario(seed, shape, cib, ppm, chaos, graces, troubles, other);
     }
 
     /** The edits with which the operator configures the cluster. */
@@ -135,11 +143,11 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     Scenario with(List<Trouble> fewer) {
-        return new Scenario(seed, shape, cib, ppm, chaos, rest, fewer, power);
+        return new Scenario(seed, shape, cib, ppm, chaos, graces, fewer, power);
     }
 
     Scenario lasting(Duration shorter) {
-        return new Scenario(seed, shape, cib, ppm, shorter, rest, troubles, power);
+        return new Scenario(seed, shape, cib, ppm, shorter, graces, troubles, power);
     }
 
     Scenario without(int index) {

@@ -23,12 +23,18 @@ final class Services {
         DENIED
     }
 
+    private record Frozen(Truth truth, boolean isPromoted) {}
+
     private final Function<ResourceId, Claim> claims;
     private final SortedMap<ResourceId, Truth> active = new TreeMap<>();
     private final SortedSet<ResourceId> promoted = new TreeSet<>();
     private final SortedMap<ResourceId, Truth> owned = new TreeMap<>();
     private final List<SimulatedAgentRun> runs = new ArrayList<>();
     private final SortedMap<ResourceId, Long> died = new TreeMap<>();
+    /** The resources with a record of a pause. */
+    private final SortedSet<ResourceId> paused = new TreeSet<>();
+    /** The paused resources that have processes,. */
+    private final SortedMap<ResourceId, Frozen> frozen = new TreeMap<>();
     private long changes;
 
     /** @param claims gives the action that makes a machine a resource's owner */
@@ -74,6 +80,8 @@ final class Services {
     }
 
     void arrive(ResourceId resource) {
+        paused.remove(resource);
+        frozen.remove(resource);
         active.put(resource, Truth.ARRIVED);
         died.remove(resource);
         changed();
@@ -110,11 +118,48 @@ final class Services {
 
     /** The service crashes or is killed, without a stop action. */
     void die(ResourceId resource) {
-        if (active.remove(resource) != null) {
+        paused.remove(resource);
+        if (active.remove(resource) != null || frozen.remove(resource) != null) {
             promoted.remove(resource);
             changed();
             died.put(resource, changes);
         }
+    }
+
+    /** Freezes the service, if it runs, and records the pause. A frozen service is not active. */
+    void pause(ResourceId resource) {
+        paused.add(resource);
+        var truth = active.remove(resource);
+        if (truth != null) {
+            frozen.put(resource, new Frozen(truth, promoted.remove(resource)));
+            changed();
+        }
+    }
+
+    void thaw(ResourceId resource) {
+        paused.remove(resource);
+        var was = frozen.remove(resource);
+        if (was != null) {
+            active.put(resource, was.truth());
+            if (was.isPromoted()) {
+                promoted.add(resource);
+            }
+            changed();
+        }
+    }
+
+    /** The resources with a record of a pause. */
+    SortedSet<ResourceId> paused() {
+        return Collections.unmodifiableSortedSet(paused);
+    }
+
+    boolean isPaused(ResourceId resource) {
+        return paused.contains(resource);
+    }
+
+    /** Whether the service has processes that a thaw would wake. */
+    boolean isFrozen(ResourceId resource) {
+        return frozen.containsKey(resource);
     }
 
     /** Whether the service ended here without a stop action, so not by the cluster's decision. */
@@ -161,5 +206,6 @@ final class Services {
     void clear() {
         runs().forEach(SimulatedAgentRun::kill);
         List.copyOf(active.keySet()).forEach(this::die);
+        List.copyOf(paused).forEach(this::die);
     }
 }

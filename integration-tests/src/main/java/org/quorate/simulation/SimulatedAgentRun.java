@@ -47,6 +47,7 @@ final class SimulatedAgentRun {
     static SimulatedAgentRun begin(Machine machine, AgentCall call, Purpose purpose,
             Consumer<AgentOutcome> then) {
         var run = new SimulatedAgentRun(machine, call, purpose, then);
+        machine.processes().killIfPaused(run.resource());
         machine.services().add(run);
         var agenda = machine.world().agenda();
         if (run.plan.effectAfter() == 0) {

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
 import org.quorate.model.Claim;
-import org.quorate.model.Constraint;
 import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.Constraint;
 import org.quorate.model.Extras;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -108,6 +108,11 @@ enum SimulatedCib {
             return Claim.NOTHING;
         }
         return PROMOTABLES.contains(this) && resource.equals(DB) ? Claim.PROMOTE : Claim.START;
+    }
+
+    /** Whether a pause removes an address of the resource, which its start must bring back. */
+    static boolean hasAddress(ResourceId resource) {
+        return resource.value().equals("web");
     }
 
     /** Whether the resource is promotable. */

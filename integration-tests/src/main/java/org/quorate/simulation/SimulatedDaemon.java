@@ -11,16 +11,15 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.Message;
-import org.quorate.node.NodeEffect.GuardUntil;
-import org.quorate.node.NodeEvent;
 import org.quorate.node.LocalState;
 import org.quorate.node.LocalState.Leftover;
+import org.quorate.node.NodeEffect.GuardUntil;
+import org.quorate.node.NodeEvent;
+import org.quorate.node.isolation.Inheritance;
 import org.quorate.simulation.Entry.Call;
 import org.quorate.simulation.Entry.Content;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
-import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
 
 /** One life of a simulated daemon. It wires the product's pure code together as quorated does. */
@@ -42,7 +41,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
     private long calls;
     private boolean wired;
 
-    SimulatedDaemon(Machine machine, Life life) {
+    SimulatedDaemon(Machine machine, Life life, Inheritance inheritance) {
         this.machine = machine;
         this.life = life;
         var world = machine.world();
@@ -52,15 +51,13 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         heartbeats = new SimulatedHeartbeats(this,
                 new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::onMembershipEvent);
         performer = new SimulatedEffects(this);
-        var traits = new NodeStatus.Traits(machine.kind(), world.power().isGuarded(machine.name())
-                ? NodeStatus.Isolation.GUARDIAN
-                : NodeStatus.Isolation.NONE, FeatureLevel.NEWEST, machine.currentBoot());
-        var leftover = machine.guardian().deadline() == GuardUntil.NOTHING
+        world.trace().add(machine, inheritance::toString);
+        var leftover = machine.oldGuardian().deadline() == GuardUntil.NOTHING
                 ? Leftover.NOTHING
                 : Leftover.GUARDED_RESOURCES;
         loops = new EventLoops(this,
                 LocalState.initial(new LocalState.Self(machine.name(), machine.name() + "-" + life.number(),
-                        traits, leftover, machine.guardian().deadline())),
+                        machine.traits(), leftover, machine.oldGuardian().deadline())),
                 DcState.initial(machine.name()), performer);
     }
 
@@ -129,12 +126,12 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
 
     @Override
     public long guardedUntil() {
-        return machine.guardian().deadline();
+        return machine.oldGuardian().deadline();
     }
 
     @Override
     public void guardUntil(long bootNanos) {
-        machine.guardian().until(bootNanos, life.number());
+        machine.oldGuardian().until(bootNanos, life.number());
     }
 
     @Override

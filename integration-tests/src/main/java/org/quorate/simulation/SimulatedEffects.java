@@ -8,10 +8,12 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.dc.DcEvent;
 import org.quorate.membership.lease.HeartbeatEvent;
+import org.quorate.model.ResourceId;
 import org.quorate.node.JoinConditions;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEffect.GuardUntil;
 import org.quorate.node.NodeEvent;
+import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
@@ -29,12 +31,16 @@ final class SimulatedEffects {
     private final Executor executor;
     private final SimulatedPromotionScores scores;
     private final Map<Long, ActionId> questions = new HashMap<>();
+    private final SimulatedIsolator isolator;
+    private GuardOrders orders = GuardOrders.NONE;
+    private boolean hasOneDeadline;
     private GuardUntil guard = new GuardUntil(GuardUntil.NOTHING);
 
     SimulatedEffects(SimulatedDaemon daemon) {
         this.daemon = daemon;
         this.machine = daemon.machine();
         this.executor = new Executor(machine, daemon.life());
+        this.isolator = new SimulatedIsolator(daemon, executor);
         this.scores = new SimulatedPromotionScores(daemon);
     }
 
@@ -52,15 +58,7 @@ final class SimulatedEffects {
             case NodeEffect.RunAction(var action, var call) when stoodStill(call) ->
                 daemon.loops().offer(new NodeEvent.ActionEnded(action,
                         new AgentOutcome.CouldNotRun("stood still"), Duration.ZERO));
-            case NodeEffect.RunAction(var action, var call) -> {
-                machine.world().begins(machine, action, call);
-                executor.run(action, call, SimulatedAgentRun.Purpose.ORDERED,
-                        (outcome, took) -> {
-                            machine.world().ended(machine, call, outcome);
-                            scores.ended(call, outcome);
-                            daemon.loops().offer(new NodeEvent.ActionEnded(action, outcome, took));
-                        });
-            }
+            case NodeEffect.RunAction(var action, var call) -> run(action, call);
             case NodeEffect.KillAction(var action) -> executor.cancel(action);
             case NodeEffect.RunFence(var action, var fence) -> fence(action, fence);
             case NodeEffect.StartMonitor(var ticket, var call, var interval) ->
@@ -87,16 +85,38 @@ final class SimulatedEffects {
                 daemon.heartbeats().post(new HeartbeatEvent.IncarnationTaken(incarnation));
             case NodeEffect.GuardUntil until -> {
                 guard = until;
-                machine.guardian().until(until.bootNanos(), daemon.life().number());
+                hasOneDeadline = true;
+                machine.oldGuardian().until(until.bootNanos(), daemon.life().number());
             }
-            case NodeEffect.Isolate(var chains, var deadline) -> chains.forEach(chain -> executor
-                    .isolate(chain, deadline,
-                            resource -> daemon.loops().offer(new NodeEvent.Isolated(resource, "let go"))));
-            case NodeEffect.Instruct _,NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ -> throw new IllegalStateException("not requested by the controller");
+            case NodeEffect.Isolate(var chains, var deadline) when hasOneDeadline ->
+                chains.forEach(chain -> executor
+                        .isolate(chain, deadline,
+                                resource -> daemon.loops()
+                                        .offer(new NodeEvent.Isolated(resource, "let go"))));
+            case NodeEffect.Instruct(var next) -> {
+                orders = next;
+                machine.guardian().instruct(next, daemon.life().number());
+            }
+            case NodeEffect.Isolate(var chains, var deadline) ->
+                chains.forEach(chain -> isolator.isolate(chain, deadline));
+            case NodeEffect.Pause(var resource) -> isolator.pause(resource);
+            case NodeEffect.Resume(var starts) ->
+                starts.forEach(start -> isolator.resume(start, this::isTooLate));
+            case NodeEffect.Kill(var resource) -> isolator.kill(resource);
+            case NodeEffect.Examine(var basedOn, var resources) -> isolator.examine(basedOn, resources);
             case NodeEffect.Exit(var why) -> machine.exit(why);
             case NodeEffect.WakeAt _,NodeEffect.Say _ ->
                 throw new IllegalStateException("done by the loop");
         }
+    }
+
+    private void run(ActionId action, AgentCall call) {
+        machine.world().begins(machine, action, call);
+        executor.run(action, call, SimulatedAgentRun.Purpose.ORDERED, (outcome, took) -> {
+            machine.world().ended(machine, call, outcome);
+            scores.ended(call, outcome);
+            daemon.loops().offer(new NodeEvent.ActionEnded(action, outcome, took));
+        });
     }
 
     private void fence(ActionId action, Work.Fence fence) {
@@ -132,7 +152,12 @@ final class SimulatedEffects {
 
     private boolean stoodStill(AgentCall call) {
         return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE)
-                && guard.hasPassed(machine.clock().boot())
+                && isTooLate(new ResourceId(call.resource()));
+    }
+
+    private boolean isTooLate(ResourceId resource) {
+        return (guard.hasPassed(machine.clock().boot())
+                || orders.isTooLateFor(resource, machine.clock().boot()))
                 && !machine.world().seams().guardianSparesTheDaemon();
     }
 

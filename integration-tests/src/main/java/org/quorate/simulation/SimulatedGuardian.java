@@ -1,71 +1,102 @@
 package org.quorate.simulation;
 
-import org.quorate.node.NodeEffect.GuardUntil;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.Inheritance;
 
 /**
- * Simulates the guardian. It polls a deadline. When that passes, it kills the daemon and then the at-most-one
- * resources.
+ * Simulates the guardian. It polls its orders. When the deadline of a hold passes, it kills the daemon, pauses
+ * or kills that resource, and goes on.
  */
 final class SimulatedGuardian {
 
-    /** Marks a deadline inherited from an earlier life. The current daemon is not killed for it. */
-    static final int NOBODY = 0;
-    /** How late the guardian may wake up after the deadline, because of its clock's resolution. */
+    /** Marks orders inherited from an earlier life. The current daemon is not killed for them. */
+    private static final int NOBODY = 0;
+    /** How late the guardian may wake up after a deadline, because of its clock's resolution. */
     private static final long LATE = 3_000_000L;
     /** The polling interval: the longest time until the guardian notices a new or earlier deadline. */
     private static final long WAIT = 50_000_000L;
     private static final long KILLING = 5_000_000L;
-    private static final long NEVER = Long.MAX_VALUE;
 
     private final Machine machine;
-    private long deadline = GuardUntil.NOTHING;
+    private final World world;
+    private final SimulatedWatchdog watchdog;
+    /** The resources whose deadline in the current orders has been enforced. */
+    private final Set<ResourceId> enforced = new HashSet<>();
+    /** The holds that have expired, and whose resources are about to be paused or killed. */
+    private final SortedMap<ResourceId, Hold> expired = new TreeMap<>();
+    private GuardOrders orders = GuardOrders.NONE;
+    private long deadline = Hold.NEVER;
     private int responsible = NOBODY;
     private long wakesBy;
-    private long wakesAt = NEVER;
+    private long wakesAt = Hold.NEVER;
     private int wake;
-    private int installed;
 
     SimulatedGuardian(Machine machine) {
         this.machine = machine;
+        this.world = machine.world();
+        this.watchdog = new SimulatedWatchdog(machine);
     }
 
-    /** The deadline in the machine's boottime, or {@link GuardUntil#NOTHING}. */
-    long deadline() {
-        return deadline;
+    GuardOrders orders() {
+        return orders;
     }
 
-    void until(long boot, int life) {
-        if (!machine.world().power().isGuarded(machine.name())) {
+    void instruct(GuardOrders next, int life) {
+        if (!world.power().isGuarded(machine.name())) {
             return;
         }
-        boolean isSooner = boot != GuardUntil.NOTHING && boot < deadline;
-        if (deadline == GuardUntil.NOTHING || isSooner) {
-            wakesBy = machine.world().agenda().now() + machine.world().dice().between(0, WAIT);
+        if (!next.holds().equals(orders.holds())) {
+            world.trace().add(machine, () -> "guardian: " + HoldText.of(next, machine.clock()));
         }
-        deadline = boot;
+        orders = next;
         responsible = life;
+        enforced.clear();
+        long before = deadline;
+        deadline = nextDeadline();
+        if (deadline < before) {
+            wakesBy = world.agenda().now() + world.dice().between(0, WAIT);
+        }
         schedule();
+        watchdog.obey(next);
     }
 
-    /** A new daemon inherits the deadline, but is not killed for it. An expired one is enforced first. */
-    void inherit() {
+    /** A new daemon inherits the orders, but is not killed for them. Passed deadlines are enforced first. */
+    Inheritance inherit() {
         responsible = NOBODY;
-        if (deadline != GuardUntil.NOTHING && machine.clock().boot() >= deadline) {
-            deadline = GuardUntil.NOTHING;
-            machine.killGuarded();
-        }
+        collectExpired();
+        enforce();
+        return new Inheritance.Listed(orders, machine.services().paused());
     }
 
     /** Clears the guardian's state on a power loss. */
     void forget() {
-        deadline = GuardUntil.NOTHING;
-        installed++;
+        orders = GuardOrders.NONE;
+        deadline = Hold.NEVER;
+        wakesAt = Hold.NEVER;
         wake++;
-        wakesAt = NEVER;
+        enforced.clear();
+        expired.clear();
+        watchdog.obey(orders);
+    }
+
+    private long nextDeadline() {
+        long next = Hold.NEVER;
+        for (var held : orders.holds().entrySet()) {
+            if (!enforced.contains(held.getKey())) {
+                next = Math.min(next, held.getValue().guardianAt(orders.base()));
+            }
+        }
+        return next;
     }
 
     private void schedule() {
-        if (deadline == GuardUntil.NOTHING) {
+        if (deadline == Hold.NEVER) {
             return;
         }
         long at = Math.max(machine.clock().worldAt(deadline), wakesBy);
@@ -74,33 +105,45 @@ final class SimulatedGuardian {
         }
         int mine = ++wake;
         wakesAt = at;
-        machine.world().agenda().at(at + machine.world().dice().between(0, LATE), () -> {
+        world.agenda().at(at + world.dice().between(0, LATE), () -> {
             if (mine == wake) {
-                wakesAt = NEVER;
+                wakesAt = Hold.NEVER;
                 look();
             }
         });
     }
 
     private void look() {
-        if (deadline == GuardUntil.NOTHING) {
-            return;
+        if (machine.clock().boot() >= deadline) {
+            collectExpired();
+            world.trace().add(machine, () -> "guardian: the deadline of " + expired.keySet() + " has passed");
+            world.happened(FaultEffect.GUARDIAN_KILLED);
+            if (responsible != NOBODY && !world.seams().guardianSparesTheDaemon()) {
+                machine.killDaemon(responsible);
+            }
+            world.agenda().in(world.dice().between(0, KILLING), this::enforce);
         }
-        if (machine.clock().boot() < deadline) {
-            schedule();
-            return;
-        }
-        machine.world().trace().add(machine, () -> "guardian: the deadline has passed");
-        machine.world().happened(FaultEffect.GUARDIAN_KILLED);
-        deadline = GuardUntil.NOTHING;
-        if (responsible != NOBODY && !machine.world().seams().guardianSparesTheDaemon()) {
-            machine.killDaemon(responsible);
-        }
-        int mine = installed;
-        machine.world().agenda().in(machine.world().dice().between(0, KILLING), () -> {
-            if (mine == installed) {
-                machine.killGuarded();
+        schedule();
+    }
+
+    private void collectExpired() {
+        long now = machine.clock().boot();
+        orders.holds().forEach((resource, hold) -> {
+            if (now >= hold.guardianAt(orders.base()) && enforced.add(resource)) {
+                expired.put(resource, hold);
             }
         });
+        deadline = nextDeadline();
+    }
+
+    private void enforce() {
+        while (!expired.isEmpty()) {
+            var next = expired.pollFirstEntry();
+            if (next.getValue().isToBePaused()) {
+                machine.processes().pause(next.getKey());
+            } else {
+                machine.processes().kill(next.getKey());
+            }
+        }
     }
 }

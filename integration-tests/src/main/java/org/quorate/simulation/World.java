@@ -36,6 +36,7 @@ final class World {
     private final CommittedLog log;
     private final SimulatedCib cib;
     private final FencingSetup power;
+    private final GraceSetup graces;
     private final SimulatedPowerSwitch powerSwitch;
     private final FaultEffectCounts happenings = new FaultEffectCounts();
 
@@ -44,6 +45,7 @@ final class World {
         this.invariants = invariants;
         cib = scenario.cib();
         power = scenario.power();
+        graces = scenario.graces();
         powerSwitch = new SimulatedPowerSwitch(this, Dice.of(scenario.seed() * 31));
         stepInvariants = invariants.stream().filter(Invariant::checksAfterStep).toList();
         trace = new Trace(agenda, reader);
@@ -82,6 +84,10 @@ final class World {
 
     FencingSetup power() {
         return power;
+    }
+
+    GraceSetup graces() {
+        return graces;
     }
 
     SimulatedPowerSwitch powerSwitch() {

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -22,16 +23,17 @@ import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.lease.Message;
 import org.quorate.model.ResourceId;
+import org.quorate.node.LocalState;
+import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.NodeController;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEffect.GuardUntil;
 import org.quorate.node.NodeEvent;
-import org.quorate.node.LocalState;
-import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.Now;
+import org.quorate.node.isolation.Inheritance;
 import org.quorate.simulation.Seams;
-import org.quorate.simulation.exhaustive.Host.Health;
 import org.quorate.simulation.exhaustive.Host.DaemonState;
+import org.quorate.simulation.exhaustive.Host.Health;
 import org.quorate.simulation.exhaustive.Host.Post;
 import org.quorate.simulation.exhaustive.HostStepCache.Sent;
 import org.quorate.state.ActionId;
@@ -155,6 +157,7 @@ final class HostStep extends HostSite {
         if (!seams.newLifeSparesAgents()) {
             machine = machine.with(List.of());
         }
+        enforce(now);
         applied = from;
         renew = null;
         asks.clear();
@@ -183,6 +186,28 @@ final class HostStep extends HostSite {
             }
             machine = machine.killed(instance.owned());
         }
+        enforce(now - killing);
+    }
+
+    /** Does what the guardian does for the deadlines up to that time. */
+    private void enforce(long passed) {
+        var orders = machine.orders();
+        for (var hold : orders.holds().values()) {
+            if (hold.guardianAt(orders.base()) <= passed) {
+                if (machine.guardedBy() == life) {
+                    health = Health.DOWN;
+                }
+                machine = hold.isToBePaused()
+                        ? machine.paused(instance.owned())
+                        : machine.ended(instance.owned());
+            }
+        }
+    }
+
+    Inheritance inheritance() {
+        return new Inheritance.Listed(machine.orders(), machine.service() == MachineState.Service.PAUSED
+                ? Set.of(NextSteps.DB)
+                : Set.of());
     }
 
     private void drainEvents() {
@@ -256,18 +281,39 @@ final class HostStep extends HostSite {
             case NodeEffect.TakeIncarnation(var incarnation) ->
                 post(new HeartbeatEvent.IncarnationTaken(incarnation));
             case NodeEffect.GuardUntil(var until) -> guardUntil(until);
-            case NodeEffect.Isolate(var chains, var _) -> chains.forEach(chain -> chain.forEach(call -> {
-                runInstantly(call);
-                offer(new NodeEvent.Isolated(new ResourceId(call.resource()), "stopped"));
-            }));
+            case NodeEffect.Isolate(var chains, var _) -> chains.forEach(this::isolate);
             case NodeEffect.WakeAt(var when) -> nodeWake = when;
-            case NodeEffect.Instruct _,NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ -> throw new IllegalStateException("not requested by the controller");
+            case NodeEffect.Instruct(var orders) -> machine = machine.instructed(orders, life);
+            case NodeEffect.Pause(var resource) -> {
+                machine = machine.paused(instance.owned());
+                offer(new NodeEvent.Paused(resource, machine.service() == MachineState.Service.PAUSED));
+            }
+            case NodeEffect.Resume(var starts) -> starts.forEach(this::resume);
+            case NodeEffect.Kill(var resource) -> {
+                machine = machine.ended(instance.owned());
+                offer(new NodeEvent.Isolated(resource, "killed"));
+            }
+            case NodeEffect.Examine(var basedOn, var _) -> offer(new NodeEvent.Examined(basedOn, Set.of()));
             case NodeEffect.Exit _ -> health = Health.DOWN;
             case NodeEffect.RunFence _,NodeEffect.Say _ -> {
             }
             case NodeEffect.StartMonitor _,NodeEffect.CancelMonitor _ -> {
             }
         }
+    }
+
+    private void isolate(List<AgentCall> chain) {
+        chain.forEach(this::runInstantly);
+        chain.stream().map(AgentCall::resource).distinct()
+                .forEach(resource -> offer(new NodeEvent.Isolated(new ResourceId(resource), "stopped")));
+    }
+
+    private void resume(AgentCall start) {
+        boolean runs = machine.service() == MachineState.Service.PAUSED && !isTooLate(start);
+        if (runs) {
+            machine = machine.with(MachineState.Service.OWNED);
+        }
+        offer(new NodeEvent.Resumed(new ResourceId(start.resource()), runs));
     }
 
     /** Promotions and demotions take time and may overlap. All other actions are instant. */
@@ -299,7 +345,8 @@ final class HostStep extends HostSite {
     /** A daemon that was paused past its guardian's deadline starts and promotes nothing. */
     private boolean isTooLate(AgentCall call) {
         return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE)
-                && new GuardUntil(machine.guard()).hasPassed(now);
+                && (new GuardUntil(machine.guard()).hasPassed(now)
+                        || machine.orders().isTooLateFor(new ResourceId(call.resource()), now));
     }
 
     /** Runs an instant, truthful agent. */
@@ -307,6 +354,7 @@ final class HostStep extends HostSite {
         if (isTooLate(call)) {
             return ExitCode.ERROR;
         }
+        machine = machine.called();
         if (call.action() == AgentAction.MONITOR) {
             return machine.seen(instance.owned());
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
 import org.quorate.node.NodeEffect.GuardUntil;
+import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ActionId;
 
 /**
@@ -14,11 +15,13 @@ import org.quorate.state.ActionId;
  * @param guard the guardian's deadline, on the machine's clock
  * @param guardedBy the life that set the deadline
  */
-record MachineState(Service service, List<Agent> agents, long guard, int guardedBy) {
+record MachineState(Service service, List<Agent> agents, long guard, GuardOrders orders, int guardedBy) {
 
     /** The state of the resource. */
     enum Service {
         INACTIVE,
+        /** The resource is frozen. It would be OWNED after a thaw. */
+        PAUSED,
         /** The resource runs in a role that other nodes may have too. */
         SHARED,
         /** The resource has the role that must be exclusive: started or promoted. */
@@ -34,18 +37,19 @@ record MachineState(Service service, List<Agent> agents, long guard, int guarded
         }
     }
 
-    static final MachineState BARE = new MachineState(Service.INACTIVE, List.of(), GuardUntil.NOTHING, 0);
+    static final MachineState BARE = new MachineState(Service.INACTIVE, List.of(), GuardUntil.NOTHING,
+            GuardOrders.NONE, 0);
 
     MachineState {
         agents = List.copyOf(agents);
     }
 
     MachineState with(Service next) {
-        return new MachineState(next, agents, guard, guardedBy);
+        return new MachineState(next, agents, guard, orders, guardedBy);
     }
 
     MachineState with(List<Agent> others) {
-        return new MachineState(service, others, guard, guardedBy);
+        return new MachineState(service, others, guard, orders, guardedBy);
     }
 
     MachineState with(Agent begun) {
@@ -59,7 +63,28 @@ record MachineState(Service service, List<Agent> agents, long guard, int guarded
     }
 
     MachineState guardedUntil(long bootNanos, int life) {
-        return new MachineState(service, agents, bootNanos, life);
+        return new MachineState(service, agents, bootNanos, orders, life);
+    }
+
+    MachineState instructed(GuardOrders next, int life) {
+        return new MachineState(service, agents, guard, next, life);
+    }
+
+    /** The state after a pause. What is not simply started cannot be paused, and is killed. */
+    MachineState paused(Instance.Owned what) {
+        return what == Instance.Owned.STARTED && service != Service.INACTIVE
+                ? with(Service.PAUSED)
+                : ended(what);
+    }
+
+    /** The state after killing. Only a promoted device survives. */
+    MachineState ended(Instance.Owned what) {
+        return with(List.of()).with(killed(what).service());
+    }
+
+    /** The state in which an agent finds the resource: a paused one is killed first. */
+    MachineState called() {
+        return service == Service.PAUSED ? with(Service.INACTIVE) : this;
     }
 
     /** The state after the guardian's kill. Only a promoted device survives. */
@@ -83,7 +108,7 @@ record MachineState(Service service, List<Agent> agents, long guard, int guarded
     /** The exit code of a monitor in this state. */
     ExitCode seen(Instance.Owned what) {
         return switch (service) {
-            case INACTIVE -> ExitCode.NOT_RUNNING;
+            case INACTIVE, PAUSED -> ExitCode.NOT_RUNNING;
             case SHARED -> ExitCode.OK;
             case OWNED -> what == Instance.Owned.STARTED ? ExitCode.OK : ExitCode.PROMOTED;
         };

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.quorate.decision.Scheduler;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.decision.Scheduler;
-import org.quorate.simulation.Seams;
 import org.quorate.simulation.CommandText;
+import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.exhaustive.LocalEvent.Ending;
 import org.quorate.simulation.exhaustive.SearchState.Spent;
@@ -25,7 +25,7 @@ import org.quorate.state.Work;
 final class NextSteps {
 
     static final Instant AT = Instant.parse("2026-01-01T12:00:00Z");
-    private static final ResourceId DB = new ResourceId("db");
+    static final ResourceId DB = new ResourceId("db");
 
     /** A step's description and the resulting state. */
     record Next(Supplier<String> what, SearchState whole) {}
@@ -77,7 +77,8 @@ final class NextSteps {
      * instance needs one by the time of its promotion.
      */
     private boolean mayUseALease(Host host, int time) {
-        return host.isActive() || isConcerned(host.applied, host.name)
+        return host.isActive() || host.machine.service() == MachineState.Service.PAUSED
+                || isConcerned(host.applied, host.name)
                 || (host.machine.service() == MachineState.Service.SHARED
                         && host.daemon.local().lease().untilBootNanos() <= instance.boot(host.name, time));
     }

@@ -1,0 +1,78 @@
+package org.quorate.simulation;
+
+import org.quorate.model.ResourceId;
+
+/** What the daemon and the guardian can do to a resource without its agent: kill, pause and thaw it. */
+final class Processes {
+
+    /** How often the kernel does not confirm a freeze in time. */
+    private static final int UNCERTAIN_PERCENT = 5;
+
+    private final Machine machine;
+    private final World world;
+    private final Services services;
+
+    Processes(Machine machine) {
+        this.machine = machine;
+        this.world = machine.world();
+        this.services = machine.services();
+    }
+
+    /** Kills the resource's processes and removes its addresses. An unkillable resource survives this. */
+    void kill(ResourceId resource) {
+        killAgents(resource);
+        killIfPaused(resource);
+        if (services.isActive(resource) && isKillable(resource)) {
+            world.trace().add(machine, () -> "killed " + resource);
+            world.happened(FaultEffect.SERVICE_DIED);
+            services.die(resource);
+        }
+    }
+
+    /** Kills a paused resource without thawing it. */
+    void killIfPaused(ResourceId resource) {
+        if (services.isPaused(resource)) {
+            world.trace().add(machine, () -> "killed the paused " + resource);
+            services.die(resource);
+        }
+    }
+
+    /** @return whether the pause is certain; otherwise the resource was killed */
+    boolean pause(ResourceId resource) {
+        killAgents(resource);
+        if (services.isPaused(resource)) {
+            return true;
+        }
+        if (!isKillable(resource) || !world.graces().canPause(machine.name())
+                || world.dice().chance(UNCERTAIN_PERCENT)) {
+            world.trace().add(machine, () -> "the pause of " + resource + " is not certain");
+            kill(resource);
+            return false;
+        }
+        world.trace().add(machine, () -> "paused " + resource);
+        services.pause(resource);
+        return true;
+    }
+
+    void thaw(ResourceId resource) {
+        if (services.isPaused(resource)) {
+            services.thaw(resource);
+            world.trace().add(machine,
+                    () -> (services.isActive(resource) ? "THAWED " : "nothing to thaw of ") + resource);
+        }
+    }
+
+    boolean isKillable(ResourceId resource) {
+        return !world.power().isUnkillable(resource);
+    }
+
+    /** Whether the resource has its exclusive role here, and killing would not end that. */
+    boolean wouldOutlastKilling(ResourceId resource) {
+        return !isKillable(resource) && services.owned().containsKey(resource);
+    }
+
+    private void killAgents(ResourceId resource) {
+        services.runs().stream().filter(run -> run.resource().equals(resource))
+                .forEach(SimulatedAgentRun::kill);
+    }
+}

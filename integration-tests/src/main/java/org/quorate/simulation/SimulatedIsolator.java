@@ -1,0 +1,149 @@
+package org.quorate.simulation;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.AgentOutcome;
+import org.quorate.agent.ExitCode;
+import org.quorate.model.ResourceId;
+import org.quorate.node.NodeEvent;
+import org.quorate.node.isolation.Hold;
+import org.quorate.simulation.SimulatedAgentRun.Purpose;
+
+/** Releases, pauses and resumes resources for one life of a daemon, like the daemon's {@code Isolator}. */
+final class SimulatedIsolator {
+
+    /** With less time than this until the deadline, no agent is started. */
+    private static final long LEAST_TIME = 1_000_000;
+
+    private final SimulatedDaemon daemon;
+    private final Machine machine;
+    private final Executor executor;
+    /** Identifies the resume of each resource that no pause has overtaken. */
+    private final Map<ResourceId, Object> resumes = new HashMap<>();
+
+    SimulatedIsolator(SimulatedDaemon daemon, Executor executor) {
+        this.daemon = daemon;
+        this.machine = daemon.machine();
+        this.executor = executor;
+    }
+
+    void pause(ResourceId resource) {
+        resumes.remove(resource);
+        executor.suspend(resource);
+        answerSoon(new NodeEvent.Paused(resource, machine.processes().pause(resource)));
+    }
+
+    /** @param isTooLate whether the guardian's deadline for the resource has passed */
+    void resume(AgentCall start, Predicate<ResourceId> isTooLate) {
+        var resource = new ResourceId(start.resource());
+        if (isTooLate.test(resource) || !machine.services().isPaused(resource)) {
+            answerSoon(new NodeEvent.Resumed(resource, false));
+            return;
+        }
+        var key = new Object();
+        resumes.put(resource, key);
+        machine.processes().thaw(resource);
+        Consumer<Boolean> done = runs -> {
+            if (resumes.remove(resource, key)) {
+                executor.monitorAtOnce(resource);
+                daemon.offer(new NodeEvent.Resumed(resource, runs));
+            }
+        };
+        if (SimulatedCib.hasAddress(resource)) {
+            executor.run(key, start, Purpose.ORDERED,
+                    (outcome, _) -> done.accept(outcome.code() == ExitCode.OK));
+        } else {
+            soon(() -> done.accept(true));
+        }
+    }
+
+    void kill(ResourceId resource) {
+        resumes.remove(resource);
+        executor.suspend(resource);
+        machine.processes().kill(resource);
+        answerSoon(new NodeEvent.Isolated(resource, "killed"));
+    }
+
+    void examine(long basedOn, Set<ResourceId> resources) {
+        soon(() -> daemon.offer(new NodeEvent.Examined(basedOn, Set.of())));
+    }
+
+    private void answerSoon(NodeEvent event) {
+        soon(() -> daemon.offer(event));
+    }
+
+    private void soon(Runnable what) {
+        daemon.life().in(machine.world().dice().millis(1, 12), what);
+    }
+
+    /** Runs the chain's demotions and stops in sequence. At the deadline, kills what is left first. */
+    void isolate(List<AgentCall> calls, long deadline) {
+        var chain = new Chain(calls);
+        if (deadline != Hold.NEVER && deadline - machine.clock().boot() < LEAST_TIME) {
+            chain.expire();
+            return;
+        }
+        chain.runNext();
+        if (deadline != Hold.NEVER) {
+            daemon.life().at(machine.clock().worldAt(deadline), chain::expire);
+        }
+    }
+
+    /** The calls of one chain that have not ended. */
+    private final class Chain {
+
+        private final ArrayDeque<AgentCall> left;
+        /** Identifies the running call. */
+        private Object running = new Object();
+
+        Chain(List<AgentCall> calls) {
+            left = new ArrayDeque<>(calls);
+        }
+
+        void runNext() {
+            var call = left.peek();
+            if (call == null) {
+                return;
+            }
+            var key = new Object();
+            running = key;
+            executor.run(key, call, Purpose.LETTING_GO, (outcome, _) -> {
+                if (running.equals(key)) {
+                    ended(left.remove(), outcome);
+                    runNext();
+                }
+            });
+        }
+
+        private void ended(AgentCall call, AgentOutcome outcome) {
+            var resource = new ResourceId(call.resource());
+            boolean isDown = outcome.code() == ExitCode.OK;
+            if (isDown) {
+                machine.world().ended(machine, call, outcome);
+            } else {
+                machine.processes().kill(resource);
+            }
+            if (left.stream().noneMatch(later -> later.resource().equals(call.resource()))) {
+                daemon.offer(new NodeEvent.Isolated(resource, isDown ? "let go" : "killed"));
+            }
+        }
+
+        void expire() {
+            var late = running;
+            running = new Object();
+            executor.cancel(late);
+            for (var resource : left.stream().map(AgentCall::resource).distinct().map(ResourceId::new)
+                    .toList()) {
+                machine.processes().kill(resource);
+                daemon.offer(new NodeEvent.Killed(resource));
+            }
+            runNext();
+        }
+    }
+}
