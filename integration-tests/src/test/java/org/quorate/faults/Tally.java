@@ -74,7 +74,7 @@ final class Tally {
         Files.writeString(FILE, table());
     }
 
-    /** The table in the format of docs/measurements.md. */
+    /** The summary as a Markdown table. */
     private String table() {
         var byFault = new TreeMap<String, List<Row>>();
         rows.forEach(row -> byFault.computeIfAbsent(row.fault(), _ -> new ArrayList<>()).add(row));
