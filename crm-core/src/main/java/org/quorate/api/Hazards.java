@@ -13,7 +13,7 @@ import org.quorate.model.OptionCatalog;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.rules.EffectiveAttributes;
-import org.quorate.decision.fencing.KillableAgents;
+import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;

@@ -54,6 +54,13 @@ public final class CommandCodec {
                     .put("node", node.value()).put("incarnation", incarnation.value()).done();
             case Command.NodeLeft(var node, var incarnation, var at) -> fields("node-left", at)
                     .put("node", node.value()).put("incarnation", incarnation.value()).done();
+            case Command.TurnOnGraces(var at) -> fields("turn-on-graces", at).done();
+            case Command.TermsTaken(var node, var incarnation, var basedOn, var unguarded, var at) ->
+                fields("terms-taken", at).put("node", node.value()).put("incarnation", incarnation.value())
+                        .put("basedOn", basedOn).putUnlessEmpty("unguarded", texts(unguarded)).done();
+            case Command.SilenceNoted(var node, var since, var silence, var at) -> fields("silence-noted", at)
+                    .put("node", node.value()).put("since", since).put("silence", Values.nanos(silence))
+                    .done();
             case Command.AdoptTransition(var transition, var at) -> fields("adopt-transition", at)
                     .put("transition", TransitionJson.json(transition)).done();
             case Command.ActionResult result -> json(result);
@@ -154,6 +161,12 @@ public final class CommandCodec {
                 new Command.NodeLeaving(Values.node(in, "node"), Values.incarnation(in, "incarnation"), at);
             case "node-left" ->
                 new Command.NodeLeft(Values.node(in, "node"), Values.incarnation(in, "incarnation"), at);
+            case "turn-on-graces" -> new Command.TurnOnGraces(at);
+            case "terms-taken" -> new Command.TermsTaken(Values.node(in, "node"),
+                    Values.incarnation(in, "incarnation"), in.whole("basedOn"),
+                    in.list("unguarded", Values::resource), at);
+            case "silence-noted" -> new Command.SilenceNoted(Values.node(in, "node"), in.whole("since"),
+                    Values.nanos(in, "silence"), at);
             case "adopt-transition" ->
                 new Command.AdoptTransition(TransitionJson.transition(in.field("transition")), at);
             case "action-result" -> result(in);

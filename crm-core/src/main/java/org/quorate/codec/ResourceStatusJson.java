@@ -87,7 +87,7 @@ final class ResourceStatusJson {
         var fields = object().put("node", owner.node().value())
                 .put("incarnation", owner.incarnation().value())
                 .put("grantedBy", owner.grantedBy().toString())
-                .put("wait", Values.nanos(owner.takeoverWait()))
+                .putAll(OwnerTermsJson.json(owner.terms()))
                 .put("isolation", EnumWords.word(owner.isolation()));
         if (owner.grantedAt() != 0) {
             fields.put("grantedAt", owner.grantedAt());
@@ -176,7 +176,7 @@ final class ResourceStatusJson {
 
     private static PossibleOwner owner(JsonAt in) {
         return new PossibleOwner(Values.node(in, "node"), Values.incarnation(in, "incarnation"),
-                Values.actionId(in.field("grantedBy")), in.whole("grantedAt", 0), Values.nanos(in, "wait"),
+                Values.actionId(in.field("grantedBy")), in.whole("grantedAt", 0), OwnerTermsJson.terms(in),
                 in.whole("lostAt", 0),
                 in.has("isolation") ? in.field("isolation").word(Isolation.class) : Isolation.NONE,
                 in.maybe("promotedBy").map(

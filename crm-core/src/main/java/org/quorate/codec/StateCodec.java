@@ -35,8 +35,10 @@ import org.quorate.state.Voters;
  */
 public final class StateCodec {
 
-    /** The newest format this version reads, and the one it writes. */
+    /** The format of a state without graces, which earlier releases read too. */
     public static final int FORMAT = 1;
+    /** The format of a state with graces. A release that would not wait for them must refuse it. */
+    private static final int FORMAT_OF_GRACES = 2;
 
     private static final Set<String> KNOWN = Set.of("format", "position", "cib", "nodes", "resources",
             "progress",
@@ -84,11 +86,13 @@ public final class StateCodec {
         var resources = object();
         state.resources().forEach((id, status) -> resources.put(id.value(),
                 new Json.Later(() -> ResourceStatusJson.json(status))));
-        return object().put("format", FORMAT)
-                .put("position",
-                        object().put("index", state.position().index())
-                                .put("relevant", state.position().relevant())
-                                .done())
+        var position = object().put("index", state.position().index())
+                .put("relevant", state.position().relevant());
+        if (state.hasGraces()) {
+            position.put("gracesSince", state.position().gracesSince());
+        }
+        return object().put("format", state.hasGraces() ? FORMAT_OF_GRACES : FORMAT)
+                .put("position", position.done())
                 .put("cib", json(state.cib())).put("nodes", nodes.done()).put("resources", resources.done())
                 .put("progress", TransitionJson.json(state.progress()))
                 .put("fencings", list(state.fencings(), StateCodec::json))
@@ -140,7 +144,9 @@ public final class StateCodec {
         }
         in.field("resources");
         var position = in.field("position");
-        var state = new ClusterState(new Position(position.whole("index"), position.whole("relevant")),
+        var state = new ClusterState(
+                new Position(position.whole("index"), position.whole("relevant"),
+                        position.whole("gracesSince", 0)),
                 cib(in.field("cib"), history), nodes, resources,
                 TransitionJson.progress(in.field("progress")),
                 in.list("fencings", StateCodec::fencing), new RecentKeys(in.list("keys", JsonAt::text)),
@@ -149,8 +155,9 @@ public final class StateCodec {
     }
 
     private static void checkFormat(JsonAt format) {
-        if (format.whole() != FORMAT) {
-            throw format.wrong("this version reads format " + FORMAT + ", not " + format.whole());
+        if (format.whole() != FORMAT && format.whole() != FORMAT_OF_GRACES) {
+            throw format.wrong("this version reads format " + FORMAT + " or " + FORMAT_OF_GRACES + ", not "
+                    + format.whole());
         }
     }
 

@@ -70,7 +70,7 @@ record AlertEvents(NodeName self, ClusterState before, ClusterState after) {
             ExitCode expected) {
         int cut = key.lastIndexOf('_');
         var status = switch (result.status()) {
-            case DONE -> "0";
+            case DONE, PAUSED -> "0";
             case TIMED_OUT -> "2";
             case COULD_NOT_RUN -> "4";
             case NOT_INSTALLED -> "7";

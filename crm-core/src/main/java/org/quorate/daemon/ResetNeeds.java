@@ -10,7 +10,7 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.rules.ClusterOptions;
 import org.quorate.rules.EffectiveAttributes;
-import org.quorate.decision.fencing.KillableAgents;
+import org.quorate.rules.KillableAgents;
 import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Isolation;

@@ -61,6 +61,11 @@ public final class EntryEvents {
             case Command.NodeRestarting(var node, _, var window, _) -> node(node,
                     "restarts its daemon while its resources keep running; it has " + Durations.text(window));
             case Command.NodeLeft(var node, _, _) -> node(node, "left");
+            case Command.TurnOnGraces _ -> routine("graces are on");
+            case Command.TermsTaken taken -> routine("node " + taken.node() + " has taken its terms"
+                    + (taken.unguarded().isEmpty() ? "" : "; only fencing would end " + taken.unguarded()));
+            case Command.SilenceNoted(var node, _, var silence, _) ->
+                node(node, "has not come back within the grace of " + Durations.text(silence));
             case Command.ConfirmDead dead ->
                 node(dead.node(), "is off, as " + who(dead.origin()) + " confirmed");
             case Command.AdoptTransition(var transition, _) -> adopted(transition);
@@ -219,6 +224,7 @@ public final class EntryEvents {
                     + (why.isEmpty() ? "" : ", " + why);
             case TIMED_OUT -> why.isEmpty() ? "it took too long" : why;
             case NOT_INSTALLED -> why.isEmpty() ? "not installed" : why;
+            case PAUSED -> "it was paused";
             case COULD_NOT_RUN -> why.isEmpty() ? "it could not be run" : why;
         };
     }

@@ -63,7 +63,7 @@ public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, 
     }
 
     /** The value from the sets without rules. The highest score wins, then the first set. */
-    static Optional<String> unconditional(List<NvSet> sets, String name) {
+    public static Optional<String> unconditional(List<NvSet> sets, String name) {
         @Nullable
         NvSet best = null;
         for (var set : sets) {

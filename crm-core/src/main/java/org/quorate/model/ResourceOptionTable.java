@@ -64,6 +64,10 @@ final class ResourceOptionTable {
             new Option("isolation", List.of(), new Choice(List.of("kill", "fence")), "kill",
                     "How it is isolated on a lost node: by removing its processes and addresses, "
                             + "or only by fencing"),
+            new Option("grace", List.of(), new Time(Duration.ZERO, Duration.ofMinutes(10)), "5s",
+                    "How long it is left alone on a silent node; 0 by default if killing ends it"),
+            new Option("on-lease-loss", List.of(), new Choice(List.of("pause", "stop")), "pause",
+                    "What a silent node does after the grace with a resource that can be paused"),
             new Option("data-loss", List.of(), new Choice(List.of("allow", "ask", "refuse")), "allow",
                     "Clones: whether to promote a node that lacks transactions another node has"),
             new Option("globally-unique", List.of(), new Truth(), "",

@@ -23,4 +23,12 @@ public sealed interface Activity {
      * The stop failed, so the resource may still run. Only fencing or an operator's cleanup resolves that.
      */
     record StopFailed(Role role) implements Activity {}
+
+    /** Whether the resource may run in this state, as far as the node has reported. */
+    default boolean mayRun() {
+        return switch (this) {
+            case Active _,Failing _,StopFailed _ -> true;
+            case Unknown _,Inactive _ -> false;
+        };
+    }
 }

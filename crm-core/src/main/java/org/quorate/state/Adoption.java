@@ -1,5 +1,7 @@
 package org.quorate.state;
 
+import java.time.Instant;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.state.Work.Run;
@@ -23,7 +25,7 @@ final class Adoption {
             return Applied.refused(state, problems);
         }
         var after = expired(state.withProgress(new Progress(transition, kept(state, transition))), adopt);
-        return Applied.noted(granted(after));
+        return Applied.noted(granted(Graces.forfeited(after), adopt.at()));
     }
 
     /**
@@ -48,19 +50,29 @@ final class Adoption {
      * Makes the node of each claim a possible owner. Exclusivity is ignored, because it can change while the
      * resource runs.
      */
-    private static ClusterState granted(ClusterState state) {
+    private static ClusterState granted(ClusterState state, Instant at) {
+        var claims = state.progress().transition().actions().stream()
+                .filter(action -> action.work() instanceof Run run && Claims.isMadeBy(state, run)
+                        && !state.progress().hasEnded(action))
+                .toList();
+        if (claims.isEmpty()) {
+            return state;
+        }
+        var rule = state.hasGraces() ? Optional.of(new TermsRule(state, at)) : Optional.<TermsRule>empty();
         var resources = new TreeMap<>(state.resources());
-        for (var action : state.progress().transition().actions()) {
-            if (action.work() instanceof Run run && Claims.isMadeBy(state, run)
-                    && !state.progress().hasEnded(action)) {
-                var owner = new PossibleOwner(run.node(), run.incarnation(), action.id(),
-                        state.position().index(), TakeoverWaits.takeoverWait(state, run.resource()), 0,
-                        Owners.isolationOf(state, run));
-                var known = resources.getOrDefault(run.resource(), ResourceStatus.NONE);
-                resources.put(run.resource(), Claims.isExclusivePromotion(state, run)
-                        ? Owners.promoted(known, owner)
-                        : Owners.adopted(known, owner));
-            }
+        for (var action : claims) {
+            var run = (Run) action.work();
+            var terms = rule
+                    .map(graces -> OwnerTerms.agreed(graces.of(run.resource(), run.node(), Optional.empty()),
+                            !Claims.isExclusive(state, run.resource())))
+                    .orElseGet(() -> OwnerTerms.waiting(TakeoverWaits.takeoverWait(state, run.resource())));
+            var owner = new PossibleOwner(run.node(), run.incarnation(), action.id(),
+                    state.position().index(),
+                    terms, 0, Owners.isolationOf(state, run), Optional.empty());
+            var known = resources.getOrDefault(run.resource(), ResourceStatus.NONE);
+            resources.put(run.resource(), Claims.isExclusivePromotion(state, run)
+                    ? Owners.promoted(known, owner)
+                    : Owners.adopted(known, owner));
         }
         return state.withResources(resources);
     }

@@ -16,7 +16,7 @@ public final class Apply {
      * @param index greater than that of {@code before}
      */
     public static Applied apply(ClusterState before, long index, Command command) {
-        var state = before.withPosition(new Position(index, before.position().relevant()));
+        var state = before.withPosition(before.position().at(index));
         if (command instanceof Command.Asked asked && state.keys().holds(asked.key())) {
             return Applied.duplicate(state);
         }
@@ -24,12 +24,14 @@ public final class Apply {
         if (!(applied.outcome() instanceof Outcome.Accepted)) {
             return applied;
         }
-        var after = applied.state();
+        var after = TermsChanges.areAffectedBy(command)
+                ? TermsChanges.reviewed(applied.state(), command.at())
+                : applied.state();
         if (command instanceof Command.Asked asked) {
             after = after.withKeys(after.keys().with(asked.key()));
         }
         if (applied.weight() == Weight.RELEVANT) {
-            after = after.withPosition(new Position(index, index));
+            after = after.withPosition(after.position().madeRelevant());
         }
         return new Applied(Removed.forgotten(after), applied.outcome(), applied.weight());
     }
@@ -42,6 +44,9 @@ public final class Apply {
             case Command.NodeLeaving leaving -> Presences.leaving(state, leaving);
             case Command.NodeRestarting restarting -> Presences.restarting(state, restarting);
             case Command.NodeLeft left -> Presences.left(state, left);
+            case Command.TurnOnGraces _ -> Graces.turnedOn(state);
+            case Command.TermsTaken taken -> TermsChanges.taken(state, taken);
+            case Command.SilenceNoted noted -> Graces.noted(state, noted);
             case Command.ConfirmDead dead -> Presences.confirmedDead(state, dead);
             case Command.SetAttributes attributes -> Presences.attributes(state, attributes);
             case Command.AdoptTransition adopt -> Adoption.apply(state, adopt);

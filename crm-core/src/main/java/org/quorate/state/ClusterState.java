@@ -33,6 +33,11 @@ public record ClusterState(Position position, VersionedConfiguration cib,
         fencings = List.copyOf(fencings);
     }
 
+    /** Whether owners have terms with graces. Daemons below {@link FeatureLevel#GRACES} cannot read this. */
+    public boolean hasGraces() {
+        return position.gracesSince() > 0;
+    }
+
     public Configuration configuration() {
         return cib.current();
     }

@@ -82,6 +82,30 @@ public sealed interface Command {
     /** Nothing runs on the node any more, and its daemon is about to end. */
     record NodeLeft(NodeName node, Incarnation incarnation, Instant at) implements Command {}
 
+    /** Gives owners terms with graces, for good. Nodes below {@link FeatureLevel#GRACES} cannot read it. */
+    record TurnOnGraces(Instant at) implements Command {}
+
+    /**
+     * An owner confirms its terms, after its guardian has them. Only this makes terms shorter for the others.
+     *
+     * @param basedOn the log index of the state whose terms it obeys; 0 to confirm none
+     * @param unguarded the resources that neither killing nor the watchdog would end
+     */
+    record TermsTaken(NodeName node, Incarnation incarnation, long basedOn, List<ResourceId> unguarded,
+            Instant at) implements Command {
+
+        public TermsTaken {
+            unguarded = List.copyOf(unguarded);
+        }
+    }
+
+    /**
+     * A member has held its lease for that long while the node was away. The graces up to that length end.
+     *
+     * @param since the log index at which the node was lost, or left
+     */
+    record SilenceNoted(NodeName node, long since, Duration silence, Instant at) implements Command {}
+
     /** The DC's decision. Refused when anything relevant was committed since {@code basedOn}. */
     record AdoptTransition(Transition transition, Instant at) implements Command {}
 

@@ -31,8 +31,10 @@ public final class FeatureLevel {
 
     /** Layouts: the order of values, comments and spellings. Below this level commits drop them. */
     public static final int LAYOUTS = 7;
+    /** Graces and pauses. They are used only once they are {@link ClusterState#hasGraces turned on}. */
+    public static final int GRACES = 8;
     /** The highest level that this version supports. */
-    public static final int NEWEST = LAYOUTS;
+    public static final int NEWEST = GRACES;
 
     private FeatureLevel() {}
 

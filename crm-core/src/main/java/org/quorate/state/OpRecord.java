@@ -33,6 +33,8 @@ public record OpRecord(ActionId action, int exit, Status status, Instant at, Dur
 
     /** How the run of an agent ended. */
     public enum Status {
-        DONE, TIMED_OUT, NOT_INSTALLED, COULD_NOT_RUN
+        DONE, TIMED_OUT, NOT_INSTALLED, COULD_NOT_RUN,
+        /** No agent ran: the node answered a probe from its record of a pause. */
+        PAUSED
     }
 }

@@ -43,8 +43,15 @@ public final class Owners {
         }
         var node = state.nodes().get(run.node());
         return node != null && node.incarnation().equals(run.incarnation())
-                ? node.traits().isolation()
+                ? isolationOf(state, node)
                 : Isolation.NONE;
+    }
+
+    /** With graces every watchdog counts, because the terms leave it the time that it takes. */
+    public static Isolation isolationOf(ClusterState state, NodeStatus node) {
+        return state.hasGraces() && node.traits().resetTakes().isPositive()
+                ? Isolation.WATCHDOG
+                : node.traits().isolation();
     }
 
     /** Applies a successful start or migrate_from. The node's usual isolation now covers the resource. */
@@ -54,7 +61,7 @@ public final class Owners {
         return status.withOwners(status.owners().stream()
                 .map(owner -> node != null && owner.is(run.node(), run.incarnation())
                         && owner.isolation() == Isolation.ARRIVING && owner.grantedBy().compareTo(by) <= 0
-                                ? owner.isolatedBy(node.traits().isolation())
+                                ? owner.isolatedBy(isolationOf(state, node))
                                 : owner)
                 .toList());
     }
@@ -65,14 +72,21 @@ public final class Owners {
         var grant = owner;
         for (var known : status.owners()) {
             if (known.is(owner.node(), owner.incarnation())) {
-                grant = known.laterGrant(owner)
-                        .waiting(TakeoverWaits.longer(known.takeoverWait(), owner.takeoverWait()));
+                grant = renewed(known, owner, known.laterGrant(owner));
             } else {
                 owners.add(known);
             }
         }
         owners.add(grant);
         return status.withOwners(owners);
+    }
+
+    /** Terms with graces follow the state by themselves, so a further grant leaves them as they are. */
+    private static PossibleOwner renewed(PossibleOwner known, PossibleOwner again, PossibleOwner merged) {
+        return known.terms().newest().isPresent() && again.terms().newest().isPresent()
+                ? merged.on(known.terms())
+                : merged.on(known.terms())
+                        .waiting(TakeoverWaits.longer(known.takeoverWait(), again.takeoverWait()));
     }
 
     /**
@@ -99,8 +113,7 @@ public final class Owners {
         var promotion = new PossibleOwner.Promotion(promoting.grantedBy(), promoting.grantedAt());
         var owner = status.owners().stream()
                 .filter(known -> known.is(promoting.node(), promoting.incarnation())).findFirst()
-                .map(known -> known
-                        .waiting(TakeoverWaits.longer(known.takeoverWait(), promoting.takeoverWait())))
+                .map(known -> renewed(known, promoting, known))
                 .orElse(promoting);
         return granted(status, owner.with(Optional.of(promotion)));
     }
@@ -143,9 +156,10 @@ public final class Owners {
 
     /** After a stop, a later start needs only the takeover wait that was in force at its adoption. */
     private static PossibleOwner anew(ClusterState state, Run run, PossibleOwner owner, ActionId by) {
-        return owner.grantedBy().compareTo(by) > 0 && state.position().relevant() <= owner.grantedAt()
-                ? owner.waiting(TakeoverWaits.takeoverWait(state, run.resource()))
-                : owner;
+        return !state.hasGraces() && owner.grantedBy().compareTo(by) > 0
+                && state.position().relevant() <= owner.grantedAt()
+                        ? owner.waiting(TakeoverWaits.takeoverWait(state, run.resource()))
+                        : owner;
     }
 
     /** The unfinished claims of that resource and incarnation. */
@@ -176,7 +190,7 @@ public final class Owners {
         var status = state.resource(run.resource());
         var adoptedAt = status.owners().stream()
                 .filter(owner -> owner.is(run.node(), run.incarnation()) && owner.grantedBy().equals(claim)
-                        && !owner.requiresFencing())
+                        && !owner.terms().mayNotHaveAsked())
                 .mapToLong(PossibleOwner::grantedAt).findFirst().orElse(0);
         return status.withOwners(status.owners().stream().filter(owner -> !owner.isLost()
                 || owner.lostAt() > adoptedAt || owner.is(run.node(), run.incarnation())).toList());
@@ -191,7 +205,7 @@ public final class Owners {
             return state;
         }
         long adoptedAt = state.resource(run.resource()).owners().stream()
-                .filter(owner -> owner.is(run.node(), run.incarnation()) && !owner.requiresFencing())
+                .filter(owner -> owner.is(run.node(), run.incarnation()) && !owner.terms().mayNotHaveAsked())
                 .flatMap(owner -> owner.promotion().stream())
                 .filter(promotion -> promotion.by().equals(claim))
                 .mapToLong(PossibleOwner.Promotion::at).findFirst().orElse(0);
@@ -223,6 +237,14 @@ public final class Owners {
                 new Incarnation(incarnation.value() + 1)));
     }
 
+    /** Removes the ownerships of an incarnation that has left, except of what it has left running. */
+    static ClusterState left(ClusterState state, NodeName node, Incarnation incarnation) {
+        return everywhere(state, status -> state.hasGraces() && status.on(node).activity().mayRun()
+                ? status
+                : status.withOwners(
+                        status.owners().stream().filter(owner -> !owner.is(node, incarnation)).toList()));
+    }
+
     /** Removes all incarnations of a node that is known to be off. */
     static ClusterState without(ClusterState state, NodeName node) {
         return everywhere(state, status -> status
@@ -237,12 +259,6 @@ public final class Owners {
         return everywhere(state, status -> status.withOwners(status.owners().stream()
                 .filter(owner -> !owner.node().equals(node) || owner.isolation() == Isolation.ARRIVING)
                 .toList()));
-    }
-
-    /** Removes the ownerships of an incarnation that no longer runs any resource. */
-    static ClusterState without(ClusterState state, NodeName node, Incarnation incarnation) {
-        return everywhere(state, status -> status.withOwners(
-                status.owners().stream().filter(owner -> !owner.is(node, incarnation)).toList()));
     }
 
     static boolean has(ClusterState state, NodeName node) {

@@ -6,6 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
+import org.quorate.model.Resource.Primitive;
+import org.quorate.rules.KillableAgents;
+import org.quorate.rules.ResourceOptions;
 
 /**
  * A possible owner of an at-most-one resource. It is an incarnation with an adopted start, and without proof
@@ -13,8 +16,7 @@ import org.quorate.membership.NodeName;
  *
  * @param grantedBy the action whose adoption made it an owner; for a reattached resource, the probe
  * @param grantedAt the log index of the grant; 0 if unknown
- * @param takeoverWait lease plus isolation budget plus drift margin, as in force at the adoption. It is
- *     {@link #FOR_EVER} if the node keeps the resource without quorum, or may believe that it should
+ * @param terms what it does without a lease, and how long a takeover must wait for it
  * @param lostAt the log index of its NodeLost; 0 while it is not lost
  * @param isolation the mechanism that ends the resource when the daemon cannot act, as this incarnation
  *     reported when it joined; a later incarnation may differ
@@ -22,7 +24,7 @@ import org.quorate.membership.NodeName;
  *     instance or found it promoted; empty once it is proven unpromoted
  */
 public record PossibleOwner(NodeName node, Incarnation incarnation, ActionId grantedBy, long grantedAt,
-        Duration takeoverWait, long lostAt, NodeStatus.Isolation isolation, Optional<Promotion> promotion) {
+        OwnerTerms terms, long lostAt, NodeStatus.Isolation isolation, Optional<Promotion> promotion) {
 
     /**
      * A possible promotion, recorded in addition to the grant of the start.
@@ -34,15 +36,33 @@ public record PossibleOwner(NodeName node, Incarnation incarnation, ActionId gra
     /** Stands for an endless wait: a hundred years. */
     public static final Duration FOR_EVER = Duration.ofDays(36_500);
 
-    /** An owner without a separate promotion: its grant is its only claim. */
+    /** An owner without a grace, and without a separate promotion: its grant is its only claim. */
     public PossibleOwner(NodeName node, Incarnation incarnation, ActionId grantedBy, long grantedAt,
             Duration takeoverWait, long lostAt, NodeStatus.Isolation isolation) {
-        this(node, incarnation, grantedBy, grantedAt, takeoverWait, lostAt, isolation, Optional.empty());
+        this(node, incarnation, grantedBy, grantedAt, OwnerTerms.waiting(takeoverWait), lostAt, isolation,
+                Optional.empty());
+    }
+
+    /** How long after its last lease it may have the resource; {@link #FOR_EVER} if it may keep it. */
+    public Duration takeoverWait() {
+        return terms.takeoverWait();
     }
 
     /** Whether a takeover needs fencing, because no wait is long enough. */
     public boolean requiresFencing() {
-        return takeoverWait.compareTo(FOR_EVER) >= 0;
+        return terms.isEndless();
+    }
+
+    /**
+     * Whether its node has ended the resource by itself when the takeover wait is over. The isolation of the
+     * owning incarnation counts, not that of a later one.
+     */
+    public boolean endsByItself(Primitive resource, ResourceOptions options) {
+        return !requiresFencing() && switch (isolation) {
+            case WATCHDOG -> true;
+            case GUARDIAN -> KillableAgents.isKillable(resource, options);
+            case NONE, ARRIVING -> false;
+        };
     }
 
     public boolean isLost() {
@@ -74,23 +94,27 @@ public record PossibleOwner(NodeName node, Incarnation incarnation, ActionId gra
     }
 
     PossibleOwner with(Optional<Promotion> changed) {
-        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, takeoverWait, lostAt, isolation,
+        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, terms, lostAt, isolation,
                 changed);
     }
 
     /** A copy with that takeover wait, limited to {@link #FOR_EVER}. */
     PossibleOwner waiting(Duration wanted) {
-        var wait = wanted.compareTo(FOR_EVER) < 0 ? wanted : FOR_EVER;
-        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, wait, lostAt, isolation, promotion);
+        return on(terms.withWait(wanted));
+    }
+
+    PossibleOwner on(OwnerTerms changed) {
+        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, changed, lostAt, isolation,
+                promotion);
     }
 
     PossibleOwner isolatedBy(NodeStatus.Isolation other) {
-        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, takeoverWait, lostAt, other,
+        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, terms, lostAt, other,
                 promotion);
     }
 
     public PossibleOwner lost(long index) {
-        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, takeoverWait, index, isolation,
+        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, terms, index, isolation,
                 promotion);
     }
 }

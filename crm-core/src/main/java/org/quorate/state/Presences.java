@@ -30,7 +30,7 @@ final class Presences {
             return Applied.refused(state, "node " + joined.node(),
                     "the next incarnation is " + next + ", not " + joined.incarnation());
         }
-        var needed = FeatureLevel.neededFor(state.configuration());
+        var needed = state.hasGraces() ? FeatureLevel.GRACES : FeatureLevel.neededFor(state.configuration());
         if (joined.traits().featureLevel() < needed) {
             return Applied.refused(state, "node " + joined.node(),
                     "runs a version that does not understand what is configured (feature level "
@@ -43,20 +43,26 @@ final class Presences {
                 TakeoverWaits.takeoverWait(state))));
     }
 
-    /** The data positions are kept for the next incarnation, because the data on disk survives. */
+    /**
+     * The data positions are kept for the next incarnation, because the data on disk survives. A node that may
+     * get resources back keeps all but a request for fencing: promotion scores decide where they may stay.
+     */
     private static SortedMap<String, String> lasting(ClusterState state, Command.NodeJoined joined) {
         var lasting = new TreeMap<String, String>();
         var known = state.nodes().get(joined.node());
         if (known != null && FeatureLevel.of(state) >= FeatureLevel.LOCKS_AND_INQUIRIES) {
             lasting.putAll(known.attributes());
-            lasting.keySet().removeIf(name -> !name.startsWith(DataPosition.ATTRIBUTE));
+            boolean comesBack = state.hasGraces() && Owners.has(state, joined.node())
+                    && !joined.traits().boot().differsFrom(known.traits().boot());
+            lasting.keySet().removeIf(
+                    name -> comesBack ? name.equals("terminate") : !name.startsWith(DataPosition.ATTRIBUTE));
         }
         return lasting;
     }
 
     /** Ends the previous incarnation. If the machine has rebooted since, its resources have ended too. */
     private static ClusterState over(ClusterState state, NodeStatus known, Command.NodeJoined joined) {
-        var after = gone(state, joined.node(), known.incarnation());
+        var after = Graces.renewed(gone(state, joined.node(), known.incarnation()), joined.node());
         return joined.traits().boot().differsFrom(known.traits().boot())
                 ? Owners.rebooted(after, joined.node())
                 : after;
@@ -99,7 +105,7 @@ final class Presences {
     }
 
     /**
-     * The node reports that nothing runs on it. It starts nothing later, because no start is adopted for a
+     * The node reports that nothing runs on it but what the cluster leaves alone. It starts nothing later, because no start is adopted for a
      * leaving node. The report covers only this incarnation. A resource that an earlier one left, and that
      * was not probed, may still run.
      */
@@ -109,7 +115,7 @@ final class Presences {
                 || known.presence() != Presence.LEAVING) {
             return Applied.duplicate(state);
         }
-        var after = Owners.without(gone(state, left.node(), left.incarnation()), left.node(),
+        var after = gone(Owners.left(state, left.node(), left.incarnation()), left.node(),
                 left.incarnation());
         return Applied.relevant(after.with(left.node(),
                 known.withPresence(Presence.LEFT, left.at(), state.position().index())));

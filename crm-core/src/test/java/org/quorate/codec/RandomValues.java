@@ -27,11 +27,13 @@ import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.Failures;
 import org.quorate.state.Fencing;
+import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
-import org.quorate.state.PossibleOwner;
+import org.quorate.state.OwnerTerms;
 import org.quorate.state.Position;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
 import org.quorate.state.Reason;
 import org.quorate.state.RecentKeys;
@@ -40,6 +42,7 @@ import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.SameParameters;
+import org.quorate.state.Terms;
 import org.quorate.state.Transition;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voter;
@@ -61,7 +64,7 @@ final class RandomValues {
     }
 
     ClusterState state() {
-        return new ClusterState(new Position(number(), number()),
+        return new ClusterState(new Position(number(), number(), random.nextInt(2)),
                 new VersionedConfiguration(number(), configuration(), some(this::change),
                         some(this::primitive)),
                 map(this::node, this::nodeStatus), map(this::id, this::resourceStatus),
@@ -98,7 +101,10 @@ final class RandomValues {
                                 ? List.of()
                                 : List.of(new SameParameters(id(), text(), text())));
             case 1 -> new Command.NodeJoined(node(), incarnation(), text(), traits(), instant());
-            case 2 -> new Command.NodeLost(node(), incarnation(), text(), instant());
+            case 2 -> one(new Command[]{new Command.NodeLost(node(), incarnation(), text(), instant()),
+                    new Command.TurnOnGraces(instant()),
+                    new Command.TermsTaken(node(), incarnation(), number(), some(this::id), instant()),
+                    new Command.SilenceNoted(node(), number(), duration(), instant())});
             case 3 -> new Command.NodeLeaving(node(), incarnation(), instant());
             case 4 -> new Command.NodeLeft(node(), incarnation(), instant());
             case 5 -> new Command.AdoptTransition(transition(), instant());
@@ -124,6 +130,14 @@ final class RandomValues {
                     voterChange());
             default -> new Command.ConfirmDead(text(), node(), incarnation(), origin(), instant());
         };
+    }
+
+    private OwnerTerms terms() {
+        var newest = Optional.of(new Terms(one(Guard.values()), duration(), duration(), duration()));
+        return random.nextBoolean()
+                ? OwnerTerms.waiting(duration())
+                : new OwnerTerms(duration(), duration(), random.nextBoolean(),
+                        newest.filter(_ -> random.nextBoolean()), number(), duration(), random.nextBoolean());
     }
 
     private Command.ActionResult result() {
@@ -175,7 +189,7 @@ final class RandomValues {
 
     private ResourceStatus resourceStatus() {
         return new ResourceStatus(map(this::node, this::onNode),
-                some(() -> new PossibleOwner(node(), incarnation(), actionId(), random.nextInt(3), duration(),
+                some(() -> new PossibleOwner(node(), incarnation(), actionId(), random.nextInt(3), terms(),
                         random.nextInt(3), one(NodeStatus.Isolation.values()),
                         random.nextBoolean()
                                 ? Optional.empty()

@@ -13,8 +13,8 @@ import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.rules.KillableAgents;
 import org.quorate.rules.ResourceOptions;
-import org.quorate.decision.fencing.KillableAgents;
 
 class KillableAgentsTest {
 

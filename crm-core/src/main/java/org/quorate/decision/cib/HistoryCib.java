@@ -126,7 +126,7 @@ final class HistoryCib {
                         ? ERROR
                         : record.exit();
         var status = record == null ? 0 : switch (record.status()) {
-            case DONE, COULD_NOT_RUN -> 0;
+            case DONE, PAUSED, COULD_NOT_RUN -> 0;
             case TIMED_OUT -> 2;
             case NOT_INSTALLED -> isProbe ? 0 : 7;
         };

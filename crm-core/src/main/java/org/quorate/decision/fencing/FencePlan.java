@@ -20,6 +20,9 @@ import org.quorate.model.OptionCatalog;
 import org.quorate.rules.BooleanWords;
 import org.quorate.state.Activity;
 import org.quorate.state.Claims;
+import org.quorate.state.Graces;
+import org.quorate.state.Guard;
+import org.quorate.state.Maintenance;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
@@ -43,10 +46,12 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
 
     public static FencePlan of(Situation situation) {
         var needs = new TreeMap<NodeName, Reason>();
+
         for (var resource : situation.resources().values()) {
             addLost(situation, resource, needs);
         }
         addUnconfigured(situation, needs);
+        needs.keySet().removeIf(node -> Graces.protects(situation.state(), node));
         addRequested(situation, needs);
         LostTickets.add(situation, needs);
         var failures = FailureFencing.of(situation, needs.keySet());
@@ -97,18 +102,31 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         return result;
     }
 
-    /** A lost node may still run an at-most-one resource. */
+    /**
+     * A lost node may still run an at-most-one resource. It is not fenced for one that the cluster leaves
+     * alone.
+     */
     private static void addLost(Situation situation, ResourceView resource,
             SortedMap<NodeName, Reason> needs) {
         if (resource.options().exclusivity() != Exclusivity.AT_MOST_ONE) {
             return;
         }
+        var state = situation.state();
         for (var owner : resource.history().status().owners()) {
-            if (isOnLostNode(situation, owner)) {
+            if (isOnLostNode(situation, owner) && !isSpared(situation, resource, owner)
+                    && !(state.hasGraces()
+                            && Maintenance.leavesAlone(state, resource.options(), owner.node()))) {
                 needs.putIfAbsent(owner.node(), Reason.of(Reason.Kind.NODE_LOST, "node", owner.node().value(),
                         "resource", resource.id().value()));
             }
         }
+    }
+
+    /** With graces, no node is fenced for a resource that its guardian ends: waiting is as safe, and quicker. */
+    static boolean isSpared(Situation situation, ResourceView resource, PossibleOwner owner) {
+        return owner.terms().newest().filter(terms -> terms.guard() != Guard.WATCHDOG).isPresent()
+                && !situation.options().fencing().keepsWithoutQuorum()
+                && owner.endsByItself(resource.primitive(), resource.options());
     }
 
     /** A removed instance may still be promoted on a lost node, and would block the promotion of another. */

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.quorate.membership.NodeName;
-import org.quorate.model.MetaAttributes.Exclusivity;
-import org.quorate.model.ResourceId;
 import org.quorate.decision.situation.Availability;
 import org.quorate.decision.situation.NodeView;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
+import org.quorate.membership.NodeName;
+import org.quorate.model.MetaAttributes.Exclusivity;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Graces;
 import org.quorate.state.OtherOwner;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Reason;
@@ -21,9 +22,9 @@ import org.quorate.state.Work.Run;
  * Decides whether a resource may start on a node although it has other possible owners
  * (docs/design/leases.md).
  *
- * <p>An owner that is a member must stop it in the same transition. A lost owner must be fenced. If fencing
- * is impossible or has failed once, waiting is enough in two cases: the lost node has an armed watchdog, or
- * it has a guardian and killing ends the resource. The starting node does the waiting.
+ * <p>An owner that is a member must stop it in the same transition. A lost owner has its grace. After that,
+ * waiting is enough if it has a guardian and killing ends the resource; the starting node does the waiting.
+ * Any other owner is fenced. If that is impossible or has failed once, an armed watchdog is waited for.
  */
 public sealed interface Takeover {
 
@@ -96,6 +97,13 @@ public sealed interface Takeover {
         }
     }
 
+    /** The reason why a resource stays with a lost owner for now. */
+    static Reason inGrace(ResourceId resource, PossibleOwner owner) {
+        return Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", owner.node().value(), "resource",
+                resource.value(),
+                "why", "the node has a grace in which to come back");
+    }
+
     private static Reason beingFenced(ResourceId resource, NodeView node) {
         return Reason.of(Reason.Kind.FENCING, "node", node.name().value(), "resource", resource.value(),
                 "why", "it is being fenced");
@@ -108,6 +116,14 @@ public sealed interface Takeover {
             PossibleOwner owner,
             Answers answers) {
         var isHarmless = isHarmless(situation, resource, owner);
+        if (Graces.protects(situation.state(), owner) || (!isHarmless && plan.verdict(owner.node()).isEmpty()
+                && Graces.protects(situation.state(), owner.node()))) {
+            answers.reasons().add(inGrace(resource.id(), owner));
+            return;
+        }
+        if (FencePlan.isSpared(situation, resource, owner)) {
+            return;
+        }
         var verdict = plan.verdict(owner.node())
                 .orElse(new FenceVerdict.Impossible(FenceVerdict.Why.NO_DEVICE));
         switch (verdict) {
@@ -134,6 +150,6 @@ public sealed interface Takeover {
 
     private static boolean isHarmless(Situation situation, ResourceView resource, PossibleOwner owner) {
         return !situation.options().fencing().keepsWithoutQuorum()
-                && KillableAgents.isSelfIsolated(owner, resource.primitive(), resource.options());
+                && owner.endsByItself(resource.primitive(), resource.options());
     }
 }

@@ -29,7 +29,7 @@ public final class Unclean {
         boolean keepsWithoutQuorum = ClusterOptions.of(state.configuration()).fencing().keepsWithoutQuorum();
         for (var primitive : state.configuration().instances()) {
             state.resource(primitive.id()).owners().stream().filter(owner -> lost.contains(owner.node()))
-                    .filter(owner -> keepsWithoutQuorum || !KillableAgents.isSelfIsolated(owner, primitive,
+                    .filter(owner -> keepsWithoutQuorum || !owner.endsByItself(primitive,
                             attributes.options(primitive)))
                     .forEach(owner -> unclean.add(owner.node()));
         }

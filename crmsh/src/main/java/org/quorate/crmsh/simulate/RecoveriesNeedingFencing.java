@@ -14,7 +14,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.policy.Policy;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.rules.EffectiveAttributes;
-import org.quorate.decision.fencing.KillableAgents;
+import org.quorate.rules.KillableAgents;
 
 /**
  * Finds resources that a live cluster would not recover from a lost node without a fence device. That node

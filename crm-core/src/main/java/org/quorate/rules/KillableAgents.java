@@ -1,13 +1,11 @@
-package org.quorate.decision.fencing;
+package org.quorate.rules;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.model.AgentName;
 import org.quorate.model.Resource.Primitive;
-import org.quorate.rules.ResourceOptions;
-import org.quorate.rules.BooleanWords;
-import org.quorate.state.PossibleOwner;
 
 /**
  * The agents whose service certainly ends when the guardian kills its processes and removes its addresses.
@@ -29,6 +27,10 @@ public final class KillableAgents {
     }
 
     private static final Map<String, Why> OCF = table();
+    /** Addresses and plain servers. Their routes, rules and peers would not come back with a thaw. */
+    private static final Set<String> PAUSABLE = Set.of("IPaddr", "IPaddr2", "IPv6addr", "anything", "Dummy",
+            "Delay", "nginx", "apache", "haproxy", "named", "varnish", "tomcat", "jboss", "Squid", "pound");
+
     /** With this parameter, systemd starts tomcat, so it is not a child of its agent. */
     private static final String BY_SYSTEMD = "force_systemd";
 
@@ -46,15 +48,12 @@ public final class KillableAgents {
     }
 
     /**
-     * Whether a lost node has ended the resource by itself when the takeover wait is over. The isolation of
-     * the owning incarnation counts, not that of a later one.
+     * Whether the resource may be frozen. A frozen process keeps its locks and sessions, and the kernel answers
+     * on its sockets. So this holds only for listed agents, and never for one that answers probes of a balancer.
      */
-    public static boolean isSelfIsolated(PossibleOwner owner, Primitive resource, ResourceOptions options) {
-        return !owner.requiresFencing() && switch (owner.isolation()) {
-            case WATCHDOG -> true;
-            case GUARDIAN -> isKillable(resource, options);
-            case NONE, ARRIVING -> false;
-        };
+    public static boolean isPausable(Primitive resource) {
+        return why(resource.agent()).isPresent() && !isStartedBySystemd(resource)
+                && PAUSABLE.contains(resource.agent().type());
     }
 
     private static boolean isStartedBySystemd(Primitive resource) {

@@ -1,0 +1,30 @@
+package org.quorate.state;
+
+import java.util.Optional;
+import org.quorate.membership.NodeName;
+import org.quorate.model.OptionCatalog;
+import org.quorate.rules.BooleanWords;
+import org.quorate.rules.ResourceOptions;
+import org.quorate.rules.ResourceOptions.Control;
+
+/** Finds out whether the operator has told the cluster to leave a resource alone. */
+public final class Maintenance {
+
+    /** The node attribute that puts a node into maintenance. */
+    static final String ATTRIBUTE = "maintenance";
+
+    private Maintenance() {}
+
+    /** Whether the resource is unmanaged, or it, the node or the cluster is in maintenance. */
+    public static boolean leavesAlone(ClusterState state, ResourceOptions options, NodeName node) {
+        return options.control() != Control.MANAGED
+                || OptionCatalog.isOn(state.configuration(), "maintenance-mode") || isOn(state, node);
+    }
+
+    private static boolean isOn(ClusterState state, NodeName node) {
+        return Optional.ofNullable(state.nodes().get(node)).map(status -> status.attributes().get(ATTRIBUTE))
+                .or(() -> state.configuration().node(node)
+                        .map(entry -> entry.attributes().values().get(ATTRIBUTE)))
+                .filter(BooleanWords::isTrue).isPresent();
+    }
+}
