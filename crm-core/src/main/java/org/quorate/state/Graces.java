@@ -60,7 +60,7 @@ public final class Graces {
     /** Whether the members that stay are no majority, because others leave or restart. */
     public static boolean isQuorumGivenUp(ClusterState state) {
         var voters = state.voters().areKnown() ? state.voters().names() : state.nodes().keySet();
-        long staying = voters.stream().map(state.nodes()::get)
+        long staying = voters.stream().map(name -> state.nodes().get(name))
                 .filter(node -> node != null && node.presence() == Presence.MEMBER).count();
         return staying <= voters.size() / 2;
     }
@@ -102,7 +102,7 @@ public final class Graces {
         var after = TermsChanges.changed(state, (_, owner) -> owner.node().equals(noted.node())
                 ? owner.on(owner.terms().withSilence(longer(owner.terms().silence(), noted.silence())))
                 : owner);
-        return after == state ? Applied.duplicate(state) : Applied.relevant(after);
+        return after.resources().equals(state.resources()) ? Applied.duplicate(state) : Applied.relevant(after);
     }
 
     /** A node that has joined again gets whole graces at its next loss. */
