@@ -10,6 +10,7 @@ use strict;
 use warnings;
 use Config;
 use Fcntl qw(O_APPEND O_WRONLY);
+use Files qw(replace);
 # The time from the expiry of the timeout until the machine has stopped, in ms.
 use constant RESET => 500;
 # This many consecutive failures to open the device are not reported.
@@ -32,6 +33,11 @@ sub begin {
 
 sub is_on {
     return defined $handle;
+}
+
+# For a child process, which must not keep the device open.
+sub let_go {
+    undef $handle;
 }
 
 # Call this every few ms. The machine must be reset by $reset_by, unless that deadline is extended. 0 means
@@ -96,10 +102,7 @@ sub report {
     return if $what eq $said;
     $said = $what;
     main::note("watchdog: $what");
-    open(my $file, '>', "$run/.watchdog-says") or return;
-    syswrite($file, "$what\n");
-    close $file;
-    rename "$run/.watchdog-says", "$run/watchdog-says";
+    replace("$run/watchdog-says", "$what\n");
 }
 
 1;

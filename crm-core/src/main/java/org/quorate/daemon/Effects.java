@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
@@ -22,8 +24,10 @@ import org.quorate.history.EntryNotes;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.RecentWorst;
+import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
+import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ActionId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +58,7 @@ final class Effects {
     /** {@link #LONGEST_GUARD} minus the time left when the guardian's deadline was extended. */
     private final RecentWorst guardUsed;
     private NodeEffect.GuardUntil guard = new NodeEffect.GuardUntil(NodeEffect.GuardUntil.NOTHING);
+    private volatile GuardOrders orders = GuardOrders.NONE;
 
     /** The components that perform the effects. */
     record Parts(Membership membership, LocalExecutor executor, Guardian guardian, Watchdog watchdog,
@@ -127,7 +132,13 @@ final class Effects {
                 guard(until.bootNanos());
             }
             case NodeEffect.Isolate isolate -> parts.isolator().isolate(isolate);
-            case NodeEffect.Instruct _,NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ -> throw new IllegalStateException("not requested by the controller");
+            case NodeEffect.Instruct(var changed) -> instruct(changed);
+            case NodeEffect.Pause(var resource) -> parts.executor().pauses().pause(resource.value(),
+                    isCertain -> parts.inbox().accept(new NodeEvent.Paused(resource, isCertain)));
+            case NodeEffect.Resume(var starts) -> starts.forEach(this::resume);
+            case NodeEffect.Kill(var resource) -> parts.isolator().kill(resource);
+            case NodeEffect.Examine(var basedOn, _) ->
+                parts.inbox().accept(new NodeEvent.Examined(basedOn, Set.of()));
             case NodeEffect.Exit(var why) -> ended.complete(why);
             case NodeEffect.WakeAt _,NodeEffect.Say _ ->
                 throw new IllegalStateException("done by the loop");
@@ -140,13 +151,47 @@ final class Effects {
             case START, PROMOTE, MIGRATE_FROM -> true;
             default -> false;
         };
-        if (activates && guard.hasPassed(parts.membership().clock().nanos())) {
+        if (activates && isTooLateFor(call)) {
             parts.inbox().accept(new NodeEvent.ActionEnded(action,
                     new AgentOutcome.CouldNotRun("this node stalled for longer than its lease"),
                     Duration.ZERO));
             return;
         }
         parts.executor().runner().run(begin(action, Optional.of(call)), call);
+    }
+
+    private void resume(AgentCall start) {
+        Consumer<Boolean> answer = runs -> parts.inbox()
+                .accept(new NodeEvent.Resumed(new ResourceId(start.resource()), runs));
+        if (isTooLateFor(start)) {
+            answer.accept(false);
+        } else {
+            parts.executor().pauses().resume(start, answer);
+        }
+    }
+
+    private boolean isTooLateFor(AgentCall call) {
+        long now = parts.membership().clock().nanos();
+        return guard.hasPassed(now) || orders.isTooLateFor(new ResourceId(call.resource()), now);
+    }
+
+    /** The guardian's current orders. Thread-safe. */
+    GuardOrders orders() {
+        return orders;
+    }
+
+    private void instruct(GuardOrders changed) {
+        if (orders.base() != GuardOrders.NO_BASE && changed.base() > orders.base()) {
+            long now = parts.membership().clock().nanos();
+            guardUsed.add(LONGEST_GUARD - (orders.base() - now), now);
+        }
+        try {
+            parts.guardian().instruct(changed);
+            orders = changed;
+            parts.executor().follow(changed);
+        } catch (IOException e) {
+            fail("the guardian's orders cannot be written: " + e.getMessage());
+        }
     }
 
     private void recordGuardMargin(NodeEffect.GuardUntil next) {

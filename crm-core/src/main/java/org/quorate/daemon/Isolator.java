@@ -1,7 +1,9 @@
 package org.quorate.daemon;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -15,10 +17,12 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.ExitCode;
 import org.quorate.executor.LocalExecutor;
+import org.quorate.executor.Pauses;
 import org.quorate.membership.BootClock;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
+import org.quorate.node.isolation.Hold;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +30,6 @@ import org.slf4j.LoggerFactory;
 final class Isolator {
 
     private static final Logger LOG = LoggerFactory.getLogger(Isolator.class);
-    private static final Duration SHORTEST = Duration.ofMillis(1);
 
     private final LocalExecutor executor;
     private final BootClock clock;
@@ -35,6 +38,10 @@ final class Isolator {
     private final AtomicLong lastTicket = new AtomicLong();
     private final ConcurrentMap<Long, CompletableFuture<AgentOutcome>> stops = new ConcurrentHashMap<>();
 
+    private enum Ending {
+        SUCCEEDED, FAILED, LATE
+    }
+
     Isolator(LocalExecutor executor, BootClock clock, Inbox inbox) {
         this.executor = executor;
         this.clock = clock;
@@ -42,9 +49,17 @@ final class Isolator {
     }
 
     void isolate(NodeEffect.Isolate isolate) {
-        for (var chain : isolate.chains()) {
-            Thread.ofVirtual().name("isolate").start(() -> isolate(chain, isolate.deadlineBootNanos()));
+        for (var calls : isolate.chains()) {
+            Thread.ofVirtual().name("isolate").start(new Chain(calls, isolate.deadlineBootNanos())::run);
         }
+    }
+
+    /** Kills a resource whose agent cannot be called. */
+    void kill(ResourceId resource) {
+        executor.endMonitors(resource.value());
+        var _ = executor.pauses().kill(resource.value()).thenAccept(killed -> inbox.accept(
+                new NodeEvent.Isolated(resource,
+                        told(resource.value(), "its agent cannot be called", killed))));
     }
 
     void stopEnded(AgentResult result) {
@@ -54,58 +69,94 @@ final class Isolator {
         }
     }
 
-    private void isolate(List<AgentCall> chain, long deadline) {
-        for (int i = 0; i < chain.size(); i++) {
-            var call = chain.get(i);
-            boolean isLast = i + 1 == chain.size()
-                    || !chain.get(i + 1).resource().equals(call.resource());
-            long begun = clock.nanos();
-            var how = stop(call, deadline)
-                    ? call.action() == AgentAction.DEMOTE ? QuorumLossRecord.DEMOTED : "stopped"
-                    : kill(call, Duration.ofNanos(clock.nanos() - begun));
-            if (isLast) {
-                inbox.accept(
-                        new NodeEvent.Isolated(new ResourceId(call.resource()), how));
-            }
-        }
-    }
-
-    /**
-     * Kills the resource and describes the result. Other nodes take over soon, however long a stop would
-     * take.
-     */
-    private String kill(AgentCall call, Duration waited) {
-        int processes = executor.processes().kill(call.resource());
-        int addresses = executor.removeAddresses(call.resource());
-        var how = "killed, as its " + call.action().word() + " had not succeeded after " + waited.toMillis()
-                + " ms: " + processes + " processes ended, " + addresses + " addresses removed"
-                + (processes + addresses == 0
-                        ? "; nothing of it was found, check whether it still runs"
-                        : "");
-        LOG.warn("without quorum {} was {}", call.resource(), how);
+    private static String told(String resource, String why, Pauses.Killed killed) {
+        var how = "killed, as " + why + ": " + killed.processes() + " processes ended, " + killed.addresses()
+                + " addresses removed";
+        LOG.warn("{} was {}", resource, how);
         return how;
     }
 
-    /** Whether the stop succeeded in time. */
-    private boolean stop(AgentCall call, long deadline) {
-        var left = Duration.ofNanos(deadline - clock.nanos());
-        if (left.compareTo(SHORTEST) < 0) {
-            return false;
+    /** The calls that must run in order. Only its own thread uses it. */
+    private final class Chain {
+
+        private final List<AgentCall> calls;
+        private final long begun = clock.nanos();
+        /** For each resource that was killed, the description of that. */
+        private final Map<String, String> killed = new HashMap<>();
+        private long deadline;
+
+        Chain(List<AgentCall> calls, long deadline) {
+            this.calls = calls;
+            this.deadline = deadline;
         }
-        var ticket = lastTicket.decrementAndGet();
-        var ended = new CompletableFuture<AgentOutcome>();
-        stops.put(ticket, ended);
-        executor.runner().run(ticket,
-                call.within(left.compareTo(call.timeout()) < 0 ? left : call.timeout()));
-        try {
-            var outcome = ended.get(left.toNanos(), TimeUnit.NANOSECONDS);
-            return outcome instanceof AgentOutcome.Exited(var code, _, _) && code == ExitCode.OK;
-        } catch (TimeoutException | ExecutionException e) {
-            executor.runner().cancel(ticket);
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+
+        void run() {
+            for (int i = 0; i < calls.size(); i++) {
+                var call = calls.get(i);
+                var ending = perform(call);
+                if (ending == Ending.LATE) {
+                    // Other nodes take over soon. The agents still get to remove what killing leaves behind.
+                    kill(calls.subList(i, calls.size()));
+                    deadline = Hold.NEVER;
+                    ending = perform(call);
+                }
+                if (i + 1 == calls.size() || !calls.get(i + 1).resource().equals(call.resource())) {
+                    finish(call, ending);
+                }
+            }
+        }
+
+        private void finish(AgentCall last, Ending ending) {
+            if (ending != Ending.SUCCEEDED) {
+                kill(List.of(last));
+            }
+            inbox.accept(new NodeEvent.Isolated(new ResourceId(last.resource()), killed.getOrDefault(
+                    last.resource(),
+                    last.action() == AgentAction.DEMOTE ? QuorumLossRecord.DEMOTED : "stopped")));
+        }
+
+        /** Kills the resources of these calls, all at once. */
+        private void kill(List<AgentCall> left) {
+            long waitedMs = Duration.ofNanos(clock.nanos() - begun).toMillis();
+            var kills = new HashMap<String, CompletableFuture<String>>();
+            for (var call : left) {
+                var why = "its " + call.action().word() + " had not succeeded after " + waitedMs + " ms";
+                kills.computeIfAbsent(call.resource(), resource -> kill(resource, why));
+            }
+            kills.forEach((resource, how) -> killed.putIfAbsent(resource, how.join()));
+        }
+
+        private CompletableFuture<String> kill(String resource, String why) {
+            boolean isFirst = !killed.containsKey(resource);
+            executor.endMonitors(resource);
+            return executor.pauses().kill(resource).thenApply(found -> {
+                if (isFirst) {
+                    inbox.accept(new NodeEvent.Killed(new ResourceId(resource)));
+                }
+                return told(resource, why, found);
+            });
+        }
+
+        /** Without a deadline, the timeouts of the call and of those that it queues behind limit the wait. */
+        private Ending perform(AgentCall call) {
+            long left = deadline == Hold.NEVER ? Long.MAX_VALUE : deadline - clock.nanos();
+            if (left <= 0) {
+                return Ending.LATE;
+            }
+            var ticket = lastTicket.decrementAndGet();
+            var ended = new CompletableFuture<AgentOutcome>();
+            stops.put(ticket, ended);
+            executor.runner().run(ticket, call);
+            try {
+                return ended.get(left, TimeUnit.NANOSECONDS) instanceof AgentOutcome.Exited(var code, _, _)
+                        && code == ExitCode.OK ? Ending.SUCCEEDED : Ending.FAILED;
+            } catch (TimeoutException | ExecutionException e) {
+                executor.runner().cancel(ticket);
+                return Ending.LATE;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return Ending.FAILED;
+            }
         }
     }
 }

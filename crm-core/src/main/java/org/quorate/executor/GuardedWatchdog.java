@@ -125,11 +125,6 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
         if (said.startsWith("armed " + mine + " ")) {
             return new Arming.Armed();
         }
-        synchronized (this) {
-            if (number == mine) {
-                disarm();
-            }
-        }
         return new Arming.Refused("the watchdog is not armed: " + said);
     }
 

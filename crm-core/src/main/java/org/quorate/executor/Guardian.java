@@ -16,11 +16,14 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.ProcessTable.Stat;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.Inheritance;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Controls the guardian: the small process that kills this node's at-most-one resources when the daemon
+ * Controls the guardian: the small process that pauses or kills this node's resources when the daemon
  * cannot (docs/design/leases.md). It outlives the daemon. A restarted daemon starts a new guardian before it
  * kills the old one. Thread-safe.
  */
@@ -33,8 +36,6 @@ public final class Guardian implements AutoCloseable {
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     /** The file that holds the /proc stat line of the current guardian. */
     private static final String STAT_FILE = "guardian.stat";
-    private static final Duration NONE = Duration.ZERO;
-    private static final Stat NOBODY = new Stat(0, 'X', 0, 0, 0, 0);
 
     /** How often a restart of the guardian is attempted, and the pause between attempts. */
     private static final int ATTEMPTS = 20;
@@ -42,25 +43,26 @@ public final class Guardian implements AutoCloseable {
 
     private final Path runFolder;
     private final List<String> command;
-    private final TwinRecord record;
-    private final Stat self;
+    private final OrderFiles files;
+    private final Inheritance inheritance;
     private volatile Process process;
     private volatile boolean closed;
-    private Duration deadline;
 
-    private Guardian(Path runFolder, List<String> command, TwinRecord record, Process process, Stat self) {
+    private Guardian(Path runFolder, List<String> command, OrderFiles files) throws IOException {
         this.runFolder = runFolder;
         this.command = command;
-        this.record = record;
-        this.process = process;
-        this.self = self;
-        this.deadline = NONE;
+        this.files = files;
+        inheritance = files.unlisted() == Hold.NEVER
+                ? new Inheritance.Listed(files.listed().orElse(GuardOrders.NONE),
+                        PauseRecords.in(runFolder).all())
+                : new Inheritance.Unlisted(files.unlisted());
+        process = launch(command, runFolder);
     }
 
     /**
-     * Starts the guardian for this process and waits until it is ready. An earlier daemon's deadline stays in
-     * force until this daemon sets its own. When that deadline passes, the resources are killed but this
-     * process is not. If it has already passed, they are killed first.
+     * Starts the guardian for this process and waits until it is ready. An earlier daemon's orders stay in force
+     * until this daemon gives its own. At their deadlines the resources are paused or killed, but this process
+     * is not. Deadlines that have already passed are enforced first.
      *
      * @param script the guardian, {@code lib/guardian/quorate-guardian} of the distribution
      * @throws IOException if it cannot be started; this node then has no guardian
@@ -69,19 +71,22 @@ public final class Guardian implements AutoCloseable {
         var run = Files.createDirectories(settings.folders().run());
         var self = ProcessTable.stat(ProcessHandle.current().pid())
                 .orElseThrow(() -> new IOException("/proc does not show this process"));
-        var before = readDeadline(run);
-        if (before.isPositive() && before.compareTo(Posix.bootTime()) <= 0) {
-            LOG.warn("an earlier run of the daemon missed its deadline: killing the resources that it "
-                    + "left");
+        var files = OrderFiles.inherit(run, self);
+        long now = Posix.bootTime().toNanos();
+        var listed = files.listed().orElse(GuardOrders.NONE);
+        if (files.unlisted() <= now
+                || listed.holds().keySet().stream()
+                        .anyMatch(resource -> listed.isTooLateFor(resource, now))) {
+            LOG.warn(
+                    "an earlier run of the daemon missed a deadline: the resources that were due are paused or "
+                            + "killed");
             giveUp(command(settings, script, "now"));
-            before = NONE;
         }
-        var record = TwinRecord.open(run.resolve("deadline"));
-        write(record, before, before.equals(NONE) ? self : NOBODY);
+        if (files.unlisted() <= now) {
+            files.dropUnlisted();
+        }
         var earlier = readNoted(run);
-        var command = command(settings, script);
-        var guardian = new Guardian(run, command, record, launch(command, run), self);
-        guardian.deadline = before;
+        var guardian = new Guardian(run, command(settings, script), files);
         guardian.note();
         earlier.filter(OrphanAgents::isThere).ifPresent(stat -> Posix.kill(stat.pid()));
         return guardian;
@@ -95,7 +100,7 @@ public final class Guardian implements AutoCloseable {
 
     /**
      * Restarts the guardian at once whenever it exits or is killed, because takeovers rely on it. The new
-     * guardian reads the current deadline from the record.
+     * guardian reads the current orders from the run folder.
      *
      * @param lost receives the reason if the restart fails; this node must then give up its resources
      */
@@ -133,24 +138,31 @@ public final class Guardian implements AutoCloseable {
         }
     }
 
+    /** What the previous daemon left, when this one started. */
+    public Inheritance inheritance() {
+        return inheritance;
+    }
+
+    /** Replaces the orders. The guardian obeys the new ones from now on. */
+    public synchronized void instruct(GuardOrders orders) throws IOException {
+        files.write(orders);
+    }
+
     /** Sets the deadline, on CLOCK_BOOTTIME. The guarded resources are killed then, unless it is extended. */
     public synchronized void until(Duration bootTime) throws IOException {
-        if (!bootTime.isPositive()) {
-            throw new IllegalArgumentException("not a time since boot: " + bootTime);
-        }
-        write(record, bootTime, self);
-        deadline = bootTime;
+        files.writeUnlisted(bootTime.toMillis());
     }
 
     /** Clears the deadline, because no at-most-one resource runs here. */
     public synchronized void none() throws IOException {
-        write(record, NONE, self);
-        deadline = NONE;
+        files.writeUnlisted(0);
     }
 
-    /** The deadline in force, possibly from an earlier run of the daemon; empty if there is none. */
-    public synchronized Optional<Duration> deadline() {
-        return deadline.equals(NONE) ? Optional.empty() : Optional.of(deadline);
+    /** The deadline from an earlier run of the daemon; empty if there is none. */
+    public Optional<Duration> deadline() {
+        return inheritance instanceof Inheritance.Unlisted(var deadline)
+                ? Optional.of(Duration.ofNanos(deadline))
+                : Optional.empty();
     }
 
     /** Sets the resources that the guardian leaves alone: the at-least-one resources. */
@@ -172,7 +184,7 @@ public final class Guardian implements AutoCloseable {
     @Override
     public synchronized void close() throws IOException {
         closed = true;
-        record.close();
+        files.close();
     }
 
     private static List<String> command(ExecutorSettings settings, Path script, String... more) {
@@ -257,15 +269,6 @@ public final class Guardian implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
-    }
-
-    private static void write(TwinRecord record, Duration deadline, Stat self) throws IOException {
-        record.write(deadline.toMillis(), self.pid(), self.startTicks());
-    }
-
-    private static Duration readDeadline(Path run) throws IOException {
-        return TwinRecord.read(run.resolve("deadline")).stream().findFirst().map(Duration::ofMillis)
-                .orElse(NONE);
     }
 
     private static Optional<Stat> readNoted(Path run) throws IOException {

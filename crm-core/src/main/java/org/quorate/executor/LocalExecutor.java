@@ -12,7 +12,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog;
+import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.AgentRunner;
 import org.quorate.agent.AttributePublisher;
@@ -25,6 +27,7 @@ import org.quorate.agent.Watchdog;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.systemd.SystemdUnits;
 import org.quorate.model.Configuration;
+import org.quorate.node.isolation.GuardOrders;
 
 /**
  * Wires together everything that runs agents on this node. The caller must hold a lock on the run folder,
@@ -53,6 +56,9 @@ public final class LocalExecutor implements AutoCloseable {
     private final ProcessFenceRunner fencing;
     private final ResourceProcesses processes;
     private final ResourceTraces traces;
+    private final JobQueue jobs;
+    private final TimedOperations operations;
+    private final Pauses pauses;
     private final AtomicReference<AttributePublisher> bulletin = new AtomicReference<>(
             AttributePublisher.NONE);
 
@@ -64,19 +70,22 @@ public final class LocalExecutor implements AutoCloseable {
                 Thread.ofPlatform().name("executor-timer").daemon().factory());
         var output = new OutputFolder(settings.output());
         var launcher = new AgentLauncher(settings, cgroups, output, vault);
-        var jobs = new JobQueue(settings.parallel());
+        jobs = new JobQueue(settings.parallel());
         throttle = new Throttle(settings.parallel(), Throttle::loadOfThisMachine, jobs::allow);
         catalog = new InstalledAgents(launcher);
         validations = new Validations(launcher, catalog);
         alerts = new AlertRunner(launcher);
         var attempts = new FenceAttempts(launcher, catalog);
-        var operations = new TimedOperations(InstantSource.system(),
-                Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
-                        new Unfencing(settings.devices(), attempts), units,
-                        new LocalChecks(settings.folders().agentState(), LocalChecks.commands(launcher),
-                                (attribute, value) -> bulletin.get().say(attribute, value))));
         traces = ResourceTraces.open(settings);
         processes = new ResourceProcesses(settings.nodeToken(), cgroups, traces);
+        pauses = new Pauses(PauseRecords.in(settings.folders().run()), cgroups, processes, traces,
+                new Resumes());
+        var agents = Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
+                new Unfencing(settings.devices(), attempts), units,
+                new LocalChecks(settings.folders().agentState(), LocalChecks.commands(launcher),
+                        (attribute, value) -> bulletin.get().say(attribute, value)));
+        operations = new TimedOperations(InstantSource.system(),
+                (call, run) -> pauses.run(call, run, agents));
         monitors = new RecurringMonitors(operations, jobs, timer,
                 call -> launcher.files().isUnit(call.agent())
                         ? units.mainProcess(call)
@@ -112,6 +121,12 @@ public final class LocalExecutor implements AutoCloseable {
     /** Applies the configuration's limit on concurrent operations and monitors. */
     public void follow(Configuration configuration) {
         throttle.follow(configuration);
+    }
+
+    /** Takes the guardian's new orders into account. */
+    public void follow(GuardOrders orders) throws IOException {
+        pauses.follow(orders);
+        traces.unkillables().follow(orders);
     }
 
     public AgentRunner runner() {
@@ -163,6 +178,15 @@ public final class LocalExecutor implements AutoCloseable {
         traces.unkillables().review();
     }
 
+    public Pauses pauses() {
+        return pauses;
+    }
+
+    /** Ends the recurring monitors of a resource, as its stop would. */
+    public void endMonitors(String resource) {
+        monitors.end(resource);
+    }
+
     /** Finds and kills processes of resources. */
     public ResourceProcesses processes() {
         return processes;
@@ -178,5 +202,22 @@ public final class LocalExecutor implements AutoCloseable {
         units.close();
         alerts.close();
         cgroups.removeEmpty();
+    }
+
+    private final class Resumes implements Pauses.Agents {
+
+        @Override
+        public void start(AgentCall call, AgentRun run, Consumer<AgentOutcome> ended) {
+            if (!jobs.submit(JobQueue.Kind.OPERATION, call.resource(),
+                    () -> ended.accept(traces.watch(call, () -> operations.run(call, run))))) {
+                ended.accept(
+                        new AgentOutcome.CouldNotRun(JobQueue.LONGEST + " operations are already queued"));
+            }
+        }
+
+        @Override
+        public void monitor(String resource) {
+            monitors.resume(resource);
+        }
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.executor;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,15 +16,21 @@ final class MarkedProcesses {
     private static final Duration GOOD_FOR = Duration.ofMillis(250);
 
     private final String node;
-    private Map<String, Set<Long>> found = Map.of();
-    private long foundAt = System.nanoTime() - GOOD_FOR.toNanos();
+    private Scan last = new Scan(System.nanoTime() - 2 * GOOD_FOR.toNanos(), List.of(), Map.of());
+
+    /**
+     * All processes, and the marked ones by resource.
+     *
+     * @param begun by {@link System#nanoTime}
+     */
+    record Scan(long begun, List<ProcessTable.Stat> all, Map<String, Set<Long>> marked) {}
 
     MarkedProcesses(String nodeToken) {
         node = AgentEnvironment.NODE_MARK + "=" + nodeToken;
     }
 
     /** The resource that a process is marked with. */
-    Optional<String> resource(long pid) {
+    private Optional<String> resource(long pid) {
         var environment = ProcessTable.environment(pid);
         return environment.contains(node)
                 ? environment.stream().filter(variable -> variable.startsWith(RESOURCE))
@@ -32,16 +39,22 @@ final class MarkedProcesses {
     }
 
     /** The pids of a resource, from a recent scan. */
-    synchronized Set<Long> of(String resource) {
-        if (System.nanoTime() - foundAt >= GOOD_FOR.toNanos()) {
-            var all = new HashMap<String, Set<Long>>();
-            for (var stat : ProcessTable.all()) {
+    Set<Long> of(String resource) {
+        return since(System.nanoTime() - GOOD_FOR.toNanos()).marked().getOrDefault(resource, Set.of());
+    }
+
+    /** A scan that began at that {@link System#nanoTime} or later. Callers that wait together share one. */
+    synchronized Scan since(long earliest) {
+        if (last.begun() - earliest < 0) {
+            long begun = System.nanoTime();
+            var all = ProcessTable.all();
+            var marked = new HashMap<String, Set<Long>>();
+            for (var stat : all) {
                 resource(stat.pid()).ifPresent(
-                        mark -> all.computeIfAbsent(mark, _ -> new HashSet<>()).add(stat.pid()));
+                        mark -> marked.computeIfAbsent(mark, _ -> new HashSet<>()).add(stat.pid()));
             }
-            found = all;
-            foundAt = System.nanoTime();
+            last = new Scan(begun, all, marked);
         }
-        return found.getOrDefault(resource, Set.of());
+        return last;
     }
 }

@@ -80,6 +80,12 @@ final class RecurringMonitors implements MonitorRunner {
         }
     }
 
+    /** Runs a resource's monitors at once, or again if they are running. */
+    void resume(String resource) {
+        monitors.values().stream().filter(monitor -> monitor.call.resource().equals(resource))
+                .forEach(Monitor::again);
+    }
+
     /** Cancels all monitors of a resource, before an operation changes its state. */
     void end(String resource) {
         exits.stops(resource);
@@ -106,6 +112,8 @@ final class RecurringMonitors implements MonitorRunner {
         private @Nullable AgentOutcome reported;
         private FailuresInARow failures;
         private boolean ended;
+        /** Whether the next run is to follow the current one at once. */
+        private boolean isAwaited;
         /** The timer of the next run. */
         private @Nullable Future<?> pause;
 
@@ -124,7 +132,7 @@ final class RecurringMonitors implements MonitorRunner {
         synchronized void scheduleNext(Duration rest) {
             if (!ended && !timer.isShutdown()) {
                 run = new AgentRun();
-                pause = timer.schedule(this::queue, rest.toNanos(), TimeUnit.NANOSECONDS);
+                pause = timer.schedule(this::queue, isAwaited ? 0 : rest.toNanos(), TimeUnit.NANOSECONDS);
             }
         }
 
@@ -135,7 +143,15 @@ final class RecurringMonitors implements MonitorRunner {
             }
         }
 
+        synchronized void again() {
+            isAwaited = true;
+            hurry();
+        }
+
         private void queue() {
+            synchronized (this) {
+                isAwaited = false;
+            }
             if (!jobs.submit(JobQueue.Kind.MONITOR.of(call), call.resource(), this::perform)) {
                 scheduleNext(interval);
             }
@@ -152,6 +168,11 @@ final class RecurringMonitors implements MonitorRunner {
             var started = Posix.bootTime();
             var outcome = operations.run(call, current);
             var now = Posix.bootTime();
+            if (current.isCancelled()) {
+                // The resource is paused, or this monitor has ended.
+                scheduleNext(interval);
+                return;
+            }
             if (ResourceTraces.isActive(outcome.code())) {
                 // Watch before reporting, so that no exit is missed once the resource is known to run.
                 exits.runs(call);

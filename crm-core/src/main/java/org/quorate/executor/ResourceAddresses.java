@@ -3,6 +3,7 @@ package org.quorate.executor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -85,21 +86,42 @@ final class ResourceAddresses {
         Files.deleteIfExists(notes.resolve(resource));
     }
 
-    /** Removes the addresses that a resource added, even while its agent still runs. Returns their number. */
+    /** Removes the addresses that a resource added, and their record. Returns their number. */
     int remove(String resource) {
         try {
-            var meant = new HashSet<>(brought.getOrDefault(resource, Set.of()));
-            meant.addAll(sinceBegun(resource));
-            if (meant.isEmpty()) {
-                return 0;
-            }
-            int removed = Rtnetlink.remove(meant);
-            forget(resource);
+            int removed = withdraw(resource);
+            brought.remove(resource);
+            Files.deleteIfExists(notes.resolve(resource));
             return removed;
         } catch (IOException e) {
             LOG.error("addresses not removed resource={} why=\"{}\"", resource, e.getMessage());
             return 0;
         }
+    }
+
+    /**
+     * Removes the addresses that a resource added, even while its agent still runs. They stay on record.
+     *
+     * @throws IOException if one is still there
+     */
+    int withdraw(String resource) throws IOException {
+        // An agent that ends meanwhile adds to the second set before it empties the first.
+        var meant = new HashSet<>(sinceBegun(resource));
+        meant.addAll(brought.getOrDefault(resource, Set.of()));
+        if (meant.isEmpty()) {
+            return 0;
+        }
+        int removed = Rtnetlink.remove(meant);
+        if (removed < meant.size()
+                && Rtnetlink.addresses().stream().map(Rtnetlink.Told::address).anyMatch(meant::contains)) {
+            throw new IOException("the kernel does not remove all of " + meant);
+        }
+        return removed;
+    }
+
+    /** Whether the resource needs addresses to run. */
+    boolean has(AgentCall call) {
+        return address(call).isPresent() || brought.containsKey(call.resource());
     }
 
     /** The configured address, if the agent is a known address agent. */
@@ -116,10 +138,12 @@ final class ResourceAddresses {
     /** The addresses added since the resource's agent started; empty if none is running. */
     private Set<NodeAddress> sinceBegun(String resource) throws IOException {
         var file = earlier.resolve(resource);
-        if (!Files.exists(file)) {
+        Set<NodeAddress> there;
+        try {
+            there = read(file);
+        } catch (NoSuchFileException e) {
             return Set.of();
         }
-        var there = read(file);
         return Rtnetlink.addresses().stream().filter(Rtnetlink.Told::isLasting)
                 .map(Rtnetlink.Told::address)
                 .filter(address -> !there.contains(address) && !address.isAutomatic())
@@ -141,11 +165,11 @@ final class ResourceAddresses {
     }
 
     private void note(String resource, Set<NodeAddress> came) throws IOException {
-        var known = brought.getOrDefault(resource, Set.of());
-        if (known.containsAll(came)) {
+        if (came.isEmpty()) {
             return;
         }
-        var all = new HashSet<>(known);
+        // Written even if nothing is new, because the guardian removes the file when it kills the resource.
+        var all = new HashSet<>(brought.getOrDefault(resource, Set.of()));
         all.addAll(came);
         write(notes.resolve(resource), all);
         brought.put(resource, all);

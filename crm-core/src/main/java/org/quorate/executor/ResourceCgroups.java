@@ -5,10 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,27 +27,33 @@ final class ResourceCgroups {
 
     /** The limit of kill rounds. Several are needed, because a process may fork meanwhile. */
     private static final int ROUNDS = 20;
+    private static final String FREEZE = "cgroup.freeze";
+    private static final Duration POLL = Duration.ofMillis(1);
 
     private final @Nullable Path folder;
 
-    private ResourceCgroups(@Nullable Path folder) {
+    /** Why there is no folder. */
+    private final String whyNone;
+
+    private ResourceCgroups(@Nullable Path folder, String whyNone) {
         this.folder = folder;
+        this.whyNone = whyNone;
     }
 
     static ResourceCgroups none() {
-        return new ResourceCgroups(null);
+        return new ResourceCgroups(null, "its settings say tracking = marks");
     }
 
     /** Uses an existing cgroup v2 folder. */
     static ResourceCgroups in(Path folder) {
-        return new ResourceCgroups(folder);
+        return new ResourceCgroups(folder, "");
     }
 
     /** Creates this node's cgroup folder if the kernel allows it. */
     static ResourceCgroups open(String nodeToken) {
         var root = mount();
         if (root.isEmpty()) {
-            return none();
+            return new ResourceCgroups(null, "cgroup v2 is not mounted");
         }
         var folder = root.get().resolve("quorate").resolve(nodeToken.replace('/', '_'));
         try {
@@ -55,7 +64,7 @@ final class ResourceCgroups {
         } catch (IOException e) {
             LOG.info("no control groups for resources: {}", e.getMessage());
         }
-        return none();
+        return new ResourceCgroups(null, "the daemon may not write to " + folder);
     }
 
     /** The resource's control group, created on demand. */
@@ -78,6 +87,55 @@ final class ResourceCgroups {
 
     Set<Long> processes(String resource) {
         return folder == null ? Set.of() : members(folder.resolve(resource));
+    }
+
+    /** Why resources cannot be frozen; empty if they can. */
+    Optional<String> obstacleToFreezing() {
+        if (folder == null) {
+            return Optional.of(whyNone);
+        }
+        return Files.exists(folder.resolve(FREEZE))
+                ? Optional.empty()
+                : Optional.of("the cgroup freezer needs Linux 5.2");
+    }
+
+    /** Freezes the resource's processes. Returns whether the kernel confirmed that within the limit. */
+    boolean freeze(String resource, Duration limit) throws IOException {
+        var group = of(resource).orElseThrow(() -> new IOException("it has no control group"));
+        Files.writeString(group.resolve(FREEZE), "1", StandardOpenOption.WRITE);
+        long end = System.nanoTime() + limit.toNanos();
+        boolean isOver = false;
+        while (!Files.readAllLines(group.resolve("cgroup.events")).contains("frozen 1")) {
+            if (isOver) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+            isOver = System.nanoTime() - end >= 0;
+        }
+        return true;
+    }
+
+    /** Whether a process that entered the resource's group would freeze. */
+    boolean isFreezing(String resource) {
+        var file = folder().map(all -> all.resolve(resource).resolve(FREEZE)).filter(Files::exists);
+        try {
+            return file.isPresent() && Files.readString(file.get()).startsWith("1");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns false if the processes stay frozen. */
+    boolean thaw(String resource) {
+        try {
+            if (folder != null && isFreezing(resource)) {
+                Files.writeString(folder.resolve(resource).resolve(FREEZE), "0");
+            }
+            return true;
+        } catch (IOException e) {
+            LOG.error("cannot thaw resource={}: {}", resource, e.getMessage());
+            return false;
+        }
     }
 
     int kill(String resource) {

@@ -3,6 +3,7 @@ package org.quorate.executor;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.quorate.executor.ProcessTable.Stat;
@@ -50,6 +51,13 @@ public final class ResourceProcesses {
         return found.stream().sorted().toList();
     }
 
+    /** A process of the resource that is not in its control group, if there is one. */
+    Optional<Long> escaped(String resource) {
+        var inside = cgroups.processes(resource);
+        return members(resource::equals, inside).stream().map(Stat::pid).filter(pid -> !inside.contains(pid))
+                .findFirst();
+    }
+
     /** The resource's top-level processes: those whose parent does not belong to it. */
     List<Long> leaders(String resource) {
         var all = cgroups.folder().isPresent() ? cgroups.processes(resource) : marked.of(resource);
@@ -76,16 +84,13 @@ public final class ResourceProcesses {
         return killed.size();
     }
 
-    /** @param killed the pids just killed, which still identify the children that they started meanwhile */
-    private List<Stat> members(Predicate<String> resources, Set<Long> killed) {
-        var all = ProcessTable.all();
-        var pids = new HashSet<>(killed);
+    /** @param known pids of these resources; one just killed still identifies the children that it started */
+    private List<Stat> members(Predicate<String> resources, Set<Long> known) {
+        var scan = marked.since(System.nanoTime());
+        var all = scan.all();
+        var pids = new HashSet<>(known);
         pids.addAll(traces.detached(resources));
-        for (var stat : all) {
-            if (marked.resource(stat.pid()).filter(resources).isPresent()) {
-                pids.add(stat.pid());
-            }
-        }
+        scan.marked().forEach((resource, found) -> pids.addAll(resources.test(resource) ? found : Set.of()));
         spread(all, pids);
         pids.remove(ProcessHandle.current().pid());
         return all.stream().filter(stat -> pids.contains(stat.pid())).toList();

@@ -108,6 +108,16 @@ final class ResourceTraces {
         return addresses.remove(resource);
     }
 
+    /** Removes them for a pause: they stay on record. */
+    void withdrawAddresses(String resource) throws IOException {
+        addresses.withdraw(resource);
+    }
+
+    /** Whether a pause takes addresses from the resource. */
+    boolean hasAddresses(AgentCall call) {
+        return addresses.has(call);
+    }
+
     /** The services that left their agents' session, marks and control group, and still run. */
     Set<Long> detached(Predicate<String> resources) {
         return services.running(resources);

@@ -9,12 +9,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.NeedsReset;
 import org.quorate.agent.Watchdog;
 import org.quorate.agent.Watchdog.Arming;
+import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
 
 /**
  * Tracks the active resources that only their agent or a machine reset stops for certain. The watchdog is
@@ -32,6 +36,8 @@ final class Unkillables {
     private final Path notes;
     private final Set<String> up = new TreeSet<>();
     private volatile Optional<Reliance> reliance = Optional.empty();
+    /** Empty until this daemon gives orders. The previous daemon's deadline stays in force until then. */
+    private Optional<GuardOrders> orders = Optional.empty();
 
     /**
      *
@@ -102,6 +108,23 @@ final class Unkillables {
         return code == ExitCode.OK || code == ExitCode.DEGRADED;
     }
 
+    /** Moves the watchdog's deadline. Call it after the guardian has the orders. */
+    synchronized void follow(GuardOrders changed) throws IOException {
+        boolean areHoldsNew = !orders.map(GuardOrders::holds).equals(Optional.of(changed.holds()));
+        orders = Optional.of(changed);
+        if (areHoldsNew) {
+            review();
+        }
+        setDeadline();
+    }
+
+    /** The machine must be reset by the earliest deadline of the resources that are up. */
+    private void setDeadline() {
+        orders.ifPresent(now -> reliance.ifPresent(on -> on.watchdog().resetBy(
+                up.stream().flatMap(resource -> Stream.ofNullable(now.holds().get(new ResourceId(resource))))
+                        .mapToLong(hold -> hold.resetAt(now.base())).min().orElse(Hold.NEVER))));
+    }
+
     /** Drops the resources that no longer need a reset, after a configuration change. */
     synchronized void review() throws IOException {
         for (var resource : List.copyOf(up)) {
@@ -117,13 +140,17 @@ final class Unkillables {
 
     private void add(String resource) throws IOException {
         var answer = new CompletableFuture<Arming>();
+        boolean isNew;
         synchronized (this) {
             Files.writeString(notes.resolve(resource), "");
-            up.add(resource);
+            isNew = up.add(resource);
+            setDeadline();
             reliance.ifPresent(on -> on.watchdog().arm(answer::complete));
         }
         if (answer.join() instanceof Arming.Refused(var why)) {
-            remove(resource);
+            if (isNew) {
+                remove(resource);
+            }
             throw new IOException(why);
         }
     }
@@ -133,5 +160,6 @@ final class Unkillables {
         if (up.remove(resource) && up.isEmpty()) {
             reliance.ifPresent(on -> on.watchdog().disarm());
         }
+        setDeadline();
     }
 }

@@ -124,6 +124,29 @@ final class ExecutorFixture implements AutoCloseable {
                 Duration.ofSeconds(20));
     }
 
+    /** Starts a resource whose service is one process, and returns its pid. */
+    long service(String resource) throws IOException {
+        var agent = agent("process",
+                "setsid sleep 1000 & echo $! >\"$HA_RSCTMP/$OCF_RESOURCE_INSTANCE.pid\"");
+        run(new AgentCall(resource, agent, AgentAction.START, new TreeMap<>(), new TreeMap<>(),
+                Duration.ofSeconds(20)));
+        return pidIn(resource + ".pid");
+    }
+
+    private Path groups() {
+        return ResourceCgroups.open(settings.nodeToken()).folder().orElseThrow();
+    }
+
+    boolean isFrozen(String resource) throws IOException {
+        return Files.readString(groups().resolve(resource).resolve("cgroup.events")).contains("frozen 1");
+    }
+
+    /** Moves a process out of its resource's control group, as PAM does. */
+    void leaveGroup(long pid) throws IOException {
+        Files.writeString(Files.createDirectories(groups().resolve("elsewhere")).resolve("cgroup.procs"),
+                Long.toString(pid));
+    }
+
     long submit(AgentCall call) {
         executor.runner().run(++ticket, call);
         return ticket;

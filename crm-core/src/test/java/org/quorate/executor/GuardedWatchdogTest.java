@@ -7,13 +7,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.agent.NeedsReset;
 import org.quorate.agent.Watchdog.Arming;
+import org.quorate.node.isolation.Hold;
+import org.quorate.state.Guard;
 
 /** A file stands in for the device. Each time the guardian feeds it, it grows by a byte. */
 class GuardedWatchdogTest {
@@ -99,6 +103,24 @@ class GuardedWatchdogTest {
         assertThat(arm(Duration.ofSeconds(2))).isInstanceOfSatisfying(Arming.Refused.class,
                 refused -> assertThat(refused.why()).contains("needs more time than there is"));
         assertThat(eaten()).endsWith("V");
+    }
+
+    @Test
+    void theEarliestHoldThatIsUpDecidesWhenItStarves() throws IOException {
+        var says = shop.settings.folders().run().resolve("watchdog-says");
+        var db = Holds.of(Guard.WATCHDOG, Duration.ofSeconds(12));
+        var holds = Map.of("db", db, "down", Holds.of(Guard.WATCHDOG, Duration.ofHours(-1)));
+        shop.executor.relyOn(watchdog, _ -> NeedsReset.STARTED);
+        shop.executor.follow(Holds.orders(Duration.ofMinutes(1), holds));
+        shop.service("db");
+        assertThat(says).content().startsWith("armed");
+
+        shop.executor.follow(Holds.orders(Duration.ofSeconds(-10), holds));
+        await().until(() -> Files.readString(says).equals("starving\n"));
+
+        shop.executor.follow(Holds.orders(Duration.ofSeconds(-10), Map.of("db", new Hold(Guard.UNMANAGED,
+                db.holding(), db.stage(), db.cap(), db.follows(), Hold.Offsets.NONE))));
+        await().until(() -> Files.readString(says).startsWith("armed"));
     }
 
     @Test

@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentCall;
+import org.quorate.node.isolation.Inheritance;
 
 /** Tests the guardian with a stand-in process as daemon. The order of its actions is read from its log. */
 class GuardianTest {
@@ -200,13 +200,10 @@ class GuardianTest {
         write(in(700), daemon.pid());
 
         try (var mine = Guardian.start(shop.settings, SCRIPT)) {
-            assertThat(mine.deadline()).isPresent();
+            assertThat(mine.inheritance()).isInstanceOf(Inheritance.Unlisted.class);
             ExecutorFixture.awaitDeath(service);
             assertThat(mine.isRunning()).isTrue();
 
-            mine.exempt(new TreeSet<>());
-            mine.none();
-            assertThat(mine.deadline()).isEmpty();
             Posix.kill(mine.pid());
             ExecutorFixture.awaitDeath(mine.pid());
         }
@@ -219,7 +216,7 @@ class GuardianTest {
 
         try (var mine = Guardian.start(shop.settings, SCRIPT)) {
             assertThat(ExecutorFixture.isAlive(service)).isFalse();
-            assertThat(mine.deadline()).isEmpty();
+            assertThat(mine.inheritance()).isEqualTo(Inheritance.NOTHING);
             assertThat(mine.isRunning()).isTrue();
             Posix.kill(mine.pid());
             ExecutorFixture.awaitDeath(mine.pid());
@@ -252,7 +249,7 @@ class GuardianTest {
 
     @Test
     void reportsWhenNoGuardianCanBeStarted() throws Exception {
-        for (var module : List.of("Addresses.pm", "Watchdog.pm")) {
+        for (var module : List.of("Addresses.pm", "Files.pm", "Orders.pm", "Processes.pm", "Watchdog.pm")) {
             Files.copy(SCRIPT.resolveSibling(module), shop.settings.folders().run().resolve(module));
         }
         var script = Files.copy(SCRIPT, shop.settings.folders().run().resolve("guardian-copy"));

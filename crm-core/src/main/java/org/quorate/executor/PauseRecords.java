@@ -1,0 +1,36 @@
+package org.quorate.executor;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.model.ResourceId;
+
+/**
+ * An empty file for each resource, from before it is frozen until it is resumed or killed. The guardian writes
+ * and removes them too, so nothing is cached.
+ */
+record PauseRecords(Path folder) {
+
+    static PauseRecords in(Path run) throws IOException {
+        return new PauseRecords(Files.createDirectories(run.resolve("paused")));
+    }
+
+    boolean has(String resource) {
+        return Files.exists(folder.resolve(resource));
+    }
+
+    Set<ResourceId> all() throws IOException {
+        return GuardianNotes.list(folder).stream().map(file -> new ResourceId(file.getFileName().toString()))
+                .collect(Collectors.toSet());
+    }
+
+    void add(String resource) throws IOException {
+        Files.writeString(folder.resolve(resource), "");
+    }
+
+    void remove(String resource) {
+        AgentOutput.delete(folder.resolve(resource));
+    }
+}

@@ -1,0 +1,98 @@
+package org.quorate.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.agent.AgentAction;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.Vault;
+import org.quorate.executor.ExecutorSettings;
+import org.quorate.executor.LocalExecutor;
+import org.quorate.model.AgentName;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEvent;
+import org.quorate.node.isolation.Hold;
+
+/** Each resource's stop runs a script of the test, and then adds the resource's name to a file. */
+class IsolatorTest {
+
+    private final List<NodeEvent> events = new CopyOnWriteArrayList<>();
+    private Isolator isolator;
+    private Path folder;
+    private LocalExecutor executor;
+
+    @BeforeEach
+    void open(@TempDir Path temporary) throws IOException {
+        folder = temporary;
+        var agent = Files.createDirectories(folder.resolve("quorate")).resolve("told");
+        Files.writeString(agent, """
+                #!/bin/sh
+                cd "$HA_RSCTMP" && eval "$OCF_RESKEY_script" && echo "$OCF_RESOURCE_INSTANCE" >>stopped
+                """);
+        Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwxr-xr-x"));
+        var folders = new ExecutorSettings.Folders(folder, folder, folder, folder, folder,
+                folder.resolve("run"));
+        executor = LocalExecutor.open(
+                new ExecutorSettings(folders, "test-" + UUID.randomUUID(), 4,
+                        ExecutorSettings.Tracking.MARKS),
+                Vault.NONE,
+                new LocalExecutor.Reports(result -> isolator.stopEnded(result), _ -> {}, (_, _) -> {}));
+        isolator = new Isolator(executor, () -> 0, events::add);
+    }
+
+    @AfterEach
+    void close() {
+        executor.processes().killAll();
+        executor.close();
+    }
+
+    private static AgentCall stop(String resource, String script) {
+        return new AgentCall(resource, AgentName.ocf("quorate", "told"), AgentAction.STOP,
+                new TreeMap<>(Map.of("script", script)), new TreeMap<>(), Duration.ofSeconds(20));
+    }
+
+    private void isolate(long deadline, AgentCall... chain) {
+        isolator.isolate(new NodeEffect.Isolate(List.of(List.of(chain)), deadline));
+    }
+
+    private List<String> awaitEvents(int count) {
+        await().pollInterval(Duration.ofMillis(10)).until(() -> events.size() >= count);
+        return events.stream().map(event -> switch (event) {
+            case NodeEvent.Isolated(var resource, var how) -> resource + " " + how.split(",", 2)[0];
+            case NodeEvent.Killed(var resource) -> "late " + resource;
+            default -> event.toString();
+        }).toList();
+    }
+
+    @Test
+    void atTheDeadlineAllAreKilledAtOnceAndTheirStopsStillRun() throws IOException {
+        isolate(Duration.ofMillis(100).toNanos(), stop("web", "until [ -e go ]; do sleep 0.02; done"),
+                stop("route", ":"));
+
+        assertThat(awaitEvents(2)).containsExactlyInAnyOrder("late web", "late route");
+        Files.createFile(folder.resolve("go"));
+        assertThat(awaitEvents(4)).endsWith("web killed", "route killed");
+        assertThat(folder.resolve("stopped")).hasContent("web\nroute");
+    }
+
+    @Test
+    void withoutADeadlineOnlyAFailedStopLeadsToAKill() {
+        isolate(Hold.NEVER, stop("web", "false"), stop("db", "sleep 0.1"));
+
+        assertThat(awaitEvents(3)).containsExactly("late web", "web killed", "db stopped");
+    }
+}

@@ -1,0 +1,219 @@
+package org.quorate.executor;
+
+import static java.time.Duration.ZERO;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.quorate.executor.ExecutorFixture.awaitDeath;
+import static org.quorate.executor.ExecutorFixture.isAlive;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.agent.AgentAction;
+import org.quorate.executor.ExecutorSettings.Tracking;
+import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.Inheritance;
+import org.quorate.state.Guard;
+
+/** Tests the guardian's deadline per resource. A stand-in process is the daemon that gives the orders. */
+class GuardianHoldsTest {
+
+    private static final Path SCRIPT = ExecutorFixture.REPOSITORY
+            .resolve("resource-agents/guardian/quorate-guardian");
+    private static final Duration LONG = Duration.ofMinutes(5);
+    private static final Duration PAST = Duration.ofSeconds(-1);
+
+    private ExecutorFixture shop;
+    private Path run;
+    private Process daemon;
+    private OrderFiles files;
+    private Guardian guardian;
+    private long web;
+    private long db;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws IOException {
+        shop = ExecutorFixture.in(folder, Tracking.CGROUPS);
+        run = shop.settings.folders().run();
+        web = shop.service("web");
+        db = shop.service("db");
+        daemon = new ProcessBuilder("sleep", "1000").start();
+        guardian = Guardian.start(shop.settings, SCRIPT);
+        files = OrderFiles.inherit(run, ProcessTable.stat(daemon.pid()).orElseThrow());
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        endGuardian();
+        daemon.destroyForcibly();
+        files.close();
+        shop.close();
+    }
+
+    private void endGuardian() throws IOException {
+        guardian.close();
+        Posix.kill(guardian.pid());
+        awaitDeath(guardian.pid());
+    }
+
+    private Inheritance restart() throws IOException {
+        endGuardian();
+        guardian = Guardian.start(shop.settings, SCRIPT);
+        return guardian.inheritance();
+    }
+
+    private void awaitLog(String text) {
+        await().pollInterval(Duration.ofMillis(10))
+                .until(() -> Files.readString(run.resolve("guardian.log")).contains(text));
+    }
+
+    private void needsFreezer() {
+        assumeTrue(shop.executor.pauses().obstacle().isEmpty(), "needs a writable cgroup v2");
+    }
+
+    @Test
+    void killsTheDaemonAndWhatIsDueThenGuardsTheRest() throws IOException {
+        long unheld = shop.service("edge");
+        var holds = Map.of("web", Holds.of(Guard.STOP, ZERO), "db", Holds.of(Guard.STOP, LONG));
+
+        files.write(Holds.orders(ZERO, holds));
+
+        awaitLog("gave up resources");
+        assertThat(List.of(daemon.pid(), web)).noneMatch(ExecutorFixture::isAlive);
+        assertThat(List.of(db, guardian.pid())).allMatch(ExecutorFixture::isAlive);
+        files.write(Holds.orders(LONG.negated(), holds));
+        awaitDeath(db);
+        awaitDeath(guardian.pid());
+        assertThat(isAlive(unheld)).isTrue();
+    }
+
+    @Test
+    void aHeldOverResourceIsDueAtItsCapWhateverTheBase() throws IOException {
+        var capped = Holds.of(Guard.STOP, ZERO).anchored(Posix.bootTime().toNanos(), Hold.Follows.LEASE);
+
+        files.write(Holds.orders(LONG, Map.of("web", capped, "db", Holds.of(Guard.STOP, ZERO))));
+
+        awaitLog("gave up resources");
+        assertThat(isAlive(web)).isFalse();
+        assertThat(isAlive(db)).isTrue();
+    }
+
+    /** The daemon stalls between its two writes. The passed base belongs to the time of the pause. */
+    @Test
+    void newHoldsAreNotJudgedByTheOldBase() throws IOException {
+        var hold = Holds.of(Guard.PAUSE, ZERO);
+        files.write(Holds.orders(PAST, Map.of("web", hold.in(Hold.Stage.PAUSED))));
+        endGuardian();
+        var before = Files.readString(run.resolve("deadline"));
+        var resuming = Holds.orders(LONG, Map.of("web", hold.in(Hold.Stage.RESUMING)));
+        files.write(resuming);
+        Files.writeString(run.resolve("deadline"), before);
+
+        var once = new ProcessBuilder("perl", SCRIPT.toString(), run.toString(), shop.settings.nodeToken(),
+                "-",
+                "now").start();
+
+        assertThat(once.onExit().join().exitValue()).isZero();
+        assertThat(restart()).isEqualTo(new Inheritance.Listed(resuming, Set.of()));
+        assertThat(List.of(web, db)).allMatch(ExecutorFixture::isAlive);
+    }
+
+    @Test
+    void aBaseThatReturnsToItsEarlierValueCounts() throws IOException {
+        var first = Holds.orders(PAST, Map.of());
+        var later = Holds.orders(LONG, Map.of("web", Holds.of(Guard.STOP, ZERO)));
+        files.write(first);
+        files.write(later);
+
+        files.write(new GuardOrders(first.base(), later.holds()));
+
+        awaitDeath(web);
+    }
+
+    @Test
+    void pausesWhatCanBePausedAndKillsWhatHasEscapedItsGroup() throws IOException {
+        needsFreezer();
+        shop.leaveGroup(db);
+
+        files.write(Holds.orders(ZERO,
+                Map.of("web", Holds.of(Guard.PAUSE, ZERO), "db", Holds.of(Guard.PAUSE, ZERO))));
+
+        awaitLog("gave up resources");
+        assertThat(isAlive(db)).isFalse();
+        assertThat(shop.isFrozen("db")).isFalse();
+        assertThat(isAlive(web) && shop.isFrozen("web")).isTrue();
+        assertThat(restart()).isInstanceOfSatisfying(Inheritance.Listed.class,
+                left -> assertThat(left.paused()).containsExactly(new ResourceId("web")));
+    }
+
+    @Test
+    void killsWhatItsAgentIsStillStarting() throws IOException {
+        needsFreezer();
+        shop.submit(ExecutorFixture.call(shop.agent("slow", "echo $$ >\"$HA_RSCTMP/agent\"; sleep 1000"),
+                AgentAction.START, Map.of()));
+        long agent = shop.pidIn("agent");
+
+        files.write(Holds.orders(ZERO, Map.of("web", Holds.of(Guard.PAUSE, ZERO))));
+
+        awaitDeath(web);
+        awaitDeath(agent);
+    }
+
+    @Test
+    void theInheritanceSurvivesASecondCrashAndPassedDeadlinesAreEnforcedFirst() throws IOException {
+        endGuardian();
+        var orders = Holds.orders(PAST,
+                Map.of("web", Holds.of(Guard.STOP, ZERO), "db", Holds.of(Guard.WATCHDOG, LONG)));
+        files.write(orders);
+
+        assertThat(restart()).isEqualTo(new Inheritance.Listed(orders, Set.of()));
+        assertThat(isAlive(web)).isFalse();
+        assertThat(restart()).isEqualTo(new Inheritance.Listed(orders, Set.of()));
+        assertThat(List.of(db, daemon.pid())).allMatch(ExecutorFixture::isAlive);
+    }
+
+    /** Such a daemon knows no holds. At its start it keeps the deadline, with zeros for itself. */
+    private void downgrade(Duration left) throws IOException {
+        try (var record = TwinRecord.open(run.resolve("deadline"))) {
+            record.write(Posix.bootTime().plus(left).toMillis(), 0, 0);
+        }
+    }
+
+    @Test
+    void afterADowngradeEverythingDiesAtTheDeadline() throws IOException {
+        files.write(Holds.orders(LONG, Map.of("web", Holds.of(Guard.PAUSE, LONG))));
+
+        downgrade(ZERO);
+
+        awaitDeath(web);
+        awaitDeath(db);
+    }
+
+    @Test
+    void holdsFromBeforeADowngradeAreNotInherited() throws IOException {
+        files.write(Holds.orders(LONG, Map.of("web", Holds.of(Guard.PAUSE, LONG))));
+        downgrade(LONG);
+
+        assertThat(restart()).isInstanceOf(Inheritance.Unlisted.class).isEqualTo(restart());
+    }
+
+    @Test
+    void damagedHoldsAreRefusedWithAdvice() throws IOException {
+        endGuardian();
+        Files.writeString(run.resolve("holds"), "nonsense\n");
+
+        assertThatThrownBy(this::restart).hasMessageContaining("holds is damaged; if no resource runs");
+    }
+}

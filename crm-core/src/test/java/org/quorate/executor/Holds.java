@@ -1,0 +1,29 @@
+package org.quorate.executor;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
+import org.quorate.state.Guard;
+
+/** Builds the guardian's orders for tests. */
+final class Holds {
+
+    private Holds() {}
+
+    /** A running resource that follows the lease, with all its deadlines this long after the base. */
+    static Hold of(Guard guard, Duration after) {
+        long nanos = after.toNanos();
+        return new Hold(guard, Hold.Holding.START, Hold.Stage.RUNNING, Hold.NEVER, Hold.Follows.LEASE,
+                new Hold.Offsets(nanos, nanos, nanos, nanos));
+    }
+
+    /** Orders whose base is this far from now, in whole milliseconds. */
+    static GuardOrders orders(Duration base, Map<String, Hold> holds) {
+        var all = new TreeMap<ResourceId, Hold>();
+        holds.forEach((resource, hold) -> all.put(new ResourceId(resource), hold));
+        return new GuardOrders(Duration.ofMillis(Posix.bootTime().plus(base).toMillis()).toNanos(), all);
+    }
+}

@@ -1,0 +1,47 @@
+# Reads and writes the small files of the run folder, of /proc and of control groups.
+package Files;
+use strict;
+use warnings;
+use Exporter 'import';
+our @EXPORT_OK = qw(entries lines name_of put replace those_of);
+
+sub entries {
+    my ($folder) = @_;
+    opendir(my $handle, $folder) or return;
+    return map { "$folder/$_" } grep { !/^\./ } readdir $handle;
+}
+
+sub lines {
+    my ($file) = @_;
+    open(my $handle, '<', $file) or return;
+    my @lines = <$handle>;
+    chomp @lines;
+    return @lines;
+}
+
+sub name_of {
+    my ($file) = @_;
+    return substr($file, rindex($file, '/') + 1);
+}
+
+# The files in a folder that are named after the resources for which $is_meant is true.
+sub those_of {
+    my ($is_meant, $folder) = @_;
+    return grep { $is_meant->(name_of($_)) } entries($folder);
+}
+
+# Returns whether the text was written.
+sub put {
+    my ($file, $text) = @_;
+    open(my $handle, '>', $file) or return 0;
+    return syswrite($handle, $text);
+}
+
+# Like put, but a reader never sees a part of the text.
+sub replace {
+    my ($file, $text) = @_;
+    my $next = $file =~ s{([^/]+)$}{.$1.$$}r;
+    return put($next, $text) && rename($next, $file);
+}
+
+1;
