@@ -1,5 +1,6 @@
 package org.quorate.api;
 
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ final class EditValidation {
         ResetTimes.problem(control.state(), after).ifPresent(problems::add);
         var members = control.state().nodes().keySet();
         var warnings = new ArrayList<>(Validation.warnings(after, members));
-        warnings.removeAll(Validation.unknownNodes(before, members));
+        warnings.removeAll(new HashSet<>(Validation.unknownNodes(before, members)));
         warnings.addAll(LiveLimits.warnings(after));
         problems.addAll(added(before, after, RoleChecks::problems));
         unreadable(after).ifPresent(problems::add);
@@ -84,7 +85,7 @@ final class EditValidation {
         if (found.isEmpty()) {
             return found;
         }
-        var known = check.apply(before);
+        var known = new HashSet<>(check.apply(before));
         return found.stream().filter(problem -> !known.contains(problem)).toList();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.decision;
 
+import java.util.stream.Collectors;
+import org.quorate.decision.plan.Planner.Denied;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -47,9 +49,10 @@ final class Blockages {
     private List<Blocked> of(Map<ResourceId, Placement> placements) {
         var situation = planned.situation();
         var result = new ArrayList<Blocked>();
+        var denials = planned.denials().stream().collect(Collectors.groupingBy(Denied::resource));
         for (var resource : situation.resources().values()) {
             var reasons = new LinkedHashSet<Reason>();
-            planned.denials().stream().filter(denied -> denied.resource().equals(resource.id()))
+            denials.getOrDefault(resource.id(), List.of())
                     .forEach(denied -> reasons.addAll(denied.reasons()));
             var placement = placements.get(resource.id());
             if (placement != null) {

@@ -1,5 +1,6 @@
 package org.quorate.model;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,8 +26,8 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
 
     public Configuration {
         nodes = List.copyOf(nodes);
-        resources = ResourceList.of(resources);
-        constraints = List.copyOf(constraints);
+        resources = IndexedList.of(resources);
+        constraints = IndexedList.of(constraints);
         properties = List.copyOf(properties);
         rscDefaults = List.copyOf(rscDefaults);
         opDefaults = List.copyOf(opDefaults);
@@ -39,7 +40,7 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
     }
 
     private ResourceIndex index() {
-        return ResourceList.of(resources).index(this);
+        return IndexedList.index(resources, () -> ResourceIndex.of(this));
     }
 
     public Optional<Resource> resource(ResourceId id) {
@@ -47,7 +48,17 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
     }
 
     public Optional<Constraint> constraint(ResourceId id) {
-        return constraints.stream().filter(c -> c.id().equals(id)).findFirst();
+        return constraintIndex().get(id);
+    }
+
+    /** The constraints that name a primitive, its group or its clone, in order of definition. */
+    public List<Constraint> constraintsOn(ResourceId primitive) {
+        return constraintIndex().naming(Stream.concat(Stream.of(primitive, primitive.resource()), Stream
+                .concat(containerOf(primitive).stream(), cloneOf(primitive).stream()).map(Resource::id)));
+    }
+
+    private ConstraintIndex constraintIndex() {
+        return IndexedList.index(constraints, () -> new ConstraintIndex(constraints));
     }
 
     public Optional<NodeEntry> node(NodeName name) {

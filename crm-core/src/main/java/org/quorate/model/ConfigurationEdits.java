@@ -27,10 +27,23 @@ import org.quorate.model.ConfigurationEdit.UnsetValues;
 public final class ConfigurationEdits {
 
     private final List<Problem> problems = new ArrayList<>();
+    /** The edited configuration, except for its resources and constraints. */
     private Configuration now;
+    private EditedList<Resource> resources;
+    private EditedList<Constraint> constraints;
 
     private ConfigurationEdits(Configuration before) {
-        now = before;
+        restart(before);
+    }
+
+    private void restart(Configuration from) {
+        now = from;
+        resources = new EditedList<>(from.resources(), Resource::id);
+        constraints = new EditedList<>(from.constraints(), Constraint::id);
+    }
+
+    private Configuration whole() {
+        return now.withResources(resources.objects()).withConstraints(constraints.objects());
     }
 
     /** Applies the edits. A failure lists all edits that cannot be applied, not only the first. */
@@ -40,16 +53,14 @@ public final class ConfigurationEdits {
             editing.apply(edit);
         }
         return editing.problems.isEmpty()
-                ? new EditResult.Edited(editing.now)
+                ? new EditResult.Edited(editing.whole())
                 : new EditResult.Impossible(editing.problems);
     }
 
     private void apply(ConfigurationEdit edit) {
         switch (edit) {
-            case PutResource(var resource) -> now = now.withResources(put(now.resources(), resource,
-                    other -> other.id().equals(resource.id())));
-            case PutConstraint(var constraint) -> now = now.withConstraints(put(now.constraints(), constraint,
-                    other -> other.id().equals(constraint.id())));
+            case PutResource(var resource) -> resources.put(resource);
+            case PutConstraint(var constraint) -> constraints.put(constraint);
             case Delete(var ids) -> delete(ids);
             case SetValues(var section, var values) ->
                 now = with(section, OptionSets.merged(sets(section), values));
@@ -69,7 +80,7 @@ public final class ConfigurationEdits {
                     put(now.extras().elements(), element,
                             other -> other.name().equals(element.name())
                                     && Deletion.nameOf(other).equals(Deletion.nameOf(element)))));
-            case Replace(var configuration) -> now = configuration;
+            case Replace(var configuration) -> restart(configuration);
         }
     }
 
@@ -86,8 +97,9 @@ public final class ConfigurationEdits {
     }
 
     private void delete(List<ResourceId> ids) {
-        problems.addAll(Deletion.problems(now, ids));
-        now = Deletion.of(now, ids);
+        var before = whole();
+        problems.addAll(Deletion.problems(before, ids));
+        restart(Deletion.of(before, ids));
     }
 
     private void putNode(NodeEntry wanted) {
@@ -158,10 +170,10 @@ public final class ConfigurationEdits {
     }
 
     private void editMeta(ResourceId id, UnaryOperator<List<NvSet>> edit) {
-        var resource = now.resource(id);
+        var resource = resources.get(id);
         if (resource.isEmpty()) {
             problems.add(new Problem("resource " + id, "there is no resource '" + id + "'" + Suggestion.hint(
-                    id.value(), now.resources().stream().map(known -> known.id().value()).toList())));
+                    id.value(), resources.objects().stream().map(known -> known.id().value()).toList())));
             return;
         }
         var changed = resource.get().withMeta(edit.apply(resource.get().meta()));
@@ -172,7 +184,7 @@ public final class ConfigurationEdits {
                     one.extras());
             changed = Layouts.ofObjects((_, layout) -> layout.withOrder(Layout.PARTS, parts)).in(changed);
         }
-        now = now.withResources(put(now.resources(), changed, other -> other.id().equals(id)));
+        resources.put(changed);
     }
 
     private void setAttribute(NodeName node, String name, String value) {

@@ -56,9 +56,9 @@ public final class Difference {
         var afterwards = ConfigurationEdits.apply(from, edits) instanceof EditResult.Edited(var left)
                 ? left
                 : from;
-        to.resources().stream().filter(resource -> !afterwards.resources().contains(resource))
+        to.resources().stream().filter(one -> !afterwards.resource(one.id()).equals(Optional.of(one)))
                 .forEach(resource -> edits.add(new ConfigurationEdit.PutResource(resource)));
-        to.constraints().stream().filter(constraint -> !afterwards.constraints().contains(constraint))
+        to.constraints().stream().filter(one -> !afterwards.constraint(one.id()).equals(Optional.of(one)))
                 .forEach(constraint -> edits.add(new ConfigurationEdit.PutConstraint(constraint)));
         if (!afterwards.fencing().equals(to.fencing())) {
             edits.add(new ConfigurationEdit.SetFencing(to.fencing()));

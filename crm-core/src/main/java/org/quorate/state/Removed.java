@@ -3,7 +3,6 @@ package org.quorate.state;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
 /** Drops a removed resource from the state, once it runs nowhere and has no pending action. */
@@ -12,24 +11,23 @@ final class Removed {
     private Removed() {}
 
     static ClusterState forgotten(ClusterState state) {
-        var configured = new HashSet<ResourceId>();
-        state.configuration().resources().forEach(resource -> configured.add(resource.id()));
-        state.configuration().instances().forEach(instance -> configured.add(instance.id()));
-        if (state.cib().removed().isEmpty() && configured.containsAll(state.resources().keySet())) {
+        var configuration = state.configuration();
+        if (state.cib().removed().isEmpty() && state.resources().keySet().stream()
+                .allMatch(id -> configuration.resource(id).isPresent()
+                        || configuration.primitive(id).isPresent())) {
             return state;
         }
         var wanted = underWay(state);
-        wanted.addAll(configured);
+        configuration.resources().forEach(resource -> wanted.add(resource.id()));
+        configuration.instances().forEach(instance -> wanted.add(instance.id()));
         var kept = new TreeMap<>(state.resources());
         kept.entrySet().removeIf(entry -> !wanted.contains(entry.getKey()) && isHarmless(entry.getValue()));
         var cib = state.cib();
-        var removed = cib.removed().stream().map(Resource.Primitive::id)
-                .filter(id -> kept.containsKey(id) || wanted.contains(id)).toList();
-        if (kept.size() == state.resources().size() && removed.size() == cib.removed().size()) {
+        var definitions = cib.removed().stream()
+                .filter(one -> kept.containsKey(one.id()) || wanted.contains(one.id())).toList();
+        if (kept.size() == state.resources().size() && definitions.size() == cib.removed().size()) {
             return state;
         }
-        var definitions = cib.removed().stream().filter(primitive -> removed.contains(primitive.id()))
-                .toList();
         return state.withResources(kept)
                 .withCib(
                         new VersionedConfiguration(cib.version(), cib.current(), cib.history(), definitions));

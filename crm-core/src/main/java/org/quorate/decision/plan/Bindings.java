@@ -20,7 +20,7 @@ public final class Bindings {
             return Optional.of(Reason.of(Reason.Kind.GROUP, "group", group.get().id().value(), "with",
                     first.value()));
         }
-        for (var constraint : configuration.constraints()) {
+        for (var constraint : configuration.constraintsOn(then)) {
             if (names(configuration, constraint, first) && names(configuration, constraint, then)) {
                 switch (constraint) {
                     case Order order -> {
@@ -78,7 +78,7 @@ public final class Bindings {
         if (at > 0 && !running.test(members.get(at - 1))) {
             return between(configuration, members.get(at - 1), then);
         }
-        for (var constraint : configuration.constraints()) {
+        for (var constraint : configuration.constraintsOn(then)) {
             if (constraint instanceof Order order && order.kind() == Constraint.Kind.MANDATORY
                     && order.first().action() == Constraint.OrderedAction.START
                     && order.then().action() == Constraint.OrderedAction.START

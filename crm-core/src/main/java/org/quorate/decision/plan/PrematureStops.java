@@ -35,15 +35,21 @@ final class PrematureStops {
     static Set<ResourceId> takenAway(Situation situation, List<Draft> drafts) {
         var supports = new PrematureStops(situation, drafts);
         var early = new TreeSet<ResourceId>();
-        for (var constraint : situation.configuration().constraints()) {
-            if (constraint instanceof Order order && order.kind() == Constraint.Kind.MANDATORY
-                    && order.symmetry() == Constraint.Symmetry.SYMMETRICAL
-                    && order.then().action() == OrderedAction.START) {
-                supports.runs.stream().filter(run -> supports.isEarly(run, order)).map(Run::resource)
-                        .forEach(early::add);
+        for (var run : supports.runs) {
+            if ((run.task() == Task.STOP || run.task() == Task.DEMOTE)
+                    && situation.configuration().constraintsOn(run.resource()).stream()
+                            .anyMatch(constraint -> constraint instanceof Order order
+                                    && isBinding(order) && supports.isEarly(run, order))) {
+                early.add(run.resource());
             }
         }
         return early;
+    }
+
+    private static boolean isBinding(Order order) {
+        return order.kind() == Constraint.Kind.MANDATORY
+                && order.symmetry() == Constraint.Symmetry.SYMMETRICAL
+                && order.then().action() == OrderedAction.START;
     }
 
     private boolean isEarly(Run run, Order order) {

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.lint;
 
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.model.Configuration;
@@ -29,7 +30,7 @@ public final class Lint {
     public static List<Problem> added(Configuration before, Configuration after, MachineFacts machine) {
         var added = new ArrayList<>(findings(after, machine));
         if (!added.isEmpty()) {
-            added.removeAll(findings(before, machine));
+            added.removeAll(new HashSet<>(findings(before, machine)));
         }
         return List.copyOf(added);
     }
