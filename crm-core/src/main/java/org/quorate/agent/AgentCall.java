@@ -16,10 +16,11 @@ import java.util.regex.Pattern;
  *     {@code interval} in ms here, a probe has none
  * @param timeout from start to forced kill, in [1 ms, 24 h]
  * @param admission the devices that may have to unfence the node before a start
+ * @param urgency its rank among the calls that wait for their turn
  */
 public record AgentCall(String resource, AgentName agent, AgentAction action,
         SortedMap<String, String> parameters,
-        SortedMap<String, String> meta, Duration timeout, Admission admission) {
+        SortedMap<String, String> meta, Duration timeout, Admission admission, Urgency urgency) {
 
     private static final Duration LONGEST = Duration.ofHours(24);
     /** A parameter becomes the name of an environment variable. */
@@ -38,7 +39,7 @@ public record AgentCall(String resource, AgentName agent, AgentAction action,
 
     public AgentCall(String resource, AgentName agent, AgentAction action,
             SortedMap<String, String> parameters, SortedMap<String, String> meta, Duration timeout) {
-        this(resource, agent, action, parameters, meta, timeout, Admission.FREE);
+        this(resource, agent, action, parameters, meta, timeout, Admission.FREE, Urgency.USUAL);
     }
 
     private static SortedMap<String, String> named(SortedMap<String, String> map) {
@@ -57,16 +58,21 @@ public record AgentCall(String resource, AgentName agent, AgentAction action,
 
     /** The same call, with the devices that may have to unfence the node first. */
     public AgentCall after(Admission other) {
-        return new AgentCall(resource, agent, action, parameters, meta, timeout, other);
+        return new AgentCall(resource, agent, action, parameters, meta, timeout, other, urgency);
+    }
+
+    /** The same call with another urgency. */
+    public AgentCall with(Urgency other) {
+        return new AgentCall(resource, agent, action, parameters, meta, timeout, admission, other);
     }
 
     /** The same call with another action. */
     public AgentCall as(AgentAction other) {
-        return new AgentCall(resource, agent, other, parameters, meta, timeout, admission);
+        return new AgentCall(resource, agent, other, parameters, meta, timeout, admission, urgency);
     }
 
     /** The same call with another timeout. */
     public AgentCall within(Duration other) {
-        return new AgentCall(resource, agent, action, parameters, meta, other, admission);
+        return new AgentCall(resource, agent, action, parameters, meta, other, admission, urgency);
     }
 }

@@ -1,5 +1,10 @@
 package org.quorate.api;
 
+import org.quorate.decision.plan.FirstChecks;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.quorate.decision.Blocked;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -32,10 +37,13 @@ public final class DecisionViews {
         var ids = new TreeSet<ResourceId>();
         state.configuration().resources().forEach(resource -> ids.add(resource.id()));
         state.configuration().instances().forEach(instance -> ids.add(instance.id()));
+        var placements = new HashMap<ResourceId, Placement>();
+        decision.placements().forEach(placement -> placements.put(placement.resource(), placement));
+        var blocked = decision.blocked().stream().collect(Collectors.groupingBy(Blocked::resource));
         for (var id : ids) {
             var parts = state.configuration().primitivesOf(id);
-            decision.placement(parts.getFirst()).ifPresent(
-                    placement -> resources.put(id, judgement(placement, blocked(decision, parts))));
+            Optional.ofNullable(placements.get(parts.getFirst())).ifPresent(
+                    placement -> resources.put(id, judgement(placement, reasons(blocked, parts))));
         }
         var known = new TreeSet<>(state.progress().endings().keySet());
         state.progress().transition().actions().forEach(action -> known.add(action.id()));
@@ -43,6 +51,9 @@ public final class DecisionViews {
                 ? (int) decision.transition().actions().stream()
                         .filter(action -> !known.contains(action.id())).count()
                 : 0;
+        // A cluster is not settled while a resource waits for a first check, although no action may be left.
+        toCome += (int) decision.blocked().stream()
+                .filter(one -> one.reasons().stream().anyMatch(FirstChecks::isReason)).count();
         return new DecisionView(state.position().index(), toCome, resources, List.of());
     }
 
@@ -54,9 +65,9 @@ public final class DecisionViews {
                 .orElse(List.of()).stream().map(Printable::line).toList();
     }
 
-    private static List<Reason> blocked(Decision decision, List<ResourceId> ids) {
-        return decision.blocked().stream().filter(blocked -> ids.contains(blocked.resource()))
-                .flatMap(blocked -> blocked.reasons().stream()).distinct().toList();
+    private static List<Reason> reasons(Map<ResourceId, List<Blocked>> blocked, List<ResourceId> ids) {
+        return ids.stream().flatMap(id -> blocked.getOrDefault(id, List.of()).stream())
+                .flatMap(one -> one.reasons().stream()).distinct().toList();
     }
 
     private static Judgement judgement(Placement placement, List<Reason> blocked) {

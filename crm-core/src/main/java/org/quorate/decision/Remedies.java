@@ -57,7 +57,9 @@ final class Remedies {
                 Optional.of("crm configure location with resource-discovery=exclusive for " + node);
             case INSTANCE_LIMIT -> Optional.of("raise " + facts.getOrDefault("limit", "clone-max"));
             case CONTAINER -> Optional.of("see crm resource why " + facts.getOrDefault("container", "?"));
-            case UNKNOWN_STATE -> Optional.of("wait for the probe on " + node);
+            case UNKNOWN_STATE -> Optional.of(facts.containsKey("limit")
+                    ? "wait for that, at most " + facts.get("limit")
+                    : "wait for the probe on " + node);
             case STICKINESS, MOVE, BETTER_NODE -> Optional.of("crm resource move " + named);
             case POSSIBLE_OWNER -> Optional.of(facts.getOrDefault("why", "").contains("under way")
                     ? "wait for the start on " + node

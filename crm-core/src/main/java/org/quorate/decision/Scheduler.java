@@ -1,5 +1,7 @@
 package org.quorate.decision;
 
+import org.quorate.decision.ordering.Portion;
+import org.quorate.decision.plan.Urgencies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,16 +30,14 @@ import org.quorate.state.Work;
 public final class Scheduler {
 
     /**
-     * The limit on new actions in one transition. The rest follow when these are done. This keeps a log entry
-     * below a megabyte, so urgent entries do not wait behind it.
-     */
-    static final int MOST_NEW = 2_000;
-    /**
      * The delay before a claim that waits for a running action is checked again. It is longer in big
      * clusters.
      */
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
     private static final int RESOURCES_PER_MS = 10;
+
+    /** The delay before actions that did not fit are adopted, if a slow action keeps the transition open. */
+    private static final Duration NEXT_PORTION = Duration.ofSeconds(5);
 
     private Scheduler() {}
 
@@ -51,13 +51,16 @@ public final class Scheduler {
         var situation = planned.situation();
         var placements = Placements.of(situation, planned.cluster(), waiting(planned));
         var id = state.progress().transition().id() + 1;
-        var numbered = firstOf(Numbering.actions(planned.drafts(), planned.edges(), id), id);
-        var actions = Lanes.limited(numbered, id, state.configuration()).stream()
-                .map(action -> explained(action, placements))
-                .map(action -> withRisk(action, planned.risks())).toList();
+        var all = Urgencies.marked(planned, Numbering.actions(planned.drafts(), planned.edges(), id));
+        var portion = Portion.of(all, id);
+        var actions = Lanes.limited(portion, id, state.configuration()).stream()
+                .map(action -> withRisk(explained(action, placements), planned.risks())
+                        .with(action.urgency()))
+                .toList();
+        var rest = portion.size() < all.size() ? now.plus(NEXT_PORTION) : Instant.MAX;
         return new Decision(new Transition(id, state.position().index(), now, actions),
                 List.copyOf(placements.values()), Blockages.of(planned, placements),
-                TimedChanges.expired(situation), nextLook(planned, now));
+                TimedChanges.expired(situation), Collections.min(List.of(rest, nextLook(planned, now))));
     }
 
     /** If a promotion loses data, that replaces its usual reason. */
@@ -93,15 +96,6 @@ public final class Scheduler {
         planned.denials().forEach(denied -> waiting
                 .computeIfAbsent(denied.resource(), _ -> new ArrayList<>()).addAll(denied.reasons()));
         return waiting;
-    }
-
-    /**
-     * Applies {@link #MOST_NEW}. Actions are numbered after their prerequisites, so any prefix is complete.
-     */
-    private static List<Action> firstOf(List<Action> actions, long transition) {
-        return actions.stream()
-                .filter(action -> action.id().transition() != transition || action.id().number() <= MOST_NEW)
-                .toList();
     }
 
     private static Instant nextLook(Planned planned, Instant now) {

@@ -53,8 +53,7 @@ public final class Sentences {
             case BETTER_NODE -> "node " + of("to") + " has a better score than " + of("from")
                     + ", even with stickiness";
             case NO_NODE -> noNode();
-            case UNKNOWN_STATE -> "node " + of("node") + " has not yet reported whether " + of("resource")
-                    + " runs there (probe)";
+            case UNKNOWN_STATE -> unknown();
             case TOO_MANY -> "it runs on more nodes than it may"
                     + (facts.containsKey("nodes") ? ": " + of("nodes") : "");
             case REMOVED -> facts.containsKey("operation")
@@ -85,6 +84,14 @@ public final class Sentences {
             case PROMOTION_SCORE -> promotion();
             case CONTAINER -> "it belongs to " + of("container");
         };
+    }
+
+    private String unknown() {
+        return facts.containsKey("attribute")
+                ? of("resource") + " has not yet set the attribute " + of("attribute") + " on " + of("node")
+                        + ", which decides the place"
+                : "node " + of("node") + " has not yet reported whether " + of("resource")
+                        + " runs there (probe)";
     }
 
     private String dataLoss() {

@@ -5,19 +5,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.quorate.agent.Urgency;
 import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.Progress;
 import org.quorate.state.Work;
 
 /**
- * Checks whether a new transition differs from the adopted one. Only actions and prerequisites count. Numbers
- * and reasons do not.
+ * Checks whether a new transition differs from the adopted one. Only actions, prerequisites and the urgency
+ * of probes count. Numbers and reasons do not.
  */
 final class TransitionComparison {
 
     /** An action without its number. */
-    private record Shape(Work work, Set<Work> after, boolean isHopeless) {}
+    private record Shape(Work work, Set<Work> after, boolean isHopeless, Urgency urgency) {}
 
     private TransitionComparison() {}
 
@@ -54,7 +55,11 @@ final class TransitionComparison {
                     after.add(work);
                 }
             }
-            counts.merge(new Shape(shape(action.work()), after, isHopeless), 1, Integer::sum);
+            counts.merge(new Shape(shape(action.work()), after, isHopeless,
+                    action.work() instanceof Work.Run run && run.isProbe()
+                            ? action.urgency()
+                            : Urgency.USUAL),
+                    1, Integer::sum);
         }
         return counts;
     }

@@ -1,18 +1,23 @@
 package org.quorate.executor;
 
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.Urgency;
+import org.quorate.agent.check.CheckSettings;
 import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Queue;
+import java.util.NavigableSet;
 import java.util.Set;
-import org.quorate.agent.AgentCall;
-import org.quorate.agent.check.CheckSettings;
+import java.util.TreeSet;
 
 /**
- * The queue of agent jobs. Jobs start in order, one at a time per resource, up to a node-wide limit per kind.
- * Monitors and checks have their own limits, so they delay no start if they hang. Each job runs on a virtual
- * thread. Thread-safe.
+ * The queue of agent jobs. The most urgent job starts first, and among equals the oldest. The jobs of one
+ * resource run one at a time and in order. There is a node-wide limit per kind. Monitors and checks have their
+ * own limits, so they delay no start if they hang. Each job runs on a virtual thread. Thread-safe.
  */
 final class JobQueue {
 
@@ -34,10 +39,15 @@ final class JobQueue {
         }
     }
 
-    private record Waiting(Kind kind, String resource, Runnable job) {}
+    private record Waiting(Kind kind, String resource, Urgency urgency, long number, Runnable job) {}
 
     private int parallel;
-    private final Queue<Waiting> queue = new ArrayDeque<>();
+    private int queued;
+    private long submitted;
+    /** The waiting jobs of each resource that has any, in order. */
+    private final Map<String, Deque<Waiting>> lines = new HashMap<>();
+    /** The first waiting job of each resource that runs none. */
+    private final Map<Kind, NavigableSet<Waiting>> next = new EnumMap<>(Kind.class);
     private final Set<String> busy = new HashSet<>();
     private final Map<Kind, Integer> running = new EnumMap<>(Kind.class);
 
@@ -53,34 +63,69 @@ final class JobQueue {
         }
     }
 
+    /** Queues a job of usual urgency. Returns false if the queue is full. */
+    boolean submit(Kind kind, String resource, Runnable job) {
+        return submit(kind, resource, Urgency.USUAL, job);
+    }
+
     /** Queues a job. Returns false if the queue is full. */
-    synchronized boolean submit(Kind kind, String resource, Runnable job) {
-        if (queue.size() >= LONGEST) {
+    synchronized boolean submit(Kind kind, String resource, Urgency urgency, Runnable job) {
+        if (queued >= LONGEST) {
             return false;
         }
-        queue.add(new Waiting(kind, resource, job));
+        queued++;
+        var line = lines.computeIfAbsent(resource, _ -> new ArrayDeque<>());
+        if (!line.isEmpty() && urgency.compareTo(line.getFirst().urgency()) < 0) {
+            next(line.getFirst().kind()).remove(line.getFirst());
+        }
+        line.add(new Waiting(kind, resource, urgency, submitted++, job));
+        offer(resource);
         startWhatMay();
         return true;
     }
 
-    private synchronized void startWhatMay() {
-        // A job that must wait also holds back the later jobs of its resource: they keep their order.
-        var held = new HashSet<>(busy);
-        for (var each = queue.iterator(); each.hasNext();) {
-            var next = each.next();
-            int now = running.getOrDefault(next.kind(), 0);
-            if (!held.add(next.resource()) || now >= limit(next.kind())) {
-                continue;
-            }
-            each.remove();
-            busy.add(next.resource());
-            running.put(next.kind(), now + 1);
-            Thread.ofVirtual().name("agent-" + next.resource()).start(() -> perform(next));
+    /** Lets the resource's first job compete for a place, as urgently as any job that waits behind it. */
+    private void offer(String resource) {
+        var line = lines.get(resource);
+        if (line != null && !busy.contains(resource)) {
+            var urgency = line.stream().map(Waiting::urgency).min(Urgency::compareTo).orElseThrow();
+            var first = line.removeFirst();
+            line.addFirst(new Waiting(first.kind(), resource, urgency, first.number(), first.job()));
+            next(first.kind()).add(line.getFirst());
         }
     }
 
-    private int limit(Kind kind) {
-        return kind == Kind.CHECK ? MOST_CHECKS : parallel;
+    private NavigableSet<Waiting> next(Kind kind) {
+        return next.computeIfAbsent(kind,
+                _ -> new TreeSet<>(
+                        Comparator.comparing(Waiting::urgency).thenComparingLong(Waiting::number)));
+    }
+
+    private void startWhatMay() {
+        for (var candidates : next.values()) {
+            while (!candidates.isEmpty() && hasPlace(candidates.getFirst())) {
+                start(candidates.removeFirst());
+            }
+        }
+    }
+
+    /** Background jobs leave the last place free, so they delay nothing else if they hang. */
+    private boolean hasPlace(Waiting waiting) {
+        int limit = waiting.kind() == Kind.CHECK ? MOST_CHECKS : parallel;
+        return running.getOrDefault(waiting.kind(), 0) < (waiting.urgency() == Urgency.BACKGROUND
+                ? Math.max(1, limit - 1)
+                : limit);
+    }
+
+    private void start(Waiting waiting) {
+        lines.computeIfPresent(waiting.resource(), (_, line) -> {
+            line.removeFirst();
+            return line.isEmpty() ? null : line;
+        });
+        queued--;
+        busy.add(waiting.resource());
+        running.merge(waiting.kind(), 1, Integer::sum);
+        Thread.ofVirtual().name("agent-" + waiting.resource()).start(() -> perform(waiting));
     }
 
     private void perform(Waiting waiting) {
@@ -94,6 +139,7 @@ final class JobQueue {
     private synchronized void end(Waiting waiting) {
         busy.remove(waiting.resource());
         running.merge(waiting.kind(), -1, Integer::sum);
+        offer(waiting.resource());
         startWhatMay();
     }
 }

@@ -41,7 +41,7 @@ final class ProcessAgentRunner implements AgentRunner {
         if (open.putIfAbsent(ticket, run) != null) {
             throw new IllegalStateException("ticket " + ticket + " is open already");
         }
-        if (!jobs.submit(JobQueue.Kind.OPERATION.of(call), call.resource(),
+        if (!jobs.submit(JobQueue.Kind.OPERATION.of(call), call.resource(), call.urgency(),
                 () -> perform(ticket, call, run))) {
             var why = new AgentOutcome.CouldNotRun(JobQueue.LONGEST + " operations are already queued");
             var now = Posix.bootTime();

@@ -1,6 +1,7 @@
 package org.quorate.node;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.agent.AgentOutcome;
@@ -25,6 +26,9 @@ import org.quorate.transition.Readiness;
 /** Starts this node's actions of the adopted transition. */
 final class ActionStarter {
 
+    /** A probe of usual urgency waits while this many actions of the node are running or queued. */
+    static final int MOST_BEGUN = 256;
+
     private ActionStarter() {}
 
     static void advance(NodeStep step) {
@@ -35,13 +39,19 @@ final class ActionStarter {
         var actions = step.state.actions();
         var ready = Readiness.ready(step.cluster(), step.self(), mine, actions.succeeded(), actions.failed());
         boolean isRefused = false;
-        for (var action : ready) {
+        for (var action : urgentFirst(ready)) {
             if (!step.state.actions().hasSeen(action.id())) {
                 consider(step, action);
                 isRefused |= waitsForLeftovers(step, action);
             }
         }
         LeftoverProbes.endIfStuck(step, isRefused);
+    }
+
+    private static List<Action> urgentFirst(List<Action> actions) {
+        var sorted = new ArrayList<>(actions);
+        sorted.sort((one, other) -> one.urgency().compareTo(other.urgency()));
+        return sorted;
     }
 
     static boolean isFor(Work work, NodeName node, Incarnation mine) {
@@ -109,7 +119,7 @@ final class ActionStarter {
         if (run.isRecurring()) {
             Monitors.begin(step, action, run, call);
         } else {
-            step.add(new NodeEffect.RunAction(action.id(), call));
+            step.add(new NodeEffect.RunAction(action.id(), call.with(action.urgency())));
         }
     }
 
@@ -131,7 +141,8 @@ final class ActionStarter {
      */
     private static boolean mayRun(NodeStep step, Action action, Run run) {
         if (run.isProbe()) {
-            return step.holdsLease() && !isBeingPromoted(step, run.resource());
+            return hasRoomForProbe(step, action) && step.holdsLease()
+                    && !isBeingPromoted(step, run.resource());
         }
         if (run.task() == Task.DEMOTE || run.task() == Task.STOP) {
             return !isBeingPromoted(step, run.resource());
@@ -146,6 +157,18 @@ final class ActionStarter {
             return false;
         }
         return isFree(step, action, run);
+    }
+
+    /**
+     * Thousands of probes can be ready at once. They go to the executor a few at a time, because its queue is
+     * limited, and a probe keeps its urgency once it is there.
+     */
+    private static boolean hasRoomForProbe(NodeStep step, Action probe) {
+        return step.state.actions().begun().size() < switch (probe.urgency()) {
+            case RECOVERY -> 4 * MOST_BEGUN;
+            case USUAL -> MOST_BEGUN;
+            case BACKGROUND -> MOST_BEGUN / 4;
+        };
     }
 
     private static boolean isGated(NodeStep step, Run run) {

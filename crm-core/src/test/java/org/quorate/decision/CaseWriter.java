@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.quorate.agent.Urgency;
 import org.quorate.decision.placement.Candidate;
 import org.quorate.decision.placement.Placement;
 import org.quorate.state.Action;
@@ -44,7 +45,8 @@ final class CaseWriter {
         var after = action.after().isEmpty()
                 ? ""
                 : " after " + action.after().stream().map(Object::toString).collect(Collectors.joining(" "));
-        return action.id() + " " + work(action.work()) + after + " because " + reason(action.reason());
+        return action.id() + " " + work(action.work()) + after + " because "
+                + reason(action.with(Urgency.USUAL).reason());
     }
 
     static String work(Work work) {

@@ -1,5 +1,9 @@
 package org.quorate.decision.plan;
 
+import java.util.Set;
+import java.util.HashSet;
+import java.util.Collection;
+import org.quorate.model.OptionCatalog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +47,27 @@ final class LinkedResources {
         });
     }
 
+    /** The ties between resources whose places can change each other, by any colocation or by capacity. */
+    static LinkedResources ofNeighbours(Configuration configuration) {
+        return of(configuration, constraint -> constraint instanceof Constraint.Colocation
+                || constraint instanceof Constraint.ColocationOfSets, usingCapacity(configuration));
+    }
+
+    private static List<ResourceId> usingCapacity(Configuration configuration) {
+        return OptionCatalog.property(configuration, "placement-strategy").equalsIgnoreCase("default")
+                ? List.of()
+                : configuration.primitives().stream().filter(one -> !one.utilization().isEmpty())
+                        .map(Resource::id).toList();
+    }
+
     private static LinkedResources of(Configuration configuration, Predicate<Constraint> counts) {
+        return of(configuration, counts, List.of());
+    }
+
+    private static LinkedResources of(Configuration configuration, Predicate<Constraint> counts,
+            List<ResourceId> alsoTied) {
         var ties = new LinkedResources(configuration);
+        ties.tie(alsoTied);
         for (var resource : configuration.resources()) {
             if (!(resource instanceof Resource.Tag || resource instanceof Resource.Template)) {
                 ties.tie(List.of(resource.id()));
@@ -83,7 +106,8 @@ final class LinkedResources {
         }
     }
 
-    private ResourceId representative(ResourceId id) {
+    /** The same primitive for all that are tied to each other. */
+    ResourceId representative(ResourceId id) {
         var last = id;
         for (var then = next.get(last); then != null; then = next.get(last)) {
             last = then;
@@ -97,6 +121,17 @@ final class LinkedResources {
     /** All primitives tied to this one, including itself. */
     SortedSet<ResourceId> of(ResourceId primitive) {
         return members.getOrDefault(representative(primitive), new TreeSet<>(List.of(primitive)));
+    }
+
+    /** All primitives tied to any of these. */
+    Set<ResourceId> ofAll(Collection<ResourceId> primitives) {
+        var all = new HashSet<ResourceId>();
+        for (var primitive : primitives) {
+            if (!all.contains(primitive)) {
+                all.addAll(of(primitive));
+            }
+        }
+        return all;
     }
 
     boolean areTied(ResourceId one, ResourceId other) {

@@ -1,5 +1,7 @@
 package org.quorate.decision.plan;
 
+import java.util.HashSet;
+import org.quorate.decision.situation.ResourceView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -173,7 +175,7 @@ public final class Planner {
     }
 
     /**
-     * Turns denied claims into restraints. A resource that runs healthy is frozen. Any other is banned
+     * Turns denied claims and premature starts into restraints. A resource that runs healthy is frozen. Any other is banned
      * everywhere, so that a failed one still stops and its dependents do not start.
      *
      * <p>If the denial is short, its running dependents are frozen too. The exception is a failure among the
@@ -181,23 +183,31 @@ public final class Planner {
      */
     private boolean restrain(Round look, List<Denied> denied) {
         var before = restraints;
+        var frozen = new HashSet<ResourceId>();
+        var bans = new HashSet<>(restraints.banned());
+        var waiting = new ArrayList<ResourceId>();
+        var failing = ties.ofAll(look.situation().resources().values().stream().filter(ClaimCheck::isFailing)
+                .map(ResourceView::id).toList());
         for (var denial : look.claims().denials()) {
             var id = denial.claim().resource();
             var banned = Claims.isExclusivePromotion(state, denial.claim()) ? id.resource() : id;
             denied.add(new Denied(id, denial.reasons(), denial.term() == Term.SOON));
-            boolean isTiedToFailure = ties.of(id).stream()
-                    .flatMap(tied -> look.situation().resource(tied).stream())
-                    .anyMatch(ClaimCheck::isFailing);
-            boolean isHealthy = !isTiedToFailure && ClaimCheck.isHealthy(look.situation(), denial.claim());
-            if (isHealthy || restraints.banned().contains(banned)) {
-                restraints = restraints.freezing(Set.of(id));
-            } else {
-                restraints = restraints.banning(Set.of(banned));
+            boolean isHealthy = !failing.contains(id)
+                    && ClaimCheck.isHealthy(look.situation(), denial.claim());
+            if (isHealthy || !bans.add(banned)) {
+                frozen.add(id);
             }
-            if (denial.term() == Term.SOON && !isTiedToFailure) {
-                restraints = restraints.freezing(tiedThatRun(look.situation(), id));
+            if (denial.term() == Term.SOON && !failing.contains(id)) {
+                waiting.add(id);
             }
         }
+        for (var wait : PrematureStarts.of(look.situation(), look.steps(), ties, denied)) {
+            denied.add(new Denied(wait.resource(), List.of(wait.reason()), true));
+            (wait.isBanned() ? bans : frozen).add(wait.resource());
+            waiting.add(wait.resource());
+        }
+        restraints = restraints.banning(bans).freezing(frozen)
+                .freezing(tiedThatRun(look.situation(), waiting));
         look.claims().extras().stream()
                 .filter(draft -> draft.work() instanceof Run run && run.isProbe()).forEach(looks::add);
         return !restraints.equals(before);
@@ -210,9 +220,9 @@ public final class Planner {
         return !restraints.equals(before);
     }
 
-    private Set<ResourceId> tiedThatRun(Situation situation, ResourceId id) {
+    private Set<ResourceId> tiedThatRun(Situation situation, List<ResourceId> ids) {
         var frozen = new TreeSet<ResourceId>();
-        ties.of(id).stream().flatMap(tied -> situation.resource(tied).stream())
+        ties.ofAll(ids).stream().flatMap(tied -> situation.resource(tied).stream())
                 .filter(resource -> !resource.history().activeNodes().isEmpty()
                         && !ClaimCheck.isFailing(resource))
                 .forEach(resource -> frozen.add(resource.id()));
@@ -254,7 +264,7 @@ public final class Planner {
                 restraints.frozen(), denied, freshest.risks());
     }
 
-    /** Puts recovery first, in case not all actions fit into one transition. */
+    /** Puts recovery first, so that it gets the first lanes of {@code batch-limit}. */
     private static List<Draft> urgentFirst(List<Draft> drafts) {
         var sorted = new ArrayList<>(drafts);
         sorted.sort(java.util.Comparator.comparing(draft -> !draft.isCarried() && !isUrgent(draft)));
@@ -262,9 +272,6 @@ public final class Planner {
     }
 
     private static boolean isUrgent(Draft draft) {
-        return draft.work() instanceof Work.Fence || switch (draft.reason().kind()) {
-            case FAILED, NODE_LOST, NODE_LEAVING, NODE_STANDBY, FENCING -> true;
-            default -> false;
-        };
+        return draft.work() instanceof Work.Fence || Urgencies.isRecovery(draft.reason());
     }
 }
