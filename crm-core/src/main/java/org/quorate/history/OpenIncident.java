@@ -8,10 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.quorate.history.HistoryEvent.Fact;
 import org.quorate.history.HistoryEvent.Kind;
 import org.quorate.history.Incident.End;
 import org.quorate.history.Incident.Outage;
+import org.quorate.state.Failures;
 
 /**
  * Collects the events of an unfinished incident. It covers the failed resources and those that the DC acted
@@ -40,6 +43,9 @@ final class OpenIncident {
     private long answer = -1;
     private int omitted;
     private boolean isCutOff;
+    /** The incident of the same resource that had ended just before this one. */
+    private @Nullable OpenIncident earlier;
+    private boolean isRepeated;
 
     OpenIncident(int number, HistoryEvent cause) {
         this.number = number;
@@ -49,6 +55,44 @@ final class OpenIncident {
         if (absent.isEmpty()) {
             recovering.add(cause.resource());
         }
+    }
+
+    /** The failed resource; empty for a lost node. */
+    String resource() {
+        return cause.resource();
+    }
+
+    int number() {
+        return number;
+    }
+
+    /** Whether a failure of the resource at this event would follow without a time of health. */
+    boolean isRecentAt(HistoryEvent event) {
+        return !isCutOff && !isLaterThan(Failures.HEALTH, event);
+    }
+
+    /** Whether the resource has failed twice in a row. A third failure makes one incident of them all. */
+    boolean isRelapse() {
+        return isRepeated || earlier != null;
+    }
+
+    OpenIncident after(OpenIncident ended) {
+        earlier = ended;
+        return this;
+    }
+
+    /** Opens the first incident of the row again, with the later events and this failure. */
+    OpenIncident repeated(HistoryEvent failure) {
+        var first = earlier == null ? this : earlier;
+        if (earlier != null) {
+            timeline.forEach(first::add);
+            first.outages.addAll(outages);
+            first.omitted += omitted;
+        }
+        first.isRepeated = true;
+        first.recovering.add(cause.resource());
+        first.takes(failure);
+        return first;
     }
 
     boolean isOverAt(HistoryEvent event) {
@@ -144,7 +188,15 @@ final class OpenIncident {
         timeline.add(event);
     }
 
-    Incident incident() {
+    /** Passes on this incident, after the earlier one. */
+    void close(Consumer<Incident> reader) {
+        if (earlier != null) {
+            earlier.close(reader);
+        }
+        reader.accept(incident());
+    }
+
+    private Incident incident() {
         var all = new ArrayList<>(outages);
         downSince.forEach((resource, from) -> all
                 .add(new Outage(resource, from, Duration.ZERO, isCutOff ? End.UNKNOWN : End.NOT_YET, "")));

@@ -64,6 +64,31 @@ class IncidentsTest {
     }
 
     @Test
+    void aResourceThatKeepsFailingHasOneIncident() {
+        for (int i = 0; i < 20; i++) {
+            past.crash("");
+            past.restart();
+        }
+
+        assertThat(only().number()).isEqualTo(1);
+        assertThat(outages(only())).hasSize(20).containsOnly("db 200 RECOVERED n1");
+    }
+
+    @Test
+    void aFailureAfterATimeOfHealthBeginsAnotherIncident() {
+        for (int i = 0; i < 3; i++) {
+            past.crash("");
+            past.restart();
+        }
+        var events = new ArrayList<>(past.events());
+        var last = events.getLast();
+        events.add(HistoryEvent.of(last.index() + 1, last.at().plusSeconds(31), HistoryEvent.Kind.FAILURE, "")
+                .about(List.of("db")));
+
+        assertThat(incidents(events)).extracting(Incident::number).containsExactly(1, 2);
+    }
+
+    @Test
     void aFailedAttemptBelongsToTheSameIncident() {
         past.crash("");
         past.adopt(stop("n1", 1, "db"), start("n1", 1, "db"));
