@@ -22,6 +22,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.Failures;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Reason;
+import org.quorate.state.Refusals;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Work;
@@ -142,7 +143,7 @@ final class ResourceStatusLines {
     private static void failures(NodeName node, ResourceOnNode known, List<Json> failed) {
         var keys = new TreeSet<>(known.failures().keySet());
         known.operations().forEach((key, result) -> {
-            if (hasFailed(key, result)) {
+            if (hasFailed(key, result) && Refusals.ofProbe(known).isEmpty()) {
                 keys.add(key);
             }
         });

@@ -57,9 +57,14 @@ final class ResourceStatusJson {
         known.operations().forEach((key, result) -> operations.put(key, json(result)));
         var failures = object();
         known.failures().forEach((key, failed) -> failures.put(key,
-                object().put("count", failed.count()).put("last", json(failed.last())).done()));
+                json(failed)));
         return object().put("activity", json(known.activity())).putUnlessEmpty("ops", operations.done())
                 .putUnlessEmpty("failures", failures.done()).done();
+    }
+
+    private static Json json(Failures failed) {
+        var fields = object().put("count", failed.count()).put("last", json(failed.last()));
+        return (failed.inARow() == 0 ? fields : fields.put("inARow", failed.inARow())).done();
     }
 
     private static Json json(Activity activity) {
@@ -143,7 +148,8 @@ final class ResourceStatusJson {
     }
 
     private static Failures failures(JsonAt in) {
-        return new Failures(in.count("count"), opRecord(in.field("last")));
+        return new Failures(in.count("count"), opRecord(in.field("last")),
+                in.has("inARow") ? in.count("inARow") : 0);
     }
 
     private static Activity activity(JsonAt in) {

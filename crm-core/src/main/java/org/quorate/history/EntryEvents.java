@@ -20,6 +20,7 @@ import org.quorate.state.ConfigurationChange;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Owners;
 import org.quorate.state.Progress;
+import org.quorate.state.Refusals;
 import org.quorate.state.Transition;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Work;
@@ -177,7 +178,9 @@ public final class EntryEvents {
         var took = " after " + Durations.text(record.took());
         boolean isProbe = work instanceof Work.Run run && run.isProbe();
         boolean hasFailed = entry.after().progress().ending(action.id())
-                .equals(Optional.of(Progress.Ending.FAILED));
+                .equals(Optional.of(Progress.Ending.FAILED))
+                && !(work instanceof Work.Run probe && isProbe && Refusals
+                        .ofProbe(entry.after().resource(probe.resource()).on(probe.node())).isPresent());
         HistoryEvent event;
         if (isProbe && isActive(record) && !record.isDegraded()) {
             event = ending(Kind.RESULT, record, what + " found it running" + took);
@@ -187,7 +190,7 @@ public final class EntryEvents {
         } else if (record.isDegraded()) {
             event = ending(Kind.DEGRADED, record, what + ": " + result(record));
         } else if (!isActive(record) && !(isProbe && record.exit() == ExitCode.NOT_RUNNING.number())) {
-            // The cluster does not act on a failed notification, or on a probe whose agent is missing.
+            // Nothing is recovered after a failed notification, or after a probe whose agent is missing.
             event = ending(Kind.DEGRADED, record, what + " FAILED" + took + ": " + result(record));
         } else if (isNotable(work)) {
             event = ending(Kind.RESULT, record, what + " is done" + took);

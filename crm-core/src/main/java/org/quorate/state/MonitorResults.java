@@ -33,7 +33,8 @@ final class MonitorResults {
             return Applied.duplicate(state);
         }
         var isPromotedByOthers = isUnexpectedlyPromoted(state, known, changed);
-        var next = next(known, changed, isPromotedByOthers ? Role.PROMOTED : Results.roleBefore(known));
+        var next = next(state, known, changed,
+                isPromotedByOthers ? Role.PROMOTED : Results.roleBefore(known));
         var owned = isPromotedByOthers
                 ? Owners.promoted(state, changed.resource(),
                         new PossibleOwner(changed.node(), changed.incarnation(),
@@ -101,17 +102,20 @@ final class MonitorResults {
                         : Optional.empty();
     }
 
-    private static ResourceOnNode next(ResourceOnNode known, Command.MonitorChanged changed, Role found) {
+    private static ResourceOnNode next(ClusterState state, ResourceOnNode known,
+            Command.MonitorChanged changed, Role found) {
         var role = Results.roleBefore(known);
         var operation = changed.operation();
         var recorded = known.withOperation(operation, withDigestOf(known, changed));
+        // With its digest, a failure stops counting when the definition changes.
+        var failure = state.hasGraces() ? withDigestOf(known, changed) : changed.result();
         if (wasFoundPromoted(known)) {
             return isFine(Role.UNPROMOTED, changed.result().exit())
                     ? recorded
-                    : Results.counted(recorded, operation, changed.result());
+                    : Results.counted(state, recorded, operation, failure);
         }
         if (!isFine(role, changed.result().exit())) {
-            var counted = Results.counted(recorded, operation, changed.result());
+            var counted = Results.counted(state, recorded, operation, failure);
             return known.activity() instanceof Activity.StopFailed
                     ? counted
                     : counted.withActivity(new Activity.Failing(found, operation));

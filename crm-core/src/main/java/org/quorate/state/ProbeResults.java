@@ -22,7 +22,8 @@ final class ProbeResults {
      * resource.
      *
      * <p>An agent that is missing, or lacks its software, proves nothing. The resource then counts as stopped
-     * if the node never had it. If any incarnation of the node may have it, it must be stopped.
+     * if the node never had it. If any incarnation of the node may have it, it must be stopped. With
+     * graces such a probe is kept and ends as FAILED, so that no start follows it.
      */
     static Applied probed(ClusterState state, Run run, Command.ActionResult result) {
         var status = state.resource(run.resource());
@@ -37,6 +38,10 @@ final class ProbeResults {
                 var freed = Owners.withoutEarlier(Owners.released(state, run, result.action()), run.node(),
                         run.incarnation());
                 var known = Results.foundInactive(before, result.action());
+                if (state.hasGraces() && couldNotCheck(record) && known.operations().isEmpty()) {
+                    yield foundSomething(state.with(run.resource(),
+                            freed.with(run.node(), known.withOperation(run.key(), record))), result);
+                }
                 yield Applied.noted(
                         Results.succeeded(state.with(run.resource(), freed.with(run.node(), known)),
                                 result.action()));
@@ -44,7 +49,7 @@ final class ProbeResults {
             case Activity.Active active -> foundSomething(
                     state.with(run.resource(), reattached(state, status, run, active, result)), result);
             case Activity.Failing failing -> {
-                var known = Results.counted(before, run.key(), record).withActivity(failing)
+                var known = Results.counted(state, before, run.key(), record).withActivity(failing)
                         .withOperation(run.key(), record);
                 var owned = Claim.of(state.configuration(), run.resource()) == Claim.NOTHING
                         ? status

@@ -1,5 +1,6 @@
 package org.quorate.state;
 
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.agent.ExitCode;
 
@@ -10,6 +11,7 @@ import org.quorate.agent.ExitCode;
 public final class Refusals {
 
     private static final String START = "start_0";
+    private static final String PROBE = "monitor_0";
     private static final Set<ExitCode> CODES = Set.of(ExitCode.ARGS, ExitCode.PERMISSION,
             ExitCode.NOT_INSTALLED, ExitCode.CONFIGURED);
 
@@ -26,8 +28,32 @@ public final class Refusals {
                 && operations.values().stream().allMatch(record -> CODES.contains(code(record))));
     }
 
+    /** The probe that could not check a resource which counts as stopped. It is kept only with graces. */
+    public static Optional<OpRecord> ofProbe(ResourceOnNode known) {
+        return known.activity() instanceof Activity.Inactive
+                ? Optional.ofNullable(known.operations().get(PROBE))
+                : Optional.empty();
+    }
+
+    /**
+     * Whether a stop that says "not installed" had nothing to do, and counts as done: the resource was
+     * stopped, and no start has had its software since. An earlier incarnation or a migration may have left
+     * something that this one does not know.
+     */
+    static boolean hadNothingToStop(ClusterState state, Work.Run run, OpRecord result) {
+        var status = state.resource(run.resource());
+        var known = status.on(run.node());
+        return state.hasGraces() && run.task() == Work.Task.STOP && code(result) == ExitCode.NOT_INSTALLED
+                && (known.activity() instanceof Activity.Inactive
+                        || (known.activity() instanceof Activity.Failing(_, var key) && key.equals(START)
+                                && startedNothing(known)))
+                && status.owners().stream().filter(owner -> owner.node().equals(run.node()))
+                        .allMatch(owner -> owner.incarnation().equals(run.incarnation())
+                                && owner.isolation() != NodeStatus.Isolation.ARRIVING);
+    }
+
     /** Whether the last start said "not installed", and nothing has found the resource running. */
-    static boolean startedNothing(ResourceOnNode known) {
+    private static boolean startedNothing(ResourceOnNode known) {
         var start = known.operations().get(START);
         return start != null && code(start) == ExitCode.NOT_INSTALLED
                 && known.operations().values().stream().noneMatch(record -> code(record).isHealthy());

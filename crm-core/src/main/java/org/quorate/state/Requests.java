@@ -74,7 +74,13 @@ final class Requests {
             }
             after = Locks.released(after, named, forget.nodes());
         }
-        return Applied.relevant(after);
+        return Applied.relevant(state.hasGraces() ? withoutFailedFencings(after) : after);
+    }
+
+    /** Fencing then begins with a first series of attempts. */
+    private static ClusterState withoutFailedFencings(ClusterState state) {
+        return state.withFencings(
+                state.fencings().stream().filter(fencing -> fencing.ending() != Ending.FAILED).toList());
     }
 
     private static ResourceStatus forgotten(ResourceStatus status, Command.Forget forget) {
@@ -90,7 +96,7 @@ final class Requests {
     private static ResourceOnNode forgotten(ResourceOnNode known, Command.What what) {
         var clean = known.withFailures(new TreeMap<>());
         var failed = known.activity() instanceof Activity.Failing
-                || known.activity() instanceof Activity.StopFailed;
+                || known.activity() instanceof Activity.StopFailed || Refusals.ofProbe(known).isPresent();
         return what == Command.What.REFRESH || failed
                 ? clean.withActivity(new Activity.Unknown()).withOperations(new TreeMap<>())
                 : clean;

@@ -135,10 +135,11 @@ final class Results {
             return Applied.relevant(
                     after.withProgress(after.progress().with(result.action(), Ending.FAILED)));
         }
-        if (!isExpected(run, result.result().exit())) {
+        if (!isExpected(run, result.result().exit())
+                && !Refusals.hadNothingToStop(state, run, result.result())) {
             var isPromoted = isPromoted(result.result())
                     && Claims.isOwnedWherePromoted(state, run.resource());
-            var failing = failed(known, run, result.result(), isPromoted ? Role.PROMOTED : run.role());
+            var failing = failed(state, known, run, result.result(), isPromoted ? Role.PROMOTED : run.role());
             var owned = isPromoted ? taken(state, status, run, result) : status;
             var after = state.with(run.resource(), owned.with(run.node(), failing));
             after = after.withProgress(after.progress().with(result.action(), Ending.FAILED));
@@ -216,13 +217,15 @@ final class Results {
         return known.withActivity(new Activity.Active(run.role())).withOperations(operations);
     }
 
-    private static ResourceOnNode failed(ResourceOnNode known, Run run, OpRecord record, Role role) {
+    private static ResourceOnNode failed(ClusterState state, ResourceOnNode known, Run run, OpRecord record,
+            Role role) {
         var activity = switch (run.task()) {
             case STOP -> new Activity.StopFailed(roleBefore(known));
             case DEMOTE, RELOAD, MIGRATE_TO -> new Activity.Failing(roleBefore(known), run.key());
             case START, PROMOTE, MONITOR, NOTIFY, MIGRATE_FROM -> new Activity.Failing(role, run.key());
         };
-        return counted(known, run.key(), record).withActivity(activity).withOperation(run.key(), record);
+        return counted(state, known, run.key(), record).withActivity(activity).withOperation(run.key(),
+                record);
     }
 
     static Role roleBefore(ResourceOnNode known) {
@@ -234,10 +237,11 @@ final class Results {
         };
     }
 
-    static ResourceOnNode counted(ResourceOnNode known, String key, OpRecord failure) {
+    static ResourceOnNode counted(ClusterState state, ResourceOnNode known, String key, OpRecord failure) {
         var failures = new TreeMap<>(known.failures());
         var before = failures.get(key);
-        failures.put(key, new Failures(before == null ? 1 : before.count() + 1, failure));
+        failures.put(key, new Failures(before == null ? 1 : before.count() + 1, failure,
+                state.hasGraces() ? Failures.inARow(known, key, failure) : 0));
         return known.withFailures(failures);
     }
 
