@@ -53,10 +53,12 @@ final class EditValidation {
         problems.addAll(added(before, after, ControlCharacters::problems));
         problems.addAll(added(before, after, this::sealingProblems));
         ResetTimes.problem(control.state(), after).ifPresent(problems::add);
+        problems.addAll(added(before, after, DrbdGraces::problems));
         var members = control.state().nodes().keySet();
         var warnings = new ArrayList<>(Validation.warnings(after, members));
         warnings.removeAll(new HashSet<>(Validation.unknownNodes(before, members)));
         warnings.addAll(LiveLimits.warnings(after));
+        warnings.addAll(added(before, after, DrbdGraces::warnings));
         problems.addAll(added(before, after, RoleChecks::problems));
         unreadable(after).ifPresent(problems::add);
         problems.addAll(added(before, after, IdleOptions::of));

@@ -16,7 +16,7 @@ import org.quorate.state.NodeStatus;
  *
  * @param dc the name of the DC; empty if none is known
  * @param quorum whether this node is in the quorate partition
- * @param unclean lost nodes that may still run a resource that only fencing ends
+ * @param unclean lost nodes in their grace, or that may still run a resource that only fencing ends
  */
 public record LocalCluster(ClusterState state, NodeName self, String dc, Quorum quorum, Set<NodeName> unclean,
         Instant now) {

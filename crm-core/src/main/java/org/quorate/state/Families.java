@@ -11,12 +11,12 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 
 /** The primitives that must run together, by a group or a mandatory colocation. They share their terms. */
-final class Families {
+public final class Families {
 
     private final Configuration configuration;
     private final Map<ResourceId, List<ResourceId>> byMember = new HashMap<>();
 
-    Families(Configuration configuration) {
+    public Families(Configuration configuration) {
         this.configuration = configuration;
         configuration.resources().stream().filter(Resource.Group.class::isInstance)
                 .forEach(group -> unite(List.of(group.id())));
@@ -49,7 +49,7 @@ final class Families {
     }
 
     /** The family of a primitive, with itself. All its members get the same list. */
-    List<ResourceId> of(ResourceId primitive) {
+    public List<ResourceId> of(ResourceId primitive) {
         return byMember.computeIfAbsent(primitive, alone -> new ArrayList<>(List.of(alone)));
     }
 }

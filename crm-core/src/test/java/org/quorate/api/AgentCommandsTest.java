@@ -122,6 +122,33 @@ class AgentCommandsTest {
     @ParameterizedTest
     @CsvSource({"WATCHDOG,down", "GUARDIAN,member", "NONE,member"})
     void aLostNodeIsUncleanWhileItsResourcesNeedFencing(NodeStatus.Isolation isolation, String expected) {
+        loseAnOwner(isolation);
+
+        assertThat(stateOfPeer()).contains("in_ccm=\"false\"", "crmd=\"offline\"",
+                "expected=\"" + expected + "\"");
+    }
+
+    @Test
+    void aLostNodeWithAWatchdogIsUncleanDuringItsGrace() {
+        apply(new Command.TurnOnGraces(Instant.EPOCH));
+        loseAnOwner(NodeStatus.Isolation.WATCHDOG);
+        assertThat(stateOfPeer()).contains("crmd=\"offline\"", "expected=\"member\"");
+
+        long lostAt = Objects.requireNonNull(shell.control.state().nodes().get(FakeControl.N2)).changedAt();
+        apply(new Command.SilenceNoted(FakeControl.N2, lostAt, Duration.ofSeconds(5), Instant.EPOCH));
+
+        assertThat(stateOfPeer()).contains("expected=\"down\"");
+    }
+
+    private String stateOfPeer() {
+        return shell.out("cibadmin -Q --xpath '//node_state[@uname=\"n2\"]'");
+    }
+
+    private void apply(Command command) {
+        shell.control.change(state -> Apply.apply(state, state.position().index() + 1, command).state());
+    }
+
+    private void loseAnOwner(NodeStatus.Isolation isolation) {
         shell.out("cibadmin -C -o resources -X '<primitive id=\"db\" class=\"ocf\" provider=\"quorate\""
                 + " type=\"Dummy\"><meta_attributes id=\"m\"><nvpair id=\"i\" name=\"isolation\""
                 + " value=\"fence\"/></meta_attributes></primitive>'");
@@ -129,11 +156,7 @@ class AgentCommandsTest {
                 .withOwners(
                         List.of(new PossibleOwner(FakeControl.N2, new Incarnation(1), new ActionId(1, 1), 1,
                                 Duration.ofSeconds(7), 0, isolation)))));
-        shell.control.change(state -> Apply.apply(state, state.position().index() + 1,
-                new Command.NodeLost(FakeControl.N2, new Incarnation(1), "silent", Instant.EPOCH)).state());
-
-        assertThat(shell.out("cibadmin -Q --xpath '//node_state[@uname=\"n2\"]'")).contains(
-                "in_ccm=\"false\"", "crmd=\"offline\"", "expected=\"" + expected + "\"");
+        apply(new Command.NodeLost(FakeControl.N2, new Incarnation(1), "silent", Instant.EPOCH));
     }
 
     @Test

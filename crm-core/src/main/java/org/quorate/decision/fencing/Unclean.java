@@ -7,9 +7,10 @@ import org.quorate.membership.NodeName;
 import org.quorate.rules.ClusterOptions;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
 
-/** Finds the lost nodes that may still run a resource that only fencing ends. */
+/** Finds the lost nodes that are in their grace, or may still run a resource that only fencing ends. */
 public final class Unclean {
 
     private Unclean() {}
@@ -25,6 +26,7 @@ public final class Unclean {
         if (lost.isEmpty()) {
             return unclean;
         }
+        lost.stream().filter(node -> Graces.protects(state, node)).forEach(unclean::add);
         var attributes = new EffectiveAttributes(state.configuration(), now);
         boolean keepsWithoutQuorum = ClusterOptions.of(state.configuration()).fencing().keepsWithoutQuorum();
         for (var primitive : state.configuration().instances()) {
