@@ -65,7 +65,13 @@ public final class MysqlDrbd implements Service {
     /** Sets up the cluster and starts its daemons without waiting for them. */
     public void start(LabCluster cluster) throws IOException {
         var nodes = cluster.lab().nodes();
-        install(cluster);
+        install(cluster.lab());
+        enableWatchdogs(cluster);
+        for (var node : nodes) {
+            // This has the same effect as setting the option and restarting the daemon.
+            var data = Files.createDirectories(node.seenFromHere(cluster.folder(node)).resolve("data"));
+            Files.writeString(data.resolve("failure-detection"), DETECTION.toSeconds() + "s");
+        }
         for (var node : nodes) {
             prepare(node);
         }
@@ -80,21 +86,23 @@ public final class MysqlDrbd implements Service {
         cluster.startDaemon(maker);
     }
 
-    /** Installs the files and enables the watchdogs. Call it once, before the first daemon starts. */
-    private void install(LabCluster cluster) throws IOException {
-        for (var node : cluster.lab().nodes()) {
+    /** Puts the example's files on each node's disk. */
+    public void install(Lab lab) throws IOException {
+        for (var node : lab.nodes()) {
             var disk = node.seenFromHere(node.disk());
             for (var file : FILES) {
                 Files.copy(home.resolve(FOLDER).resolve(file), disk.resolve(file));
             }
             Files.writeString(disk.resolve("clients.sql"), CLIENTS);
-            var settings = node.seenFromHere(cluster.folder(node));
-            // This has the same effect as setting the option and restarting the daemon.
-            Files.createDirectories(settings.resolve("data"));
-            Files.writeString(settings.resolve("data/failure-detection"), DETECTION.toSeconds() + "s");
+        }
+    }
+
+    /** Call this before the first daemon starts. */
+    public static void enableWatchdogs(LabCluster cluster) throws IOException {
+        for (var node : cluster.lab().nodes()) {
             if (node instanceof MachineNode) {
-                Files.writeString(settings.resolve("quorated.conf"), "watchdog = auto\n",
-                        StandardOpenOption.APPEND);
+                Files.writeString(node.seenFromHere(cluster.folder(node)).resolve("quorated.conf"),
+                        "watchdog = auto\n", StandardOpenOption.APPEND);
             }
         }
     }
@@ -117,7 +125,7 @@ public final class MysqlDrbd implements Service {
     }
 
     /** Creates the database. Both machines must be prepared, and their disks unused. */
-    private void makeDatabase(Lab lab) throws IOException {
+    public void makeDatabase(Lab lab) throws IOException {
         var machines = lab.nodes().stream().filter(MachineNode.class::isInstance).toList();
         for (var machine : machines) {
             run(machine, "drbdadm up mysql");

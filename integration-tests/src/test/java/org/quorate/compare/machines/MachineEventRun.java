@@ -1,0 +1,146 @@
+package org.quorate.compare.machines;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.cluster.PowerSwitch;
+import org.quorate.crmsh.demo.MysqlDrbd;
+import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.MachineNode;
+import org.quorate.crmsh.lab.NamespaceLab;
+
+/** Lets one event happen to a healthy cluster, and measures what it costs. */
+final class MachineEventRun {
+
+    /** A reset or a fencing can come late, so the cluster is watched for this long after a blackout. */
+    private static final Duration AFTERMATH = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final String CRASH_RECOVERY = "Starting crash recovery";
+    private static final String STARTED = "ready for connections";
+
+    private final DatabaseRig rig;
+    private final long begun = System.nanoTime();
+    private final List<String> turnedOff = new ArrayList<>();
+    private final Map<String, Long> reached = new HashMap<>();
+
+    private MachineEventRun(DatabaseRig rig) {
+        this.rig = rig;
+    }
+
+    /** Leaves the cluster healthy, except after the power loss. */
+    static MachineOutcome of(MachineEvent event, DatabaseRig rig) throws IOException {
+        rig.takeFoundOff();
+        rig.power().forget();
+        long recoveries = rig.countInServerLogs(CRASH_RECOVERY);
+        long starts = rig.countInServerLogs(STARTED);
+        var run = new MachineEventRun(rig);
+        switch (event) {
+            case BLACKOUT -> run.blackout();
+            case MAINTENANCE -> run.maintenance();
+            case SHUTDOWN -> run.shutDown();
+            case POWER_LOSS -> run.losePower();
+        }
+        return new MachineOutcome(ClusterUnderTest.silence(rig.writer(), run.begun),
+                MysqlDrbd.missingUpTo(rig.lab(), rig.writer().good()).size(), run.ended(),
+                rig.countInServerLogs(CRASH_RECOVERY) - recoveries, rig.countInServerLogs(STARTED) - starts,
+                run.steps());
+    }
+
+    private void blackout() throws IOException {
+        passNoPacket(Duration.ofSeconds(3));
+        rig.mend();
+    }
+
+    private void maintenance() throws IOException {
+        rig.stack().setProperty("maintenance-mode", "true");
+        rig.mend();
+        passNoPacket(Duration.ofSeconds(10));
+        rig.await("the cluster has settled in maintenance", Duration.ofSeconds(1),
+                () -> rig.startWhatIsDown() && rig.stack().isSettled());
+        rig.stack().setProperty("maintenance-mode", "false");
+        rig.mend();
+    }
+
+    private void passNoPacket(Duration length) throws IOException {
+        var lab = (NamespaceLab) rig.lab();
+        lab.beginBlackout();
+        pause(length);
+        lab.endBlackout();
+        pause(AFTERMATH);
+    }
+
+    /** Each node turns off as soon as its daemons have exited. The silence includes the next boot. */
+    private void shutDown() throws IOException {
+        for (var node : rig.lab().nodes()) {
+            rig.daemon(node).signal("TERM");
+        }
+        rig.await("all nodes are off", POLL, () -> {
+            for (var node : rig.lab().nodes()) {
+                if (node.isAlive() && !rig.daemon(node).isAlive()) {
+                    turnOff(node);
+                }
+            }
+            return rig.lab().nodes().stream().noneMatch(LabNode::isAlive);
+        });
+        rig.mend();
+    }
+
+    private void turnOff(LabNode node) throws IOException {
+        turnedOff.add(node.name());
+        node.kill9();
+    }
+
+    private void losePower() throws IOException {
+        var lost = rig.serving();
+        var other = rig.machines().stream().filter(each -> !each.equals(lost)).findFirst().orElseThrow();
+        int known = other.kernelLog().size();
+        turnOff(lost);
+        rig.await("the other machine serves", POLL, () -> {
+            if (!reached.containsKey("declared lost") && rig.stack().hasLost(lost)) {
+                reached.put("declared lost", System.nanoTime());
+            }
+            noteIfLogged("promoted", other, known, "role( Secondary -> Primary )");
+            noteIfLogged("mounted", other, known, "(drbd0): mounted filesystem");
+            return rig.writer().firstFromAnother(lost, begun).isPresent();
+        });
+        rig.power().shots().stream().findFirst().ifPresent(shot -> reached.put("fenced", shot.nanos()));
+        reached.put("first row", rig.writer().firstFromAnother(lost, begun).orElseThrow().nanos());
+    }
+
+    private void noteIfLogged(String step, MachineNode machine, int known, String words) {
+        if (machine.kernelLog().stream().skip(known).anyMatch(line -> line.contains(words))) {
+            reached.putIfAbsent(step, System.nanoTime());
+        }
+    }
+
+    private List<MachineOutcome.Step> steps() {
+        var steps = new ArrayList<MachineOutcome.Step>();
+        long before = begun;
+        for (var step : reached.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+            steps.add(new MachineOutcome.Step(step.getKey(), Duration.ofNanos(step.getValue() - before)));
+            before = step.getValue();
+        }
+        return steps;
+    }
+
+    private List<String> ended() {
+        var off = new ArrayList<>(rig.takeFoundOff());
+        turnedOff.forEach(off::remove);
+        var fenced = rig.power().shots().stream().map(PowerSwitch.Shot::node).toList();
+        return off.stream().map(node -> node + (fenced.contains(node) ? " fenced" : " reset")).toList();
+    }
+
+    private static void pause(Duration length) throws InterruptedIOException {
+        try {
+            Thread.sleep(length);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted during an event");
+        }
+    }
+}

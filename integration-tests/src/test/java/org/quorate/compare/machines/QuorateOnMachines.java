@@ -1,0 +1,71 @@
+package org.quorate.compare.machines;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.crmsh.demo.LabCluster;
+import org.quorate.crmsh.demo.MysqlDrbd;
+import org.quorate.crmsh.demo.View;
+import org.quorate.crmsh.lab.Lab;
+import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.LabProcess;
+
+/** This checkout's distribution. Commands and queries go to the arbiter, where they are quick. */
+final class QuorateOnMachines implements MachineStack {
+
+    private final LabCluster cluster;
+    private final LabNode arbiter;
+    private final Protection protection;
+
+    QuorateOnMachines(Lab lab, Protection protection) throws IOException {
+        this.protection = protection;
+        arbiter = lab.node("arb");
+        cluster = LabCluster.setUp(lab, new LabCluster.Plan("compare", ClusterUnderTest.HOME,
+                List.of(arbiter.name()), LabCluster.Security.TLS));
+        if (protection == Protection.WATCHDOG) {
+            MysqlDrbd.enableWatchdogs(cluster);
+        }
+    }
+
+    @Override
+    public LabProcess start(LabNode node) throws IOException {
+        return cluster.startDaemon(node);
+    }
+
+    @Override
+    public void load(String example) throws IOException {
+        var file = arbiter.disk().resolve("load.crm");
+        Files.writeString(arbiter.seenFromHere(file),
+                example + (protection == Protection.DEVICE ? Protection.DEVICE_CONFIGURATION : ""));
+        crm("configure", "load", "update", file.toString());
+    }
+
+    @Override
+    public void setProperty(String name, String value) throws IOException {
+        crm("configure", "property", name + "=" + value);
+    }
+
+    private void crm(String... words) throws IOException {
+        var output = cluster.crm(arbiter, words);
+        if (!output.succeeded()) {
+            throw new IOException("crm " + String.join(" ", words) + ": " + output.text().strip());
+        }
+    }
+
+    @Override
+    public boolean isSettled() {
+        var view = view();
+        return view.isQuorate() && view.isSettled() && view.members() == cluster.lab().nodes().size();
+    }
+
+    @Override
+    public boolean hasLost(LabNode machine) {
+        var view = view();
+        return view.isQuorate() && !view.isMember(machine.name());
+    }
+
+    private View view() {
+        return cluster.status(arbiter).map(View::of).orElse(View.NOTHING);
+    }
+}
