@@ -1,20 +1,23 @@
 package org.quorate.decision;
 
-import java.util.stream.Collectors;
-import org.quorate.decision.plan.Planner.Denied;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.decision.fencing.FencePlan;
 import org.quorate.decision.placement.Candidate;
 import org.quorate.decision.placement.Placement;
 import org.quorate.decision.placement.Placement.Choice;
 import org.quorate.decision.plan.Bindings;
+import org.quorate.decision.plan.Planner.Denied;
 import org.quorate.decision.plan.Planner.Planned;
+import org.quorate.decision.situation.RefusedProbes;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
@@ -57,6 +60,7 @@ final class Blockages {
             var placement = placements.get(resource.id());
             if (placement != null) {
                 reasons.addAll(obstacles(resource, placement.choice()));
+                reasons.addAll(refusals(resource, placement));
                 reasons.addAll(notFenced(resource));
                 reasons.addAll(refusedMove(resource, placement));
             }
@@ -86,6 +90,28 @@ final class Blockages {
                             this::runs).stream().toList();
             case Choice.OnEach _ -> List.of();
         };
+    }
+
+    /** What the agent lacks, if no node may run the resource. Equal answers of nodes make one reason. */
+    private static List<Reason> refusals(ResourceView resource, Placement placement) {
+        if (!(placement.choice() instanceof Choice.Nowhere(var why))
+                || why.getFirst().kind() != Reason.Kind.NO_NODE) {
+            return List.of();
+        }
+        var nodes = new LinkedHashMap<Map<String, String>, List<String>>();
+        for (var candidate : placement.candidates()) {
+            candidate.reasons().stream().filter(reason -> reason.facts().containsKey("refused")).findFirst()
+                    .or(() -> RefusedProbes.ofStart(resource, candidate.node())).ifPresent(reason -> {
+                        var facts = new TreeMap<>(reason.facts());
+                        facts.remove("node");
+                        nodes.computeIfAbsent(facts, _ -> new ArrayList<>()).add(candidate.node().value());
+                    });
+        }
+        return nodes.entrySet().stream().map(same -> {
+            var facts = new TreeMap<>(same.getKey());
+            facts.put("node", String.join(", ", same.getValue()));
+            return new Reason(Reason.Kind.FAILED, facts);
+        }).toList();
     }
 
     /** Why the nodes where its stop has failed are not fenced. */

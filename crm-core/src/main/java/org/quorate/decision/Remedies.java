@@ -29,9 +29,10 @@ final class Remedies {
                     : "change or delete constraint "
                             + facts.getOrDefault("constraint", facts.getOrDefault("group", "?")));
             case GROUP -> Optional.of("see crm resource why " + facts.getOrDefault("with", "?"));
-            case THRESHOLD, BLOCKED, FAILED ->
-                Optional.of("fix the cause, then crm resource cleanup " + named + " "
-                        + node);
+            // The text of a refusal has its remedy, so that the status shows it too.
+            case THRESHOLD, BLOCKED, FAILED -> facts.containsKey("refused")
+                    ? Optional.empty()
+                    : Optional.of("fix the cause, then crm resource cleanup " + named + " " + node);
             case FENCING -> facts.containsKey("spared")
                     ? Optional.empty()
                     : Optional.of(fencing(facts, node, named));

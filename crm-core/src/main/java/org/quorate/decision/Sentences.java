@@ -141,7 +141,25 @@ public final class Sentences {
                                 + (facts.containsKey("again") ? " restarts" : " does not run");
     }
 
+    private String refused() {
+        var where = " on " + of("node") + (of("why").isEmpty() ? "" : " (" + of("why") + ")");
+        return of("refused").equals("2")
+                ? "its parameters are invalid" + where
+                        + "; correct them, or fix the node and run crm resource "
+                        + "cleanup " + of("resource")
+                : "it is not installed" + where
+                        + "; install its agent and software, then crm resource cleanup "
+                        + of("resource");
+    }
+
     private String failed() {
+        if (facts.containsKey("refused")) {
+            return refused();
+        }
+        if (facts.containsKey("in-a-row")) {
+            return "it has failed " + of("in-a-row") + " times in a row on " + of("node")
+                    + "; the next start is at " + of("until");
+        }
         var exit = facts.containsKey("exit") ? " (exit " + of("exit") + detail() + ")" : "";
         var onFail = facts.containsKey("on-fail") ? ", and on-fail=" + of("on-fail") : "";
         var what = facts.containsKey("operation") ? "its " + operation() : "it";

@@ -76,6 +76,17 @@ class FenceSeriesTest {
     }
 
     @Test
+    void aCleanupBeginsAFirstSeries() {
+        var cluster = refusing("property fencing-max-attempts=2");
+        pauses(cluster, 2, 2);
+        cluster.settle();
+
+        cluster.cleanUp("db");
+
+        assertThat(pauses(cluster, 1, 2)).containsExactly(10L);
+    }
+
+    @Test
     void aStartOfTheDeviceBeginsAFirstSeries() {
         var cluster = refusing("property fencing-max-attempts=2");
         pauses(cluster, 2, 2);

@@ -5,15 +5,27 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.membership.Incarnation;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.NvSet;
+import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Action;
 import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.OpRecord;
+import org.quorate.state.Position;
+import org.quorate.state.Story;
 import org.quorate.state.Work;
 
-/** Plays a case in the language of the golden cases, and lets time pass between its rests. */
+/** Plays a case in the language of the golden cases, with graces on, and lets time pass between its rests. */
 final class TimedPlayback {
+
+    private static final String MONITOR = "monitor_10000";
 
     private final PlaybackWorld world;
     private ClusterState state;
@@ -21,12 +33,17 @@ final class TimedPlayback {
 
     TimedPlayback(String text) {
         var given = CaseReader.read(text);
-        state = given.state();
+        state = given.state().withPosition(new Position(100, 100, 1));
         world = given.world();
     }
 
-    /** Runs until the cluster is idle. Returns the actions, without probes and monitors. */
+    /** Ends all graces and runs until the cluster is idle. Returns the actions, without probes and monitors. */
     List<String> settle() {
+        state.nodes().forEach((name, node) -> {
+            if (!node.isMember()) {
+                apply(new Command.SilenceNoted(name, node.changedAt(), Duration.ofMinutes(10), now));
+            }
+        });
         var done = new ArrayList<String>();
         var playback = new Playback(state, world, now, step -> step.running().ifPresent(action -> {
             if (action.work() instanceof Work.Fence fence) {
@@ -58,6 +75,26 @@ final class TimedPlayback {
     void cleanUp(String resource) {
         apply(new Command.Forget("cleanup" + state.position().index(), Command.What.CLEANUP,
                 List.of(new ResourceId(resource)), List.of(), now));
+    }
+
+    /** Ends the service on that node, and reports that as its monitor does. */
+    void crash(String resource, String node) {
+        var id = new ResourceId(resource);
+        var on = new NodeName(node);
+        var monitor = Optional.ofNullable(state.resource(id).on(on).operations().get(MONITOR)).orElseThrow();
+        world.remove(id, on);
+        apply(new Command.MonitorChanged(on, new Incarnation(1), id, MONITOR, state.position().index(),
+                new OpRecord(monitor.action(), 7, OpRecord.Status.DONE, now, Duration.ZERO, "", ""), now));
+    }
+
+    void setParameter(String resource, String name, String value) {
+        var before = state.configuration().primitive(new ResourceId(resource)).orElseThrow();
+        configure(before.withParams(List.of(NvSet.of(Map.of(name, value)))));
+    }
+
+    void configure(Resource resource) {
+        apply(new Command.EditConfiguration("edit" + state.position().index(), now, Story.ORIGIN, "", -1,
+                List.of(new ConfigurationEdit.PutResource(resource))));
     }
 
     /** What the status says under "blocked". */

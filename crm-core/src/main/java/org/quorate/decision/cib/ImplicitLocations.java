@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.cib.Element;
+import org.quorate.decision.situation.RefusedProbes;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Request;
 
@@ -33,6 +34,9 @@ public final class ImplicitLocations {
     /** The id prefix of the locations of a shutdown lock. */
     public static final String LOCK = "#lock-";
 
+    /** The id prefix of the locations that keep a resource off the nodes that refused its probe. */
+    public static final String REFUSED = "#refused-";
+
     private ImplicitLocations() {}
 
     static List<Element> locations(Situation situation, Map<ResourceId, NodeName> stays) {
@@ -52,6 +56,9 @@ public final class ImplicitLocations {
                     .add(situation.configuration().resource(resource).filter(Resource.Clone.class::isInstance)
                             .isPresent() ? location.with("role", "Promoted") : location);
         });
+        RefusedProbes.bans(situation).forEach(
+                (id, nodes) -> nodes
+                        .forEach(node -> locations.add(PlanCib.ban(situation, REFUSED, id, node))));
         stays.forEach((resource, node) -> locations.add(location(STAY, resource, node, Score.INFINITY)));
         return locations;
     }

@@ -33,6 +33,8 @@ public final class PlanCib {
         restraints.banned().forEach(id -> besides.addAll(bans(situation, id, situation.nodes().keySet())));
         restraints.stale().forEach((id, nodes) -> bans(situation, id, nodes)
                 .forEach(ban -> besides.add(ban.with("role", "Promoted"))));
+        restraints.paused().forEach((id, nodes) -> nodes
+                .forEach(node -> besides.add(ban(situation, HOLD + "pause#", id, node))));
         var sections = new ArrayList<Element>();
         for (var section : configuration.children()) {
             sections.add(switch (section.name()) {
@@ -54,12 +56,16 @@ public final class PlanCib {
     private static List<Element> bans(Situation situation, ResourceId id, Collection<NodeName> nodes) {
         var bans = new ArrayList<Element>();
         for (var node : nodes) {
-            var ban = Element.of("rsc_location", "id", HOLD + id + "-" + node, "rsc",
-                    claimed(situation, id).value(), "node", node.value(), "score",
-                    Score.MINUS_INFINITY.toString());
+            var ban = ban(situation, HOLD, id, node);
             bans.add(Claims.isOfPromotion(situation.state(), id) ? ban.with("role", "Promoted") : ban);
         }
         return bans;
+    }
+
+    static Element ban(Situation situation, String prefix, ResourceId id, NodeName node) {
+        return Element.of("rsc_location", "id", prefix + id + "-" + node, "rsc",
+                claimed(situation, id).value(), "node", node.value(), "score",
+                Score.MINUS_INFINITY.toString());
     }
 
     /** The resource that a {@link #HOLD} location names: the unique instance, the clone or the primitive. */

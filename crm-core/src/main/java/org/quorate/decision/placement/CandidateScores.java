@@ -6,6 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.decision.cib.ImplicitLocations;
+import org.quorate.decision.cib.PlanCib;
+import org.quorate.decision.situation.Availability;
+import org.quorate.decision.situation.NodeView;
+import org.quorate.decision.situation.Observed;
+import org.quorate.decision.situation.RefusedProbes;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Preference.ByRules;
@@ -13,13 +21,6 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.decision.cib.PlanCib;
-import org.quorate.decision.cib.ImplicitLocations;
-import org.quorate.decision.situation.Availability;
-import org.quorate.decision.situation.NodeView;
-import org.quorate.decision.situation.Observed;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
 import org.quorate.state.Reason;
 
 /**
@@ -116,6 +117,9 @@ final class CandidateScores {
         var id = part.reason().facts().getOrDefault("constraint", "");
         if (id.startsWith(ImplicitLocations.MOVE)) {
             return Reason.of(Reason.Kind.MOVE, "to", node.value());
+        }
+        if (id.startsWith(ImplicitLocations.REFUSED)) {
+            return RefusedProbes.reason(resource, node);
         }
         if (id.startsWith(ImplicitLocations.LOCK)) {
             return Reason.of(Reason.Kind.SHUTDOWN_LOCK, "to",

@@ -121,7 +121,8 @@ public final class Planner {
         var freshest = new FreshestReplica(this::look, restraints);
         for (int round = 1; round < ROUNDS; round++) {
             var look = freshest.look();
-            if (!countMoreAsDone(look) && !restrain(look, denied) && !freezeDependencies(look)
+            if (!countMoreAsDone(look) && !restrain(look, denied) && !pauseRecoveries(look, denied)
+                    && !freezeDependencies(look)
                     && !cancelUnstableMoves(look)) {
                 return planned(freshest, denied, List.of());
             }
@@ -210,6 +211,12 @@ public final class Planner {
                 .freezing(tiedThatRun(look.situation(), waiting));
         look.claims().extras().stream()
                 .filter(draft -> draft.work() instanceof Run run && run.isProbe()).forEach(looks::add);
+        return !restraints.equals(before);
+    }
+
+    private boolean pauseRecoveries(Round look, List<Denied> denied) {
+        var before = restraints;
+        restraints = PausedRecoveries.restrain(look.situation(), look.steps().drafts(), before, denied);
         return !restraints.equals(before);
     }
 

@@ -10,10 +10,11 @@ import org.quorate.rules.DateRules;
 import org.quorate.state.Activity;
 import org.quorate.state.Attributes;
 import org.quorate.state.Locks;
+import org.quorate.state.Refusals;
 import org.quorate.state.Request;
 
 /**
- * Finds the changes that time alone causes. Failures expire, moves and shutdown locks end, dampened
+ * Finds the changes that time alone causes. Failures expire, pauses, moves and shutdown locks end, dampened
  * attributes take effect, and date rules change their result.
  */
 public final class TimedChanges {
@@ -33,6 +34,11 @@ public final class TimedChanges {
                 }
             }
             for (var observed : resource.history().on().values()) {
+                next = earlier(next, RecoveryPause.of(resource, observed, situation.now())
+                        .map(RecoveryPause::end).orElse(Instant.MAX), situation.now());
+                next = earlier(next, Refusals.ofProbe(observed.known())
+                        .map(probe -> RefusedProbes.expiry(resource, probe)).orElse(Instant.MAX),
+                        situation.now());
                 var expiry = FailureHistory.expiry(observed.failures(), resource.options().recovery());
                 if (expiry.isPresent()) {
                     next = earlier(next, expiry.get(), situation.now());
