@@ -34,6 +34,12 @@ sub runs {
     return $stat && $stat->{start} == $since;
 }
 
+# Whether the process of a /proc stat line still runs.
+sub still_runs {
+    my ($pid, $rest) = $_[0] =~ /^(\d+) .*\) (.*)$/ or return 0;
+    return runs($pid, (split ' ', $rest)[19] // 0);
+}
+
 sub groups {
     my ($is_meant) = @_;
     return $cgroups eq '-' ? () : grep { -d } those_of($is_meant, $cgroups);
@@ -147,9 +153,8 @@ sub new_services {
 # Kills the running agents, with their process groups.
 sub kill_agents {
     my ($is_meant) = @_;
-    for my $line (map { lines($_) } entries("$run/operations")) {
-        my ($pid, $rest) = $line =~ /^(\d+) .*\) (.*)$/ or next;
-        next if !runs($pid, (split ' ', $rest)[19] // 0);
+    for my $line (grep { still_runs($_) } map { lines($_) } entries("$run/operations")) {
+        my ($pid) = split ' ', $line;
         my $resource = mark_of($pid);
         kill 'KILL', -$pid if defined $resource && $is_meant->($resource);
     }

@@ -17,16 +17,17 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
-import org.quorate.api.NoQuorumView;
 import org.quorate.api.ClusterControl;
 import org.quorate.api.ClusterHistory;
 import org.quorate.api.DecisionView;
 import org.quorate.api.DecisionViews;
 import org.quorate.api.LocalView;
+import org.quorate.api.NoQuorumView;
 import org.quorate.api.Punctuality;
 import org.quorate.codec.CommandCodec;
 import org.quorate.codec.OutcomeCodec;
 import org.quorate.decision.Explain;
+import org.quorate.executor.Pauses;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
@@ -49,6 +50,7 @@ final class Control implements ClusterControl {
     private final AgentCatalog agents;
     private final Vault vault;
     private final InquiryDesk inquiries;
+    private final Pauses pauses;
     private final Inbox inbox;
     private final CompletionStage<String> ended;
     private final VoterAddresses places;
@@ -65,8 +67,8 @@ final class Control implements ClusterControl {
             CompletionStage<String> ended, VoterAddresses places, Supplier<Punctuality> punctuality,
             QuorumLossRecord.Self self) {}
 
-    /** This node's agents, the vault for their secrets, and the way to ask other nodes' agents. */
-    record Agents(AgentCatalog installed, Vault vault, InquiryDesk inquiries) {}
+    /** This node's agents, the vault for their secrets, the way to ask other nodes' agents, and pausing. */
+    record Agents(AgentCatalog installed, Vault vault, InquiryDesk inquiries, Pauses pauses) {}
 
     private record Waiting(long known, CompletableFuture<Long> change) {}
 
@@ -78,6 +80,7 @@ final class Control implements ClusterControl {
         agents = parts.agents().installed();
         vault = parts.agents().vault();
         inquiries = parts.agents().inquiries();
+        pauses = parts.agents().pauses();
         inbox = parts.inbox();
         ended = parts.ended();
         places = parts.places();
@@ -135,6 +138,13 @@ final class Control implements ClusterControl {
 
     private Path logFile() {
         return settings.folders().log();
+    }
+
+    @Override
+    public List<String> notes() {
+        var notes = new ArrayList<>(ClusterControl.super.notes());
+        pauses.obstacle().flatMap(why -> PauseNote.of(state(), settings.node(), why)).ifPresent(notes::add);
+        return notes;
     }
 
     @Override

@@ -104,16 +104,20 @@ final class Daemon implements AutoCloseable {
         guardian = Guardian.start(ExecutorSetUp.of(settings),
                 settings.folders().program().resolve("lib/guardian/quorate-guardian"));
         watchdog.awaitNotice();
-        executor.relyOn(watchdog, new ResetNeeds(settings.node(), replicated::current)::of);
         exempt = new Exempt(guardian);
         voterKeeper = new VoterKeeper(replicated, membership);
         attributes = new AttributeKeeper(settings.node(), replicated::current, membership.log()::submit);
         executor.tell(attributes);
         var inbox = new AtomicReference<Inbox>(_ -> {});
         Inbox toLoop = event -> inbox.get().accept(event);
+        var endings = new Endings(executor, guardian::orders, replicated::current, toLoop);
+        var needs = new ResetNeeds(settings.node(), replicated::current);
+        executor.relyOn(watchdog,
+                id -> guardian.orders().holds().isEmpty() ? needs.of(id) : endings.need(id));
+        executor.escapes().tell(endings::escaped);
         effects = new Effects(settings.node(), replicated,
                 new Effects.Parts(membership, executor, guardian, watchdog,
-                        new Isolator(executor, membership.clock(), toLoop),
+                        new Isolator(executor, membership.clock(), toLoop), endings,
                         new JoinGate(settings.node(), () -> places.voters(replicated.current()), membership),
                         toLoop));
         sink.set(effects);
@@ -122,7 +126,8 @@ final class Daemon implements AutoCloseable {
         dc = new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock());
         guardian.keep(loop::mustEnd);
         control = new Control(settings, new Control.Parts(replicated, membership,
-                new Control.Agents(executor.catalog(), vault, inquiries), toLoop, effects.ended(), places,
+                new Control.Agents(executor.catalog(), vault, inquiries, executor.pauses()), toLoop,
+                effects.ended(), places,
                 this::punctuality,
                 new QuorumLossRecord.Self(self.name(), self.life(), self.traits().boot())), history);
         inbox.set(event -> {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -58,11 +57,10 @@ final class Effects {
     /** {@link #LONGEST_GUARD} minus the time left when the guardian's deadline was extended. */
     private final RecentWorst guardUsed;
     private NodeEffect.GuardUntil guard = new NodeEffect.GuardUntil(NodeEffect.GuardUntil.NOTHING);
-    private volatile GuardOrders orders = GuardOrders.NONE;
 
     /** The components that perform the effects. */
     record Parts(Membership membership, LocalExecutor executor, Guardian guardian, Watchdog watchdog,
-            Isolator isolator,
+            Isolator isolator, Endings endings,
             JoinGate admission, Inbox inbox) {}
 
     /** A running action. A fence action has no agent call. */
@@ -137,8 +135,7 @@ final class Effects {
                     isCertain -> parts.inbox().accept(new NodeEvent.Paused(resource, isCertain)));
             case NodeEffect.Resume(var starts) -> starts.forEach(this::resume);
             case NodeEffect.Kill(var resource) -> parts.isolator().kill(resource);
-            case NodeEffect.Examine(var basedOn, _) ->
-                parts.inbox().accept(new NodeEvent.Examined(basedOn, Set.of()));
+            case NodeEffect.Examine examine -> parts.endings().examine(examine);
             case NodeEffect.Exit(var why) -> ended.complete(why);
             case NodeEffect.WakeAt _,NodeEffect.Say _ ->
                 throw new IllegalStateException("done by the loop");
@@ -172,22 +169,19 @@ final class Effects {
 
     private boolean isTooLateFor(AgentCall call) {
         long now = parts.membership().clock().nanos();
-        return guard.hasPassed(now) || orders.isTooLateFor(new ResourceId(call.resource()), now);
-    }
-
-    /** The guardian's current orders. Thread-safe. */
-    GuardOrders orders() {
-        return orders;
+        return guard.hasPassed(now)
+                || parts.guardian().orders().isTooLateFor(new ResourceId(call.resource()), now);
     }
 
     private void instruct(GuardOrders changed) {
+        var orders = parts.guardian().orders();
         if (orders.base() != GuardOrders.NO_BASE && changed.base() > orders.base()) {
             long now = parts.membership().clock().nanos();
             guardUsed.add(LONGEST_GUARD - (orders.base() - now), now);
         }
         try {
             parts.guardian().instruct(changed);
-            orders = changed;
+            parts.endings().follow(changed);
             parts.executor().follow(changed);
         } catch (IOException e) {
             fail("the guardian's orders cannot be written: " + e.getMessage());

@@ -38,6 +38,7 @@ public final class Quorated {
 
               quorated [run] [--settings FILE]   run in the foreground (default /etc/quorate/quorated.conf)
               quorated check [--settings FILE]   check the settings, keys and certificates; start nothing
+              quorated guard [--settings FILE]   start a guardian if it has ended with the daemon
               quorated setup --help              make the keys, certificates and settings of a new cluster,
                                                  or of one more node
               quorated rejoin --help             let a node that lost its data return

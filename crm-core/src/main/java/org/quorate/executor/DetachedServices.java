@@ -64,9 +64,9 @@ final class DetachedServices {
         }
     }
 
-    /** Records an active resource that this version did not start. */
+    /** Records an active resource that somebody else started, unless a recorded process still runs. */
     void found(AgentCall call) throws IOException {
-        if (!Files.exists(notes.resolve(call.resource()))) {
+        if (running(call.resource()).isEmpty()) {
             note(call.resource(), PidFiles.of(call, agentState).stream().flatMap(file -> service(file, 0)));
         }
     }

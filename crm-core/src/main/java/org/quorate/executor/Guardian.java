@@ -45,6 +45,7 @@ public final class Guardian implements AutoCloseable {
     private final List<String> command;
     private final OrderFiles files;
     private final Inheritance inheritance;
+    private volatile GuardOrders orders;
     private volatile Process process;
     private volatile boolean closed;
 
@@ -52,8 +53,9 @@ public final class Guardian implements AutoCloseable {
         this.runFolder = runFolder;
         this.command = command;
         this.files = files;
+        orders = files.listed().orElse(GuardOrders.NONE);
         inheritance = files.unlisted() == Hold.NEVER
-                ? new Inheritance.Listed(files.listed().orElse(GuardOrders.NONE),
+                ? new Inheritance.Listed(orders,
                         PauseRecords.in(runFolder).all())
                 : new Inheritance.Unlisted(files.unlisted());
         process = launch(command, runFolder);
@@ -88,6 +90,8 @@ public final class Guardian implements AutoCloseable {
         var earlier = readNoted(run);
         var guardian = new Guardian(run, command(settings, script), files);
         guardian.note();
+        // With it, 'quorated guard' starts a guardian when there is no daemon to do so.
+        GuardianNotes.write(run.resolve("guardian.command"), guardian.command);
         earlier.filter(OrphanAgents::isThere).ifPresent(stat -> Posix.kill(stat.pid()));
         return guardian;
     }
@@ -144,8 +148,14 @@ public final class Guardian implements AutoCloseable {
     }
 
     /** Replaces the orders. The guardian obeys the new ones from now on. */
-    public synchronized void instruct(GuardOrders orders) throws IOException {
-        files.write(orders);
+    public synchronized void instruct(GuardOrders changed) throws IOException {
+        files.write(changed);
+        orders = changed;
+    }
+
+    /** The orders in force, possibly from an earlier run of the daemon. */
+    public GuardOrders orders() {
+        return orders;
     }
 
     /** Sets the deadline, on CLOCK_BOOTTIME. The guarded resources are killed then, unless it is extended. */

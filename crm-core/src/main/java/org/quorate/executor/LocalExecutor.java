@@ -59,6 +59,7 @@ public final class LocalExecutor implements AutoCloseable {
     private final JobQueue jobs;
     private final TimedOperations operations;
     private final Pauses pauses;
+    private final EscapedServices escapes;
     private final AtomicReference<AttributePublisher> bulletin = new AtomicReference<>(
             AttributePublisher.NONE);
 
@@ -84,8 +85,12 @@ public final class LocalExecutor implements AutoCloseable {
                 new Unfencing(settings.devices(), attempts), units,
                 new LocalChecks(settings.folders().agentState(), LocalChecks.commands(launcher),
                         (attribute, value) -> bulletin.get().say(attribute, value)));
-        operations = new TimedOperations(InstantSource.system(),
-                (call, run) -> pauses.run(call, run, agents));
+        escapes = new EscapedServices(processes, traces, settings.operations());
+        operations = new TimedOperations(InstantSource.system(), (call, run) -> {
+            var outcome = pauses.run(call, run, agents);
+            escapes.ended(call, outcome);
+            return outcome;
+        });
         monitors = new RecurringMonitors(operations, jobs, timer,
                 call -> launcher.files().isUnit(call.agent())
                         ? units.mainProcess(call)
@@ -158,11 +163,6 @@ public final class LocalExecutor implements AutoCloseable {
         bulletin.set(readers);
     }
 
-    /** Removes the addresses that a resource brought up; returns how many. */
-    public int removeAddresses(String resource) {
-        return traces.removeAddresses(resource);
-    }
-
     /**
      * Enables the watchdog. It is armed before a resource starts that only a reset stops for certain, and
      * stays armed until all such resources have stopped.
@@ -176,6 +176,19 @@ public final class LocalExecutor implements AutoCloseable {
     /** Re-evaluates which active resources need the watchdog, after a configuration change. */
     public void reviewNeeds() throws IOException {
         traces.unkillables().review();
+    }
+
+    /**
+     * Arms the watchdog for a resource that is running, and waits up to 5 s for that.
+     *
+     * @throws IOException if it cannot be armed
+     */
+    public void armFor(String resource) throws IOException {
+        traces.unkillables().add(resource);
+    }
+
+    public EscapedServices escapes() {
+        return escapes;
     }
 
     public Pauses pauses() {

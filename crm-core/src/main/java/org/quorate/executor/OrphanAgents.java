@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.executor.ProcessTable.Stat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +31,7 @@ final class OrphanAgents {
         var killed = new ArrayList<Stat>();
         try (var records = Files.newDirectoryStream(operations)) {
             for (var record : records) {
-                Stat.parse(Files.readString(record, StandardCharsets.ISO_8859_1))
-                        .filter(OrphanAgents::isThere)
+                recorded(record).filter(OrphanAgents::isThere)
                         .ifPresent(orphan -> {
                             Posix.killGroup(orphan.pid());
                             killed.add(orphan);
@@ -46,6 +46,28 @@ final class OrphanAgents {
             LOG.info("killed agents left by an earlier run of the daemon count={}", killed.size());
         }
         return killed.size();
+    }
+
+    /** Whether the process is in the session of an agent that still runs. */
+    static boolean isOfAnAgent(Stat process, Path operations) {
+        var leader = ProcessTable.stat(process.session());
+        try {
+            return leader.isPresent() && GuardianNotes.list(operations).stream()
+                    .flatMap(record -> recorded(record).stream())
+                    .anyMatch(agent -> agent.pid() == process.session()
+                            && agent.startTicks() == leader.get().startTicks());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Empty if the agent has just ended. */
+    private static Optional<Stat> recorded(Path record) {
+        try {
+            return Stat.parse(Files.readString(record, StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     static boolean isThere(Stat stat) {

@@ -172,6 +172,7 @@ public final class Pauses {
     /** A frozen process dies without running again. The group is thawed afterwards, for the agent. */
     private Killed killNow(String resource) {
         var killed = new Killed(processes.kill(resource), traces.removeAddresses(resource));
+        traces.removeKernelState(resource);
         cgroups.thaw(resource);
         records.remove(resource);
         paused.remove(resource);

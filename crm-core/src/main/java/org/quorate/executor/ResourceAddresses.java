@@ -5,19 +5,23 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.agent.AgentCall;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the addresses that resources add, with any agent, by comparing the node's addresses before and after
- * a start. They are recorded for the guardian and can be removed without the agents. Thread-safe, if each
+ * Tracks the addresses that resources add, by comparing the node's addresses before and after a start. A new
+ * address belongs to the resource if a parameter names it, or if the resource has {@code isolation=kill}. They are recorded for the guardian and can be removed without the agents. Thread-safe, if each
  * resource runs one agent at a time.
  */
 final class ResourceAddresses {
@@ -27,14 +31,20 @@ final class ResourceAddresses {
     /** The address parameter of known agents. Such a resource owns its address even if it existed before. */
     private static final Map<String, String> PARAMETERS = Map.of("ocf:quorate:IPaddr", "ip",
             "ocf:heartbeat:IPaddr", "ip", "ocf:heartbeat:IPaddr2", "ip", "ocf:heartbeat:IPv6addr",
-            "ipv6addr");
+            "ipv6addr", "ocf:quorate:AliyunHaVip", "ip");
+    /** Begins the line that lists the only new addresses that can be the resource's. */
+    private static final String ONLY = "only";
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s,;=/\"']+");
+    /** Java would also take a plain number for an address. */
+    private static final Pattern LIKE_AN_ADDRESS = Pattern
+            .compile("(\\d{1,3}\\.){3}\\d{1,3}|[\\p{XDigit}.]*:[\\p{XDigit}:.]+");
 
     private final Path notes;
     private final Path earlier;
     /** A cache of {@link #notes}. */
     private final Map<String, Set<NodeAddress>> brought = new ConcurrentHashMap<>();
-    /** The address that a resource's parameters name. */
-    private final Map<String, InetAddress> named = new ConcurrentHashMap<>();
+    /** The last call of each address agent. */
+    private final Map<String, AgentCall> named = new ConcurrentHashMap<>();
 
     /**
      * @param notes has a file for each resource, with the addresses that it added
@@ -44,7 +54,7 @@ final class ResourceAddresses {
         this.notes = notes;
         this.earlier = earlier;
         for (var file : GuardianNotes.list(notes)) {
-            brought.put(file.getFileName().toString(), read(file));
+            brought.put(file.getFileName().toString(), parse(Files.readAllLines(file)));
         }
         for (var file : GuardianNotes.list(earlier)) {
             end(file.getFileName().toString());
@@ -53,10 +63,23 @@ final class ResourceAddresses {
 
     /** Call before an action that may add addresses. */
     void begins(AgentCall call) throws IOException {
-        address(call).ifPresent(address -> named.put(call.resource(), address));
-        var there = Rtnetlink.addresses().stream().map(Rtnetlink.Told::address)
-                .filter(address -> !isNamed(call.resource(), address)).collect(Collectors.toSet());
-        write(earlier.resolve(call.resource()), there);
+        address(call).ifPresent(_ -> named.put(call.resource(), call));
+        var lines = new ArrayList<String>();
+        if (!"kill".equals(call.meta().get("isolation"))) {
+            lines.add(Stream.concat(Stream.of(ONLY), call.parameters().values().stream()
+                    .flatMap(ResourceAddresses::mentioned).map(InetAddress::getHostAddress))
+                    .collect(Collectors.joining(" ")));
+        }
+        Rtnetlink.addresses().stream().map(Rtnetlink.Told::address)
+                .filter(address -> !isNamed(call.resource(), address))
+                .forEach(address -> lines.add(address.toString()));
+        GuardianNotes.write(earlier.resolve(call.resource()), lines);
+    }
+
+    /** The addresses among the words of a text. */
+    private static Stream<InetAddress> mentioned(String text) {
+        return BETWEEN_WORDS.splitAsStream(text).filter(LIKE_AN_ADDRESS.asMatchPredicate())
+                .flatMap(word -> literal(word).stream());
     }
 
     /** Call after an action that may have added addresses, whatever its outcome. */
@@ -71,9 +94,8 @@ final class ResourceAddresses {
 
     /** Records an active resource that this version, or this run of the daemon, did not start. */
     void found(AgentCall call) throws IOException {
-        var address = address(call);
-        if (address.isPresent() && !brought.containsKey(call.resource())) {
-            named.put(call.resource(), address.get());
+        if (address(call).isPresent()) {
+            named.put(call.resource(), call);
             note(call.resource(), Rtnetlink.addresses().stream().map(Rtnetlink.Told::address)
                     .filter(each -> isNamed(call.resource(), each)).collect(Collectors.toSet()));
         }
@@ -127,10 +149,14 @@ final class ResourceAddresses {
     /** The configured address, if the agent is a known address agent. */
     static Optional<InetAddress> address(AgentCall call) {
         var value = call.parameters().get(PARAMETERS.getOrDefault(call.agent().toString(), ""));
+        return Optional.ofNullable(value).flatMap(text -> literal(text.split("/", 2)[0]));
+    }
+
+    private static Optional<InetAddress> literal(String text) {
         try {
-            return Optional.ofNullable(value).map(text -> InetAddress.ofLiteral(text.split("/", 2)[0]));
+            return Optional.of(InetAddress.ofLiteral(text));
         } catch (IllegalArgumentException e) {
-            // The agent reports the invalid address.
+            // If it was meant as an address, the agent reports it.
             return Optional.empty();
         }
     }
@@ -138,28 +164,40 @@ final class ResourceAddresses {
     /** The addresses added since the resource's agent started; empty if none is running. */
     private Set<NodeAddress> sinceBegun(String resource) throws IOException {
         var file = earlier.resolve(resource);
-        Set<NodeAddress> there;
+        List<String> lines;
         try {
-            there = read(file);
+            lines = Files.readAllLines(file);
         } catch (NoSuchFileException e) {
             return Set.of();
         }
-        return Rtnetlink.addresses().stream().filter(Rtnetlink.Told::isLasting)
-                .map(Rtnetlink.Told::address)
-                .filter(address -> !there.contains(address) && !address.isAutomatic())
+        var there = parse(lines);
+        var only = lines.stream().filter(line -> line.startsWith(ONLY)).findFirst()
+                .map(line -> mentioned(line).collect(Collectors.toSet()));
+        return Rtnetlink.addresses().stream().filter(told -> isOwnable(resource, told))
+                .map(Rtnetlink.Told::address).filter(address -> !there.contains(address))
+                .filter(address -> only.isEmpty() || only.get().contains(address.address()))
                 .filter(address -> isNamed(resource, address) || !isOfAnother(resource, address))
                 .collect(Collectors.toSet());
     }
 
+    /** Addresses from DHCP or from the kernel belong only to an address agent that names them. */
+    private boolean isOwnable(String resource, Rtnetlink.Told told) {
+        var address = told.address();
+        return (told.isLasting() && !address.isAutomatic())
+                || isNamed(resource, address);
+    }
+
     private boolean isNamed(String resource, NodeAddress address) {
-        return address.address().equals(named.get(resource));
+        var call = named.get(resource);
+        // A link-local address may be another resource's on another interface.
+        return call != null && (address.isAutomatic()
+                ? new PresentAddresses(List.of(address)).has(call)
+                : address(call).equals(Optional.of(address.address())));
     }
 
     /** Whether the address belongs to another resource, which may be starting at the same time. */
     private boolean isOfAnother(String resource, NodeAddress address) {
-        return named.entrySet().stream()
-                .anyMatch(other -> !other.getKey().equals(resource)
-                        && other.getValue().equals(address.address()))
+        return named.keySet().stream().anyMatch(other -> !other.equals(resource) && isNamed(other, address))
                 || brought.entrySet().stream().anyMatch(
                         other -> !other.getKey().equals(resource) && other.getValue().contains(address));
     }
@@ -175,9 +213,8 @@ final class ResourceAddresses {
         brought.put(resource, all);
     }
 
-    private static Set<NodeAddress> read(Path file) throws IOException {
-        return Files.readAllLines(file).stream().map(NodeAddress::parse).flatMap(Optional::stream)
-                .collect(Collectors.toSet());
+    private static Set<NodeAddress> parse(List<String> lines) {
+        return lines.stream().map(NodeAddress::parse).flatMap(Optional::stream).collect(Collectors.toSet());
     }
 
     private static void write(Path file, Set<NodeAddress> addresses) throws IOException {

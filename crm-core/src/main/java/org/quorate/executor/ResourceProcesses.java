@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.executor.ProcessTable.Stat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,13 @@ public final class ResourceProcesses {
         var found = new HashSet<>(cgroups.processes(resource));
         members(resource::equals, Set.of()).forEach(stat -> found.add(stat.pid()));
         return found.stream().sorted().toList();
+    }
+
+    /** Any process of the resource that passes the test. All processes are searched only as a last resort. */
+    Optional<Stat> any(String resource, Predicate<Stat> test) {
+        return Stream.concat(traces.detached(resource).stream(), cgroups.processes(resource).stream())
+                .flatMap(pid -> ProcessTable.stat(pid).stream()).filter(stat -> !stat.isZombie()).filter(test)
+                .findFirst().or(() -> members(resource::equals, Set.of()).stream().filter(test).findFirst());
     }
 
     /** A process of the resource that is not in its control group, if there is one. */

@@ -25,21 +25,18 @@ final class ResourceTraces {
     private final ResourceAddresses addresses;
     private final DetachedServices services;
     private final Unkillables unkillables;
+    private final KernelState kernel;
 
-    private ResourceTraces(ResourceAddresses addresses, DetachedServices services, Unkillables unkillables) {
-        this.addresses = addresses;
-        this.services = services;
-        this.unkillables = unkillables;
+    private ResourceTraces(Path run, Path agentState) throws IOException {
+        addresses = new ResourceAddresses(folder(run, "addresses"), folder(run, "addresses-before"));
+        services = new DetachedServices(folder(run, "services"), folder(run, "services-begun"), agentState);
+        unkillables = new Unkillables(folder(run, "unkillable"));
+        kernel = new KernelState(folder(run, "undo"));
     }
 
     /** Loads the records of an earlier daemon. Its agents must have exited. */
     static ResourceTraces open(ExecutorSettings settings) throws IOException {
-        var run = settings.folders().run();
-        return new ResourceTraces(
-                new ResourceAddresses(folder(run, "addresses"), folder(run, "addresses-before")),
-                new DetachedServices(folder(run, "services"), folder(run, "services-begun"),
-                        settings.folders().agentState()),
-                new Unkillables(folder(run, "unkillable")));
+        return new ResourceTraces(settings.folders().run(), settings.folders().agentState());
     }
 
     private static Path folder(Path run, String name) throws IOException {
@@ -55,6 +52,7 @@ final class ResourceTraces {
             try {
                 addresses.begins(call);
                 services.begins(call);
+                kernel.note(call);
                 unkillables.begins(call);
             } catch (IOException e) {
                 return new AgentOutcome.CouldNotRun(
@@ -75,9 +73,11 @@ final class ResourceTraces {
             } else if (call.action() == AgentAction.MONITOR && isActive(outcome.code())) {
                 addresses.found(call);
                 services.found(call);
+                kernel.note(call);
             } else if (call.action() == AgentAction.STOP && outcome.code() == ExitCode.OK) {
                 addresses.forget(call.resource());
                 services.forget(call.resource());
+                kernel.forget(call.resource());
             }
         } catch (IOException e) {
             LOG.error("cannot record addresses and services resource={} why=\"{}\"", call.resource(),
@@ -108,7 +108,21 @@ final class ResourceTraces {
         return addresses.remove(resource);
     }
 
-    /** Removes them for a pause: they stay on record. */
+    /** Removes the routes, rules and virtual servers that a resource set up. */
+    void removeKernelState(String resource) {
+        kernel.remove(resource);
+    }
+
+    /** Records the process in a running resource's pid file, if the recorded one has ended. */
+    void readPidFiles(AgentCall call) {
+        try {
+            services.found(call);
+        } catch (IOException e) {
+            LOG.error("cannot record services resource={} why=\"{}\"", call.resource(), e.getMessage());
+        }
+    }
+
+    /** Removes a resource's addresses for a pause: they stay on record. */
     void withdrawAddresses(String resource) throws IOException {
         addresses.withdraw(resource);
     }

@@ -138,7 +138,12 @@ final class Unkillables {
         return reliance.map(on -> on.needs().apply(resource)).orElse(NeedsReset.NEVER);
     }
 
-    private void add(String resource) throws IOException {
+    /**
+     * Notes a resource as up, and blocks until the watchdog is armed.
+     *
+     * @throws IOException if it cannot be armed
+     */
+    void add(String resource) throws IOException {
         var answer = new CompletableFuture<Arming>();
         boolean isNew;
         synchronized (this) {

@@ -56,6 +56,12 @@ public final class KillableAgents {
                 && PAUSABLE.contains(resource.agent().type());
     }
 
+    /** Whether a running resource of this agent always has a process. */
+    public static boolean runsAProcess(AgentName agent) {
+        return why(agent).equals(Optional.of(Why.PROCESS))
+                && (!agent.provider().equals("quorate") || agent.type().equals("anything"));
+    }
+
     private static boolean isStartedBySystemd(Primitive resource) {
         return resource.params().stream()
                 .anyMatch(set -> BooleanWords.isTrue(set.values().getOrDefault(BY_SYSTEMD, "")));

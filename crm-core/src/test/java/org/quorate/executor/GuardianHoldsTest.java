@@ -184,6 +184,28 @@ class GuardianHoldsTest {
         assertThat(List.of(db, daemon.pid())).allMatch(ExecutorFixture::isAlive);
     }
 
+    private long guardianInRunFolder() throws Exception {
+        assertThat(new ProcessBuilder("perl", SCRIPT.toString(), run.toString()).start().waitFor()).isZero();
+        return Long.parseLong(Files.readString(run.resolve("guardian.stat")).split(" ", 2)[0]);
+    }
+
+    @Test
+    void aGuardianThatDiedWithItsDaemonIsRevivedAndKeepsTheGraces() throws Exception {
+        assertThat(guardianInRunFolder()).isEqualTo(guardian.pid());
+        endGuardian();
+        daemon.destroyForcibly();
+        files.write(Holds.orders(ZERO,
+                Map.of("web", Holds.of(Guard.STOP, ZERO), "db", Holds.of(Guard.STOP, LONG))));
+
+        long revived = guardianInRunFolder();
+
+        awaitLog("gave up resources");
+        assertThat(isAlive(web)).isFalse();
+        assertThat(List.of(db, revived)).allMatch(ExecutorFixture::isAlive);
+        restart();
+        awaitDeath(revived);
+    }
+
     /** Such a daemon knows no holds. At its start it keeps the deadline, with zeros for itself. */
     private void downgrade(Duration left) throws IOException {
         try (var record = TwinRecord.open(run.resolve("deadline"))) {

@@ -24,7 +24,9 @@ class AddressIsolationTest {
         assertThat(addresses(folder.resolve("before"))).contains("10.9.0.19/24", "10.9.0.20/24",
                 "10.9.0.21/24", "10.9.0.22/24", "fd00:9::22/64", "10.9.0.25/24");
         assertThat(addresses(folder.resolve("left"))).containsExactly("10.9.0.1/24", "10.9.0.23/24",
-                "10.9.0.24/24");
+                "10.9.0.24/24", "10.9.0.27/24", "10.9.0.29/24");
+        assertThat(folder.resolve("routes")).content().contains("10.97.0.1").doesNotContain("10.98.0.1",
+                "10.99.0.0");
     }
 
     private static List<String> addresses(Path file) throws IOException {

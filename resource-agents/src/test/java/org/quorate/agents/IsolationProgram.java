@@ -60,11 +60,12 @@ final class IsolationProgram {
         var program = new IsolationProgram(Path.of(arguments[0]));
         program.start();
         switch (arguments[1]) {
-            case "daemon" -> program.isolate(List.of("found", "told", "there", "foreign", "begun"));
+            case "daemon" -> program.isolate(
+                    List.of("found", "told", "there", "foreign", "named", "plain", "begun", "route", "rule"));
             case "guardian" -> program.callGuardian();
             default -> throw new IllegalArgumentException(arguments[1]);
         }
-        program.shell(ADDRESSES + " >left");
+        program.shell(ADDRESSES + " >left; { ip route; ip rule; } >routes");
         program.executor.processes().killAll();
         program.executor.close();
     }
@@ -81,6 +82,20 @@ final class IsolationProgram {
         run("exempt", AgentAction.START, FOREIGN, Map.of());
         Files.writeString(settings.folders().run().resolve("exempt"), "exempt\n");
         shell("ip addr add 10.9.0.24/24 dev v0");
+        // The second address of each stands for an administrator's, added during the start.
+        Files.writeString(folder.resolve("named"),
+                "ip addr add 10.9.0.26/24 dev v0; ip addr add 10.9.0.27/24 dev v0");
+        run("named", AgentAction.START, FOREIGN, Map.of("options", "--listen 10.9.0.26/24"));
+        Files.writeString(folder.resolve("plain"),
+                "ip addr add 10.9.0.28/24 dev v0; ip addr add 10.9.0.29/24 dev v0; "
+                        + "touch '" + folder + "/added'; sleep 1000");
+        submit("plain", AgentAction.START, FOREIGN, Map.of("address", "10.9.0.28"));
+        Awaitility.await().until(() -> Files.exists(folder.resolve("added")));
+        run("route", AgentAction.START, AgentName.ocf("heartbeat", "Route"),
+                Map.of("destination", "10.99.0.0/24", "device", "v0"));
+        shell("ip rule add from 10.98.0.1 table 7; ip rule add from 10.97.0.1 table 7");
+        run("rule", AgentAction.MONITOR, AgentName.ocf("quorate", "IPrule"),
+                Map.of("rule", "from 10.98.0.1 table 7"));
         Files.writeString(folder.resolve("begun"),
                 "ip addr add 10.9.0.25/24 dev v0; touch '" + folder + "/up'; sleep 1000");
         submit("begun", AgentAction.START, FOREIGN, Map.of());
@@ -88,10 +103,12 @@ final class IsolationProgram {
         shell(ADDRESSES + " >before");
     }
 
+    /** A resource without parameters has {@code isolation=kill}. */
     private void submit(String resource, AgentAction action, AgentName agent,
             Map<String, String> parameters) {
         executor.runner().run(++ticket, new AgentCall(resource, agent, action, new TreeMap<>(parameters),
-                new TreeMap<>(), Duration.ofSeconds(60)));
+                new TreeMap<>(parameters.isEmpty() ? Map.of("isolation", "kill") : Map.of()),
+                Duration.ofSeconds(60)));
     }
 
     private void run(String resource, AgentAction action, AgentName agent, Map<String, String> parameters)
@@ -105,8 +122,7 @@ final class IsolationProgram {
 
     private void isolate(List<String> resources) {
         for (var resource : resources) {
-            executor.processes().kill(resource);
-            executor.removeAddresses(resource);
+            executor.pauses().kill(resource).join();
         }
     }
 
