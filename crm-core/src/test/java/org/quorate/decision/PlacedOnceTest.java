@@ -6,7 +6,6 @@ import static org.quorate.state.Story.r;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.DecisionViews;
 import org.quorate.model.AgentName;
@@ -287,23 +286,31 @@ class PlacedOnceTest {
                 .containsExactlyInAnyOrder("start r3", "start r4", "start r5");
     }
 
-    static IntStream seeds() {
-        return IntStream.range(0, 6);
+    @Test
+    void aResourceThatIsStillStartingKeepsItsCapacity() {
+        live.load(twoCpusEach());
+        live.load(List.of(needingTwoCpus("low", 1), prefers("low", "n1", 100)));
+        live.finish(Run::isProbe);
+        live.load(List.of(needingTwoCpus("high", 2), prefers("high", "n1", 100)));
+        live.finish(Run::isProbe);
+
+        playWithinCapacity(new Random(1), 100);
+
+        assertThat(live.changes).containsSubsequence("stop low n1", "start high n1");
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void capacityHoldsWhileCommitsOvertakeEachOther(int seed) {
-        var random = new Random(seed);
+    @Test
+    void aResourceThatCannotMoveYetKeepsItsCapacity() {
         live.load(twoCpusEach());
-        for (int number = 0; number < 5; number++) {
-            live.load(List.of(needingTwoCpus("r" + number, random.nextInt(5)),
-                    prefers("r" + number, NODES.get(random.nextInt(2)), 100)));
-            playWithinCapacity(random, random.nextInt(7));
-        }
+        live.load(List.of(needingTwoCpus("low", 1), prefers("low", "n1", 100)));
+        live.finish();
+        live.apply(new Command.NodeJoined(n("n3"), Story.i(2), "again", Story.UPGRADED, live.now));
+        live.load(List.of(needingTwoCpus("high", 2), prefers("high", "n1", 100)));
+        live.finish(run -> run.resource().equals(r("high")));
 
-        playWithinCapacity(random, 100);
+        playWithinCapacity(new Random(1), 100);
 
-        assertThat(live.ready()).isEmpty();
+        assertThat(live.changesOf("high")).containsExactly("start high n1");
+        assertThat(live.changes).containsSubsequence("stop low n1", "start high n1");
     }
 }

@@ -17,7 +17,6 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Operation;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.state.Action;
 import org.quorate.state.Claims;
 import org.quorate.state.OtherOwner;
 import org.quorate.state.Reason;
@@ -40,6 +39,8 @@ final class ClaimCheck {
     private final FencePlan fencing;
     private final LinkedResources places;
     private final Map<ResourceId, List<Draft>> drafts = new HashMap<>();
+    /** By the id without an instance number. */
+    private final Map<ResourceId, List<Run>> claimsInFlight = new HashMap<>();
     private final Map<Draft, List<NodeName>> fences = new HashMap<>();
     private final List<Draft> extras = new ArrayList<>();
     private final List<Denial> denials = new ArrayList<>();
@@ -62,6 +63,11 @@ final class ClaimCheck {
         places = LinkedResources.ofPlaces(situation.configuration());
         this.situation = situation;
         this.fencing = fencing;
+        for (var action : situation.inFlight()) {
+            if (action.work() instanceof Run run && Claims.isMadeBy(situation.state(), run)) {
+                claimsInFlight.computeIfAbsent(run.resource().resource(), _ -> new ArrayList<>()).add(run);
+            }
+        }
         for (var draft : all) {
             if (draft.work() instanceof Run run) {
                 drafts.computeIfAbsent(run.resource(), _ -> new ArrayList<>()).add(draft);
@@ -123,10 +129,8 @@ final class ClaimCheck {
     }
 
     private java.util.Optional<Reason> claimedElsewhere(Run claim) {
-        return situation.inFlight().stream().map(Action::work).filter(Run.class::isInstance)
-                .map(Run.class::cast)
-                .filter(run -> Claims.isMadeBy(situation.state(), run) && conflictsWith(run, claim))
-                .findFirst()
+        return claimsInFlight.getOrDefault(claim.resource().resource(), List.of()).stream()
+                .filter(run -> conflictsWith(run, claim)).findFirst()
                 .map(run -> Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", run.node().value(), "resource",
                         run.resource().value(), "why", "its start there is under way"));
     }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -66,12 +67,13 @@ public final class FirstChecks {
     static List<Expected> expected(Situation situation, Drafts drafts) {
         var expected = new ArrayList<Expected>();
         var committed = lastCommit(situation.state());
+        var readers = PlacingAttributes.readers(situation.configuration());
         for (var node : situation.nodes().values()) {
             var status = situation.state().nodes().get(node.name());
             if (status != null && node.availability() == Availability.AVAILABLE) {
                 var checks = new FirstChecks(situation, drafts, node, status);
                 if (checks.isWithin(LONGEST, committed) || checks.isWithin(LONGEST, status.since())) {
-                    expected.addAll(checks.expected());
+                    expected.addAll(checks.expected(readers));
                 }
             }
         }
@@ -87,23 +89,28 @@ public final class FirstChecks {
         return state.cib().history().isEmpty() ? Instant.EPOCH : state.cib().history().getLast().at();
     }
 
-    private List<Expected> expected() {
-        var read = new TreeMap<>(PlacingAttributes.readers(situation.configuration()));
+    private List<Expected> expected(SortedMap<String, Set<ResourceId>> ofRules) {
+        var read = new TreeMap<>(ofRules);
+        read.keySet().removeIf(this::isSet);
         boolean usesHealth = !OptionCatalog.property(situation.configuration(), "node-health-strategy")
                 .equalsIgnoreCase("none");
         if (read.isEmpty() && !usesHealth) {
             return List.of();
         }
         var setters = new AttributeSetters(situation, node);
-        setters.known().stream().filter(name -> usesHealth && PlacingAttributes.isHealth(name))
+        setters.known().stream()
+                .filter(name -> usesHealth && PlacingAttributes.isHealth(name) && !isSet(name))
                 .forEach(name -> read.put(name, situation.resources().keySet()));
-        read.keySet().removeIf(name -> node.facts().attribute(name).isPresent());
         var expected = new ArrayList<Expected>();
         read.forEach((name, readers) -> setters.of(name).stream()
                 .filter(setter -> isComing(setter, name, setters.isKnown(name)))
                 .forEach(setter -> expected.add(new Expected(name, node.name(), setter.id(), readers,
                         setters.isKnown(name), unbegun(setter), isLate(setter)))));
         return expected;
+    }
+
+    private boolean isSet(String attribute) {
+        return node.facts().attribute(attribute).isPresent();
     }
 
     /** Whether the setter is about to start here, or has just started and its value is not in force yet. */

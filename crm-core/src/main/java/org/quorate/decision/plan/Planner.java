@@ -198,15 +198,18 @@ public final class Planner {
             if (isHealthy || !bans.add(banned)) {
                 frozen.add(id);
             }
-            if (denial.term() == Term.SOON && !failing.contains(id)) {
+            if (denial.term() == Term.SOON) {
                 waiting.add(id);
             }
         }
-        for (var wait : PrematureStarts.of(look.situation(), look.steps(), ties, denied)) {
+        var waits = new ArrayList<>(PrematureStarts.of(look.situation(), look.steps(), ties, denied));
+        waits.addAll(OverfullNodes.waits(look, restraints.frozen(), failing));
+        for (var wait : waits) {
             denied.add(new Denied(wait.resource(), List.of(wait.reason()), true));
             (wait.isBanned() ? bans : frozen).add(wait.resource());
             waiting.add(wait.resource());
         }
+        waiting.removeIf(failing::contains);
         restraints = restraints.banning(bans).freezing(frozen)
                 .freezing(tiedThatRun(look.situation(), waiting));
         look.claims().extras().stream()
