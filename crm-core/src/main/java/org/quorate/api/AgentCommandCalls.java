@@ -71,7 +71,7 @@ final class AgentCommandCalls {
         var dc = switch (view.leadership()) {
             case Leadership.Leads _ -> view.node().value();
             case Leadership.Follows(var leader, _) -> leader.value();
-            case Leadership.NoLeader _ -> "";
+            case Leadership.NoLeader _,Leadership.Elected _ -> "";
         };
         return new LocalCluster(state, view.node(), dc,
                 view.quorum().isQuorate() ? LocalCluster.Quorum.HELD : LocalCluster.Quorum.LOST,

@@ -49,7 +49,7 @@ final class StatusJson {
         switch (view.leadership()) {
             case Leadership.Leads _ -> status.put("dc", view.node().value());
             case Leadership.Follows(var leader, _) -> status.put("dc", leader.value());
-            case Leadership.NoLeader() -> {
+            case Leadership.NoLeader _,Leadership.Elected _ -> {
                 // No DC is known; the field is absent.
             }
         }

@@ -8,6 +8,9 @@ public sealed interface Leadership {
     /** This node leads in {@code term}, and has applied all entries of earlier terms. */
     record Leads(long term) implements Leadership {}
 
+    /** This node has won an election, but has not yet committed and applied its first entry. */
+    record Elected() implements Leadership {}
+
     /** Another node leads. */
     record Follows(NodeName leader, long term) implements Leadership {}
 

@@ -86,7 +86,7 @@ final class SimulatedReplica {
         if (role == Role.LEADER) {
             return applier.hasAppliedOpening()
                     ? new Leadership.Leads(disk.term)
-                    : new Leadership.NoLeader();
+                    : new Leadership.Elected();
         }
         return known == null ? new Leadership.NoLeader() : new Leadership.Follows(known, disk.term);
     }
@@ -105,7 +105,8 @@ final class SimulatedReplica {
     }
 
     void stand(NodeName silentLeader, long term) {
-        if (silentLeader.equals(leader) && term == disk.term) {
+        if (role == Role.FOLLOWER
+                && (leader == null || (silentLeader.equals(leader) && term == disk.term))) {
             standForElection();
         }
     }

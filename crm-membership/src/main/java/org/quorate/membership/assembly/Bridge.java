@@ -187,4 +187,12 @@ final class Bridge implements LogListener, LogControl {
             known.resign(why);
         }
     }
+
+    @Override
+    public void reconnect(NodeName node) {
+        var known = log;
+        if (known != null && !closing) {
+            known.reconnect(node);
+        }
+    }
 }

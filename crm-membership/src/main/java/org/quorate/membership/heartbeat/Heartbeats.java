@@ -50,6 +50,7 @@ public final class Heartbeats implements AutoCloseable {
     private final PeerResolver resolver;
     private final Mailbox mailbox = new Mailbox();
     private final VitalsRecorder recorder;
+    private final Absences absences;
     private final Queue<MembershipEvent> pendingEvents = new ConcurrentLinkedQueue<>();
     /** How long incoming datagrams are batched. They arrive in bursts, and waking up is the main cost. */
     private final long batchNanos;
@@ -75,6 +76,7 @@ public final class Heartbeats implements AutoCloseable {
         this.wakeAt = clock.nanos();
         this.polledAt = wakeAt;
         this.recorder = new VitalsRecorder(wakeAt);
+        this.absences = new Absences(wakeAt);
         this.batchNanos = settings.timings().heartbeatPeriod().toNanos() / 50;
         this.state = HeartbeatState.begin(known, wakeAt);
         this.thread = Thread.ofPlatform().name("heartbeat").daemon().unstarted(this::run);
@@ -250,6 +252,9 @@ public final class Heartbeats implements AutoCloseable {
     private void receive(int link, SocketAddress source, ByteBuffer datagram) {
         transport.open(link, source, datagram, clock.nanos()).ifPresent(verified -> {
             recorder.heard(verified.from(), clock.nanos());
+            if (absences.endedBy(verified.from(), timings().lease(), clock.nanos())) {
+                Thread.ofVirtual().start(() -> log.reconnect(verified.from()));
+            }
             progress.heard(verified.from(), verified.message(), verified.trailer())
                     .ifPresent(this::reportStaleLog);
             step(new HeartbeatEvent.Received(verified.from(), verified.message()), link);

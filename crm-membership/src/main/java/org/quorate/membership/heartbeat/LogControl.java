@@ -19,6 +19,9 @@ public interface LogControl {
     /** Transfers leadership to another voter, if this node leads. */
     void handOver(NodeName to);
 
+    /** Replaces the connections to a node that is heard again after an outage. */
+    void reconnect(NodeName node);
+
     /** The current leader, as far as the log knows. Must not block. */
     Leadership leadership();
 

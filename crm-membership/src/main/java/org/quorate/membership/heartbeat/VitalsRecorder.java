@@ -74,7 +74,7 @@ final class VitalsRecorder {
 
     /** Counts leader changes. A period without a leader is not a change. */
     void led(Leadership by) {
-        if (!(by instanceof Leadership.NoLeader) && !by.equals(leader)) {
+        if ((by instanceof Leadership.Leads || by instanceof Leadership.Follows) && !by.equals(leader)) {
             leader = by;
             leaderChanges.incrementAndGet();
         }

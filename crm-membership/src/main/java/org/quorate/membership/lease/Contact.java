@@ -16,18 +16,20 @@ import org.quorate.membership.VoterList;
  * @param heardAt when the last message from each other node was received
  * @param hears which nodes each voter says it hears
  * @param lists which voter list each voter has applied
+ * @param regainedAt when a majority last answered after none had for L, or {@link Majority#NONE}
  */
 record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long> heardAt,
-        SortedMap<NodeName, SortedSet<NodeName>> hears, SortedMap<NodeName, ListSeen> lists) {
+        SortedMap<NodeName, SortedSet<NodeName>> hears, SortedMap<NodeName, ListSeen> lists,
+        long regainedAt) {
 
     static final Contact NONE = new Contact(Sorted.empty(), Sorted.empty(), Sorted.empty(),
-            Sorted.empty());
+            Sorted.empty(), Majority.NONE);
 
     /** The newest list version that a voter has reported, and when it first did. */
     record ListSeen(long version, long at) {}
 
     Contact heard(NodeName from, long now) {
-        return new Contact(answeredAsOf, Sorted.with(heardAt, from, now), hears, lists);
+        return new Contact(answeredAsOf, Sorted.with(heardAt, from, now), hears, lists, regainedAt);
     }
 
     Contact answered(NodeName voter, Message.Answer answer, long now) {
@@ -36,7 +38,12 @@ record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long>
             return this;
         }
         return new Contact(Sorted.with(answeredAsOf, voter, answer.sentAt()), heardAt,
-                Sorted.with(hears, voter, answer.hears()), listsWith(voter, answer.votersVersion(), now));
+                Sorted.with(hears, voter, answer.hears()), listsWith(voter, answer.votersVersion(), now),
+                regainedAt);
+    }
+
+    Contact regained(long now) {
+        return new Contact(answeredAsOf, heardAt, hears, lists, now);
     }
 
     private SortedMap<NodeName, ListSeen> listsWith(NodeName voter, long version, long now) {

@@ -3,7 +3,6 @@ package org.quorate.membership.lease;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
@@ -16,11 +15,11 @@ import org.quorate.membership.Owner;
  */
 final class DetectionPhase {
 
-    /**
-     * In units of D: how long a node without a leader waits before it acts. Until then Raft's own elections
-     * work better. They use a pre-vote before raising the term, and connections are slow just after a start.
-     */
-    private static final int LEADERLESS = 4;
+    /** In units of D: how long every node gets to be heard after a time without a majority. */
+    private static final int AFTER_OUTAGE = 2;
+
+    /** How much longer a member gets if its node is heard under another incarnation: it is rejoining. */
+    private static final Duration REJOINING = Duration.ofSeconds(5);
 
     private DetectionPhase() {}
 
@@ -38,12 +37,19 @@ final class DetectionPhase {
         switch (step.detector.leadership()) {
             case Leadership.Leads _ -> {
                 checkSilence(step, step.detector.watchedSince().keySet());
-                findStalled(step, step.detector.watchedSince().keySet());
+                StallPhase.findStalled(step);
+                StallPhase.resignIfStuck(step);
                 ContactPhase.settle(step);
             }
-            case Leadership.Follows(var leader, var _) ->
-                checkSilence(step, List.of(new Owner(leader, Incarnation.NONE)));
-            case Leadership.NoLeader() -> seekLeader(step);
+            case Leadership.Elected() -> StallPhase.resignIfStuck(step);
+            case Leadership.Follows(var leader, var term) -> {
+                if (ElectionPhase.hasLeaderResigned(step)) {
+                    ElectionPhase.seek(step, new HeartbeatEffect.StandForElection(leader, term));
+                } else {
+                    checkSilence(step, List.of(new Owner(leader, Incarnation.NONE)));
+                }
+            }
+            case Leadership.NoLeader() -> ElectionPhase.seekLeader(step);
         }
     }
 
@@ -61,8 +67,7 @@ final class DetectionPhase {
     }
 
     private static void checkSilence(HeartbeatStep step, Owner about) {
-        long lastHeardAt = Math.max(step.book.lastHeardAt(about), step.detector.knownSince(about));
-        long suspectAt = lastHeardAt + step.failureDetection();
+        long suspectAt = suspectAt(step, about);
         if (step.now < suspectAt) {
             step.detector = step.detector.withoutInquiry(about);
             step.wakeBy(suspectAt);
@@ -74,6 +79,18 @@ final class DetectionPhase {
         }
         ask(step, about);
         evaluateInquiry(step, about);
+    }
+
+    private static long suspectAt(HeartbeatStep step, Owner about) {
+        long lastHeardAt = Math.max(step.book.lastHeardAt(about), step.detector.knownSince(about));
+        long silentAt = lastHeardAt + step.failureDetection();
+        if (!(step.detector.leadership() instanceof Leadership.Leads)) {
+            return silentAt;
+        }
+        long dueAt = Math.max(silentAt, step.contact.regainedAt() + AFTER_OUTAGE * step.failureDetection());
+        long nodeSilentAt = step.book.lastHeardAt(new Owner(about.node(), Incarnation.NONE))
+                + step.failureDetection();
+        return Math.clamp(nodeSilentAt, dueAt, dueAt + REJOINING.toNanos());
     }
 
     private static void ask(HeartbeatStep step, Owner about) {
@@ -89,7 +106,9 @@ final class DetectionPhase {
         if (inquiry == null) {
             return;
         }
-        if (!inquiry.isSilent(step.standings(), step.timings().failureDetection(), step.now)) {
+        // After an outage, answers about the silence can overtake those that show that the majority is back.
+        boolean isTooEarly = step.detector.leadership() instanceof Leadership.Leads && !step.hasContact();
+        if (isTooEarly || !inquiry.isSilent(step.standings(), step.timings().failureDetection(), step.now)) {
             step.detector = step.detector.with(inquiry.established(Majority.NONE));
             step.wakeBy(inquiry.nextAskAt());
             return;
@@ -105,7 +124,7 @@ final class DetectionPhase {
                 stand(step, inquiry.established(since), new HeartbeatEffect.StandForElection(leader, term),
                         inquiry.rankOf(step.self, step.logEnd, step.timings().failureDetection(), step.now)
                                 * step.failureDetection() / 4);
-            case Leadership.NoLeader() -> {
+            case Leadership.NoLeader _,Leadership.Elected _ -> {
             }
         }
     }
@@ -126,70 +145,11 @@ final class DetectionPhase {
         askAfresh(step, inquiry.about());
     }
 
-    /**
-     * Starts an election if this node has known no leader for longer than an election takes. That happens
-     * when the leader resigned or Raft's elections failed. The node asks the voters about itself, and those
-     * without a leader answer with the end of their log. Once a majority has, the best candidate stands, and
-     * the next one 2 D later.
-     */
-    private static void seekLeader(HeartbeatStep step) {
-        long patientUntil = step.detector.since() + LEADERLESS * step.failureDetection();
-        if (step.now < patientUntil) {
-            step.wakeBy(patientUntil);
-            return;
-        }
-        var about = new Owner(step.self, Incarnation.NONE);
-        if (!step.detector.inquiries().containsKey(about)) {
-            step.detector = step.detector
-                    .with(SilenceInquiry.open(step.detector.lastInquiry() + 1, about, step.now));
-        }
-        ask(step, about);
-        var inquiry = step.detector.inquiries().get(about);
-        if (inquiry == null) {
-            return;
-        }
-        if (step.logEnd.equals(LogEnd.EMPTY)
-                || !inquiry.isLeaderless(step.standings(), step.timings().failureDetection(), step.now)) {
-            step.detector = step.detector.with(inquiry.established(Majority.NONE));
-            step.wakeBy(inquiry.nextAskAt());
-            return;
-        }
-        long since = inquiry.establishedAt() == Majority.NONE ? step.now : inquiry.establishedAt();
-        int rank = inquiry.rankAmongLeaderless(step.self, step.logEnd, step.timings().failureDetection(),
-                step.now);
-        stand(step, inquiry.established(since), new HeartbeatEffect.StandForElection(step.self, 0),
-                rank * step.failureDetection() * 2);
-    }
-
     /** Discards the used answers. If the silence continues, the voters are asked again after D. */
     private static void askAfresh(HeartbeatStep step, Owner about) {
         var next = SilenceInquiry.open(step.detector.lastInquiry() + 1, about,
                 step.now + step.failureDetection());
         step.detector = step.detector.with(next);
         step.wakeBy(next.nextAskAt());
-    }
-
-    /** Finds members that are cut off from the log: they are heard, but lag and apply nothing. */
-    private static void findStalled(HeartbeatStep step, Collection<Owner> watched) {
-        var stalls = new TreeMap<Owner, FailureDetector.Stall>();
-        for (var owner : watched) {
-            var heard = step.book.heard().get(owner);
-            if (heard == null || owner.node().equals(step.self)
-                    || heard.appliedIndex() >= step.applied.index()) {
-                continue;
-            }
-            var before = step.detector.stalls().get(owner);
-            var stall = before != null && before.appliedIndex() == heard.appliedIndex()
-                    ? before
-                    : new FailureDetector.Stall(heard.appliedIndex(), step.now);
-            long stood = step.now - stall.since();
-            if (stood >= step.timings().stallLimit().toNanos()) {
-                step.tell(new MembershipEvent.NodeStalled(owner.node(), owner.incarnation(),
-                        heard.appliedIndex(), Duration.ofNanos(stood)));
-                stall = new FailureDetector.Stall(heard.appliedIndex(), step.now);
-            }
-            stalls.put(owner, stall);
-        }
-        step.detector = step.detector.with(stalls);
     }
 }

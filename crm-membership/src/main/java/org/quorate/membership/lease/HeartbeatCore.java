@@ -38,7 +38,12 @@ public final class HeartbeatCore {
             case HeartbeatEvent.Received(var from, var message) -> step.receive(from, message);
             case HeartbeatEvent.IncarnationTaken(var mine) -> LeasePhase.take(step, mine);
             case HeartbeatEvent.StandingsApplied(var standings) -> LeasePhase.take(step, standings);
-            case HeartbeatEvent.LogApplied applied -> step.applied = step.applied.with(applied);
+            case HeartbeatEvent.LogApplied applied -> {
+                if (applied.logIndex() > step.applied.logIndex()) {
+                    step.detector = step.detector.with(step.detector.candidacy().advanced());
+                }
+                step.applied = step.applied.with(applied);
+            }
             case HeartbeatEvent.TokenAgreed(var index) -> step.applied = step.applied.withToken(index);
             case HeartbeatEvent.LeadershipKnown(Leadership leadership) ->
                 step.detector = step.detector.led(leadership, step.now);

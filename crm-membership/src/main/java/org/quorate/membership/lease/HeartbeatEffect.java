@@ -11,12 +11,12 @@ public sealed interface HeartbeatEffect {
     record Tell(MembershipEvent event) implements HeartbeatEffect {}
 
     /**
-     * Start an election at once: a majority does not hear the leader of {@code term}, and this voter is the
+     * Start an election at once: the leader of {@code term} is silent or has resigned, and this voter is the
      * best candidate. If a majority knows no leader, {@code silentLeader} is this node and the term is 0.
      */
     record StandForElection(NodeName silentLeader, long term) implements HeartbeatEffect {}
 
-    /** Give up leadership, because too few voters answer this node. */
+    /** Give up leadership, because too few voters answer this node or its log does not advance. */
     record Resign(String why) implements HeartbeatEffect {}
 
     /** Transfer leadership from this node to a better suited voter. */

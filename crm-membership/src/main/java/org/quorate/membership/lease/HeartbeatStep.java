@@ -65,6 +65,11 @@ final class HeartbeatStep {
         return timings().heartbeatPeriod().toNanos();
     }
 
+    /** Whether a majority of voters has answered a request that was sent within the last L. */
+    boolean hasContact() {
+        return contact.majorityAsOf(standings()) > now - timings().lease().toNanos();
+    }
+
     void tell(MembershipEvent event) {
         effects.add(new HeartbeatEffect.Tell(event));
     }
@@ -98,9 +103,7 @@ final class HeartbeatStep {
                 alignRenew(from);
             }
             case Message.Answer answer -> LeasePhase.take(this, from, answer);
-            case Message.SilenceAsk ask -> send(from,
-                    new Message.SilenceTell(ask.inquiry(), book.silentFor(ask.about(), now),
-                            logEndFor(from, ask)));
+            case Message.SilenceAsk ask -> answerSilence(from, ask);
             case Message.SilenceTell tell -> DetectionPhase.take(this, from, tell);
             case Message.TakeoverAsk ask -> answerTakeover(from, ask);
             case Message.TakeoverTell tell -> TakeoverPhase.take(this, from, tell);
@@ -117,20 +120,22 @@ final class HeartbeatStep {
         }
     }
 
-    /**
-     * The log end to report. A node that asks about itself is looking for a leader; a voter that hears a
-     * leader then reports an empty log.
-     */
-    private LogEnd logEndFor(NodeName asker, Message.SilenceAsk ask) {
-        if (!ask.about().node().equals(asker)) {
-            return logEnd;
+    /** A node that asks about itself is looking for a leader. A voter that has one reports an empty log. */
+    private void answerSilence(NodeName asker, Message.SilenceAsk ask) {
+        boolean seeksLeader = ask.about().node().equals(asker);
+        if (seeksLeader) {
+            ElectionPhase.sought(this, asker);
         }
+        send(asker, new Message.SilenceTell(ask.inquiry(), book.silentFor(ask.about(), now),
+                seeksLeader && hasLeader() ? LogEnd.EMPTY : logEnd));
+    }
+
+    private boolean hasLeader() {
         return switch (detector.leadership()) {
-            case Leadership.Leads _ -> LogEnd.EMPTY;
-            case Leadership.Follows(var leader, _) -> leader.equals(asker) || isSilent(leader)
-                    ? logEnd
-                    : LogEnd.EMPTY;
-            case Leadership.NoLeader() -> logEnd;
+            case Leadership.Leads _,Leadership.Elected _ -> true;
+            case Leadership.Follows(var leader, _) ->
+                !ElectionPhase.hasLeaderResigned(this) && !isSilent(leader);
+            case Leadership.NoLeader() -> false;
         };
     }
 

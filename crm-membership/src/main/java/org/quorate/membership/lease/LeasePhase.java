@@ -1,5 +1,6 @@
 package org.quorate.membership.lease;
 
+import java.time.Duration;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Lease;
 import org.quorate.membership.MembershipEvent;
@@ -11,17 +12,25 @@ import org.quorate.membership.Standings;
 /** The part of a step that asks for the lease, holds it and ends it. */
 final class LeasePhase {
 
+    /** The longest interval between two requests of a node that no majority answers. */
+    private static final Duration SEARCH_EVERY = Duration.ofMillis(100);
+
     private LeasePhase() {}
 
     static void renew(HeartbeatStep step) {
-        step.nextRenewAt = step.now + step.period();
+        step.nextRenewAt = step.now
+                + (step.hasContact() ? step.period() : Math.min(step.period(), SEARCH_EVERY.toNanos()));
         var hearing = step.contact.hearing(step.self, step.standings(), step.timings().lease(), step.now);
         step.sendToVoters(new Message.Renew(step.holder.holding().mine(), step.now, step.applied.index(),
                 hearing));
     }
 
     static void take(HeartbeatStep step, NodeName voter, Message.Answer answer) {
+        boolean hadContact = step.hasContact();
         step.contact = step.contact.answered(voter, answer, step.now);
+        if (!hadContact && step.hasContact()) {
+            step.contact = step.contact.regained(step.now);
+        }
         if (answer.sentAt() <= step.now) {
             step.holder = step.holder.with(step.holder.holding().answered(voter, answer, step.standings()));
         }

@@ -5,16 +5,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
-import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.LifeCycle;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.VoterMarker;
 import org.slf4j.Logger;
@@ -52,7 +49,7 @@ final class LeaderChanges {
             LOG.info("leadership not handed to {}: the log was never idle", to);
             return;
         }
-        peer(to).ifPresent(target -> transfer(Optional.of(target)));
+        peers.idOf(to).ifPresent(target -> transfer(Optional.of(target)));
     }
 
     /**
@@ -67,7 +64,7 @@ final class LeaderChanges {
                 return;
             }
             if (!other.node().equals(self)) {
-                transfer(peer(other.node()));
+                transfer(peers.idOf(other.node()));
             }
         }
     }
@@ -77,36 +74,38 @@ final class LeaderChanges {
     }
 
     /**
-     * Uses the Raft request by which a leader tells a follower to start an election. This node makes it in
-     * the silent leader's name, which is safe because votes still decide. Ratis accepts it only if the last
-     * log entry is from the current term. Otherwise its own timeout starts the election.
+     * Starts an election without a pre-vote, which is safe because votes still decide. Ratis' public request
+     * for this is refused after any failed election, so this calls the method behind it.
      */
     void stand(NodeName silentLeader, long term) {
+        try {
+            var change = division.getClass().getDeclaredMethod("changeToCandidate", boolean.class);
+            change.setAccessible(true);
+            // Ratis changes its role only under this lock.
+            synchronized (division) {
+                if (!mayStand(silentLeader, term)) {
+                    return;
+                }
+                change.invoke(division, true);
+            }
+            LOG.info("this node stands for election: leader={} term={}",
+                    silentLeader.equals(self) ? "none" : "silent " + silentLeader,
+                    division.getInfo().getCurrentTerm());
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            LOG.info("this node does not stand for election: {}", e.getCause() == null ? e : e.getCause());
+        }
+    }
+
+    /** Ratis shuts down a candidate that is not a peer. */
+    private boolean mayStand(NodeName silentLeader, long term) {
         var info = division.getInfo();
         var leader = info.getLeaderId();
-        var last = division.getRaftLog().getLastEntryTermIndex();
         boolean asSupposed = silentLeader.equals(self)
                 ? leader == null
                 : leader != null && info.getCurrentTerm() == term
                         && VoterMarker.nodeOf(leader.toString()).equals(silentLeader);
-        if (!asSupposed || !info.isFollower() || last == null || last.getTerm() != info.getCurrentTerm()) {
-            return;
-        }
-        var name = leader == null ? server.getId() : leader;
-        var request = RaftRpcRequestProto.newBuilder().setRequestorId(name.toByteString())
-                .setReplyId(server.getId().toByteString())
-                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
-        try {
-            var reply = server.startLeaderElection(
-                    StartLeaderElectionRequestProto.newBuilder().setServerRequest(request)
-                            .setLeaderLastEntry(last.toProto()).build());
-            if (reply.getServerReply().getSuccess()) {
-                LOG.info("this node stands for election: leader={} term={}",
-                        leader == null ? "none" : "silent " + silentLeader, last.getTerm());
-            }
-        } catch (IOException | RuntimeException e) {
-            LOG.info("this node does not stand for election: {}", e.getMessage());
-        }
+        return asSupposed && info.isFollower() && info.getLifeCycleState() == LifeCycle.State.RUNNING
+                && peers.idOf(self).filter(server.getId()::equals).isPresent();
     }
 
     /**
@@ -133,11 +132,6 @@ final class LeaderChanges {
         } catch (RaftLogIOException e) {
             return false;
         }
-    }
-
-    private Optional<RaftPeerId> peer(NodeName node) {
-        return peers.known().stream().map(RaftPeer::getId)
-                .filter(id -> VoterMarker.nodeOf(id.toString()).equals(node)).findFirst();
     }
 
     /** Transfers leadership, or just steps down if there is no target. Blocks until it succeeds or fails. */

@@ -28,7 +28,7 @@ final class RaftOptions {
      */
     static RaftProperties of(LogSettings settings, Duration requestTimeout) {
         var properties = new RaftProperties();
-        properties.set("raft.rpc.type", "GRPC");
+        properties.set("raft.rpc.type", MendedGrpc.class.getName());
         properties.set("raft.server.storage.dir", settings.raftFolder().toString());
         properties.set("raft.server.removed.groups.dir", settings.dataFolder().resolve("removed").toString());
         properties.set("raft.server.storage.free-space.min", LEAST_FREE + "B");

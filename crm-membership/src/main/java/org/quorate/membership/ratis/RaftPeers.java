@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -83,6 +85,11 @@ final class RaftPeers {
         @Nullable
         RaftConfiguration configuration = division.getRaftConf();
         return configuration == null ? List.of() : configuration.getAllPeers();
+    }
+
+    Optional<RaftPeerId> idOf(NodeName node) {
+        return known().stream().map(RaftPeer::getId)
+                .filter(id -> VoterMarker.nodeOf(id.toString()).equals(node)).findFirst();
     }
 
     /** The current peers; empty during a configuration change. */

@@ -160,7 +160,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         long term = info.getCurrentTerm();
         var leader = info.getLeaderId();
         if (info.isLeader()) {
-            return info.isLeaderReady() ? new Leadership.Leads(term) : new Leadership.NoLeader();
+            return info.isLeaderReady() ? new Leadership.Leads(term) : new Leadership.Elected();
         }
         return leader == null || leader.equals(server.getId())
                 ? new Leadership.NoLeader()
@@ -227,6 +227,27 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
                     .exceptionally(_ -> ReadIndexReplyProto.getDefaultInstance());
         } catch (IOException | RuntimeException e) {
             LOG.debug("no connection to {}: {}", peer, e.getMessage());
+        }
+    }
+
+    /**
+     * After an outage TCP waits about as long again before it retransmits, and gRPC up to two minutes before
+     * it connects. New connections work at once.
+     */
+    @Override
+    public void reconnect(NodeName node) {
+        var outage = new IOException("node " + node + " was away");
+        // Ratis waits 3 s for each old connection to drain, unless the thread is interrupted.
+        Thread.currentThread().interrupt();
+        try {
+            peers.idOf(node).ifPresent(peer -> {
+                server.getServerRpc().handleException(peer, outage, true);
+                submitter.reconnect(peer, outage);
+            });
+        } catch (RuntimeException e) {
+            LOG.debug("connections to {} not replaced: {}", node, e.toString());
+        } finally {
+            var _ = Thread.interrupted();
         }
     }
 

@@ -220,7 +220,7 @@ final class Submitter implements AutoCloseable {
     }
 
     /** Replaces a failed connection, which would otherwise stay closed. */
-    private void reconnect(RaftPeerId peer, Throwable failure) {
+    void reconnect(RaftPeerId peer, Throwable failure) {
         remote.handleException(peer, failure, true);
     }
 

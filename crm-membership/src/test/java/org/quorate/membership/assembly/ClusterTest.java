@@ -297,4 +297,19 @@ class ClusterTest {
                 .allSatisfy(node -> assertThat(node.membership().view().hears()).hasSize(3).allSatisfy(
                         (_, hears) -> assertThat(hears).isEqualTo(new TreeSet<>(cluster.peers.keySet())))));
     }
+
+    /** The new leader's first entry reaches the old one just before it closes, so the reply is often lost. */
+    @Test
+    void aLeaderThatRestartsWhileAnotherVoterIsDownLeavesAWorkingLog() throws LogStartFailed {
+        cluster.crash(cluster.follower());
+
+        for (int round = 0; round < 3; round++) {
+            submitWithRetries(cluster::leader, "before restart " + round);
+            var leader = cluster.leader();
+            cluster.close(leader);
+            cluster.start(leader.name().value());
+        }
+
+        submitWithRetries(cluster::leader, "after");
+    }
 }

@@ -71,6 +71,11 @@ class HeartbeatsTest {
         }
 
         @Override
+        public void reconnect(NodeName node) {
+            // There are no connections.
+        }
+
+        @Override
         public Leadership leadership() {
             return known.get();
         }

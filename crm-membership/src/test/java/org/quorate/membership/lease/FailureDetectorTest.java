@@ -9,18 +9,16 @@ import static org.quorate.membership.lease.Scene.owner;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
-import org.quorate.membership.Owner;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.Owner;
 import org.quorate.membership.Standing;
 
 class FailureDetectorTest {
 
     private static Scene leadingY() {
-        var y = Scene.settled(Y);
-        y.hears(X, y.twoWay(6)).hears(Z, y.twoWay(6));
+        var y = Scene.settled(Y).passesWith(1000, X, Z);
         return y.on(new HeartbeatEvent.LeadershipKnown(new Leadership.Leads(2)))
                 .on(new HeartbeatEvent.Watch(new TreeSet<>(Set.of(owner(X), owner(Y), owner(Z))))).forget();
     }
@@ -47,8 +45,7 @@ class FailureDetectorTest {
 
     @Test
     void reportsSilenceOnlyWhenAMajorityFreshlyConfirmsIt() {
-        var y = leadingY().passes(400);
-        y.hears(Z, y.twoWay(6)).passes(100);
+        var y = leadingY().passesWith(500, Z);
         assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
 
         y.hears(Z, silent(lastAsked(y, Z), 510));
@@ -204,60 +201,66 @@ class FailureDetectorTest {
         assertThat(y.did(HeartbeatEffect.StandForElection.class)).isEmpty();
     }
 
-    @Test
-    void anotherIncarnationIsNotTheOneAskedAbout() {
-        var y = leadingY().passes(300);
-
-        y.hears(X, new Message.Renew(Scene.TWO, y.nanos(), 6, Message.Hearing.TWO_WAY));
-        y.hears(Z, y.twoWay(6)).passes(200);
-
-        assertThat(y.sent(Z, Message.SilenceAsk.class)).isNotEmpty();
-    }
-
-    private static Scene leaderlessY() {
-        return Scene.settled(Y).on(new HeartbeatEvent.LogGrew(new LogEnd(2, 6)))
-                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.NoLeader()));
+    private static void confirmsSilence(Scene y) {
+        y.sent(Z, Message.SilenceAsk.class).forEach(ask -> y.hears(Z, silent(ask.inquiry(), 30_000)));
     }
 
     @Test
-    void aMajorityWithoutALeaderNeedsNoTimeoutToElectOne() {
-        var y = leaderlessY().passes(2100);
-        y.hears(Z, silent(lastAsked(y, Z), 20));
+    void afterATimeWithoutAMajorityEveryNodeGetsTwoDToBeHeard() {
+        var y = leadingY().passes(4000);
 
-        assertThat(y.did(HeartbeatEffect.StandForElection.class)).containsExactly(
-                new HeartbeatEffect.StandForElection(Y, 0));
+        confirmsSilence(y);
+        confirmsSilence(y.passesWith(1000, Z));
+        assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
+        confirmsSilence(y.passesWith(100, Z));
+
+        assertThat(y.told(MembershipEvent.NodeSilent.class)).extracting(MembershipEvent.NodeSilent::node)
+                .containsExactly(X);
     }
 
     @Test
-    void aLeaderlessNodeStartsNoElectionWhileOthersHaveALeader() {
-        var y = leaderlessY().passes(2100);
-        var theyHaveOne = new Message.SilenceTell(lastAsked(y, Z), 0, LogEnd.EMPTY);
+    void aNewLeaderThatNeverLostTheMajorityReportsTheOldOneAtOnce() {
+        var y = Scene.settled(Y).on(new HeartbeatEvent.Watch(new TreeSet<>(Set.of(owner(X), owner(Z)))))
+                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(X, 2)))
+                .passesWith(1000, X, Z).passesWith(500, Z).forget();
 
-        y.hears(Z, theyHaveOne).hears(X, theyHaveOne).passes(50);
+        confirmsSilence(y.on(new HeartbeatEvent.LeadershipKnown(new Leadership.Leads(3))));
 
-        assertThat(y.did(HeartbeatEffect.StandForElection.class)).isEmpty();
+        assertThat(y.told(MembershipEvent.NodeSilent.class)).hasSize(1);
     }
 
     @Test
-    void aVoterThatHearsItsLeaderSupportsNoOtherCandidate() {
-        var ask = new Message.SilenceAsk(7, new Owner(X, Incarnation.NONE));
-        var y = Scene.settled(Y).on(new HeartbeatEvent.LogGrew(new LogEnd(2, 6)))
-                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(Z, 2)));
+    void aNodeThatIsRejoiningIsHeardForALimitedTime() {
+        var y = leadingY();
 
-        y.hears(Z, y.twoWay(6)).hears(X, ask);
-        assertThat(y.sent(X, Message.SilenceTell.class).getLast().logEnd()).isEqualTo(LogEnd.EMPTY);
+        for (int i = 0; i < 55; i++) {
+            assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
+            y.hears(X, new Message.Renew(Scene.TWO, y.nanos(), 6, Message.Hearing.TWO_WAY));
+            confirmsSilence(y.passesWith(100, Z));
+        }
 
-        y.passes(600).hears(X, ask);
-        assertThat(y.sent(X, Message.SilenceTell.class).getLast().logEnd()).isEqualTo(new LogEnd(2, 6));
+        assertThat(y.told(MembershipEvent.NodeSilent.class)).hasSize(1);
     }
 
     @Test
-    void aVoterSupportsItsFormerLeaderAsACandidate() {
-        var y = Scene.settled(Y).on(new HeartbeatEvent.LogGrew(new LogEnd(2, 6)))
-                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(X, 2)));
+    void aLeaderWhoseLogDoesNotAdvanceResignsAndIsMorePatientTheNextTime() {
+        var y = leadingY().on(new HeartbeatEvent.LogGrew(new LogEnd(2, 7)));
 
-        y.hears(X, y.twoWay(6)).hears(X, new Message.SilenceAsk(7, new Owner(X, Incarnation.NONE)));
+        assertThat(y.passesWith(2900, X, Z).did(HeartbeatEffect.Resign.class)).isEmpty();
+        assertThat(y.passesWith(100, X, Z).did(HeartbeatEffect.Resign.class)).hasSize(1);
+        y.forget().on(new HeartbeatEvent.LeadershipKnown(new Leadership.Elected()));
+        assertThat(y.passesWith(5900, X, Z).did(HeartbeatEffect.Resign.class)).isEmpty();
+        assertThat(y.passesWith(100, X, Z).did(HeartbeatEffect.Resign.class)).hasSize(1);
+    }
 
-        assertThat(y.sent(X, Message.SilenceTell.class).getLast().logEnd()).isEqualTo(new LogEnd(2, 6));
+    @Test
+    void aLeaderWhoseLogAdvancesSlowlyStays() {
+        var y = leadingY().on(new HeartbeatEvent.LogGrew(new LogEnd(2, 20)));
+
+        for (int index = 7; index < 12; index++) {
+            y.passesWith(2000, X, Z).on(new HeartbeatEvent.LogApplied(5, index));
+        }
+
+        assertThat(y.did(HeartbeatEffect.Resign.class)).isEmpty();
     }
 }

@@ -50,7 +50,8 @@ class LeaseTest {
     @Test
     void renewsAtOnceWhenTheTimingsChange() {
         var slow = Timings.from(Timings.LONGEST);
-        var x = Scene.settled(X).on(new HeartbeatEvent.StandingsApplied(Scene.timed(7, slow))).passes(100);
+        var x = Scene.settled(X).on(new HeartbeatEvent.StandingsApplied(Scene.timed(7, slow)))
+                .passesWith(200, Y);
         x.forget().passes(slow.heartbeatPeriod().toMillis() / 2);
         assertThat(x.sent(Y, Message.Renew.class)).isEmpty();
 

@@ -106,6 +106,17 @@ final class Scene {
         return on(new HeartbeatEvent.Tick());
     }
 
+    /** Passes time in steps of 100 ms, after each of which these nodes renew and answer. */
+    Scene passesWith(long ms, NodeName... heard) {
+        for (long passed = 0; passed < ms; passed += 100) {
+            passes(100);
+            for (var node : heard) {
+                hears(node, twoWay(state.applied().index())).hears(node, member(nowMs));
+            }
+        }
+        return this;
+    }
+
     Message.Renew twoWay(long appliedIndex) {
         return new Message.Renew(ONE, nanos(), appliedIndex, Message.Hearing.TWO_WAY);
     }

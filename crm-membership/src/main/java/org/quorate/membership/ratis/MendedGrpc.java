@@ -1,0 +1,70 @@
+package org.quorate.membership.ratis;
+
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ratis' gRPC transport with two faults of its log appender mended. The protocol is unchanged. Ratis creates
+ * this class by its name.
+ */
+public final class MendedGrpc implements RpcType {
+
+    @Override
+    public String name() {
+        return MendedGrpc.class.getName();
+    }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+        return new GrpcFactory(parameters) {
+
+            @Override
+            public LogAppender newLogAppender(RaftServer.Division server, LeaderState state,
+                    FollowerInfo follower) {
+                return new MendedAppender(server, state, follower);
+            }
+        };
+    }
+
+    private static final class MendedAppender extends GrpcLogAppender {
+
+        MendedAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+            super(server, state, follower);
+        }
+
+        /** Ratis also says yes while it has no connection, finds nothing to send, and so never waits. */
+        @Override
+        public boolean shouldSendAppendEntries() {
+            return hasAppendEntries() || getHeartbeatWaitTimeMs() <= 0;
+        }
+
+        /**
+         * Sends the last entry again after a heartbeat, if it is uncommitted and its reply was lost. Only a
+         * reply to an entry counts toward a commit, and a new leader accepts no entry before its first one is
+         * committed. So Ratis would wait for ever.
+         */
+        @Override
+        public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+                throws RaftLogIOException {
+            var request = super.newAppendEntriesRequest(callId, heartbeat);
+            long last = getRaftLog().getNextIndex() - 1;
+            var follower = getFollower();
+            if (request != null && request.getEntriesCount() == 0 && !hasPendingDataRequests()
+                    && follower.getNextIndex() > last && follower.getMatchIndex() < last
+                    && getRaftLog().getLastCommittedIndex() < last) {
+                follower.setNextIndex(last);
+            }
+            return request;
+        }
+    }
+}
