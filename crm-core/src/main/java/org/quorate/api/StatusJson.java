@@ -26,6 +26,8 @@ import org.quorate.transition.Readiness;
 /** Everything that {@code crm status} shows, in one object. */
 final class StatusJson {
 
+    private static final long LOG_WAIT_SHOWN_S = 2;
+
     private final ClusterSnapshot snapshot;
     private final ClusterView control;
     private final ResourceStatusLines resources;
@@ -54,7 +56,7 @@ final class StatusJson {
             }
         }
         return status.put("quorum", quorum()).put("configurationVersion", state.cib().version())
-                .put("settled", snapshot.isSettled()).put("transition", transition())
+                .put("settled", snapshot.isSettled() && !isLogWaiting()).put("transition", transition())
                 .putUnlessEmpty("pending", list(snapshot.open(), this::pending))
                 .putUnlessEmpty("maintenance",
                         Json.of(OptionCatalog.isOn(state.configuration(), "maintenance-mode")))
@@ -157,7 +159,17 @@ final class StatusJson {
         var notes = new ArrayList<String>();
         snapshot.decision().notes().forEach(note -> notes.add(control.words(note)));
         notes.addAll(control.notes());
+        if (isLogWaiting()) {
+            notes.add("results or changes have waited " + snapshot.view().heard().logWaited().toSeconds()
+                    + " s for the log, so this status may be out of date; check the disks of the voters");
+        }
         return notes;
+    }
+
+    /** Without quorum the wait needs no note of its own. */
+    private boolean isLogWaiting() {
+        return snapshot.view().quorum().isQuorate()
+                && snapshot.view().heard().logWaited().toSeconds() >= LOG_WAIT_SHOWN_S;
     }
 
     /** Settings that void the cluster's safety guarantees. */

@@ -74,10 +74,14 @@ final class MembershipRouter {
             }
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
                 to.dc().offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + millis(silentFor)));
-            case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stoodStill) ->
-                to.dc().offer(new DcEvent.NodeSilent(node, incarnation, "its log is stuck at " + index
-                        + " for "
-                        + stoodStill.toMillis() + " ms"));
+            case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stoodStill) -> {
+                var why = "its log is stuck at " + index + " for " + stoodStill.toMillis() + " ms";
+                if (node.equals(self)) {
+                    to.loop().mustEnd(why + " (is its disk stalled, or the log's port blocked?)");
+                } else {
+                    to.dc().offer(new DcEvent.NodeSilent(node, incarnation, why));
+                }
+            }
             case MembershipEvent.ContactLost(var since) ->
                 LOG.warn("contact with a majority lost since={}ms", since.toMillis());
             case MembershipEvent.TakeoverCleared(var question) -> to.effects().takeoverCleared(question);

@@ -142,9 +142,11 @@ final class FakeControl implements ClusterControl {
         return new LocalView("demo", N1, "test", revision,
                 new LocalView.Quorum(lease, new TreeSet<>(Set.of(N1, N2))),
                 new Leadership.Follows(N2, 3), new MembershipView(new TreeMap<>(), new TreeMap<>(),
-                        Duration.ofMillis(10), true),
+                        Duration.ofMillis(10), true, logWaited),
                 Path.of("/var/log/quorate/quorated.log"));
     }
+
+    Duration logWaited = Duration.ZERO;
 
     /** The priority of the heartbeats. */
     ThreadPriority urgency = ThreadPriority.REAL_TIME;

@@ -54,6 +54,18 @@ class QueryCallsTest extends RoutesFixture {
     }
 
     @Test
+    void statusIsNotSettledWhileResultsWaitForTheLog() {
+        assertThat(json(get("/v1/status")).flag("settled", false)).isTrue();
+
+        control.logWaited = Duration.ofSeconds(12);
+
+        var status = json(get("/v1/status"));
+        assertThat(status.flag("settled", true)).isFalse();
+        assertThat(status.list("notes", note -> note.text())).singleElement().asString()
+                .contains("have waited 12 s for the log");
+    }
+
+    @Test
     void statusSaysWhatToDoWhereThereIsNoRealTimePriority() {
         assertThat(json(get("/v1/status")).list("notes", note -> note.text())).isEmpty();
 

@@ -33,8 +33,9 @@ public sealed interface MembershipEvent {
     }
 
     /**
-     * Leader only: the node sends heartbeats, but it lags behind the log and its applied index has not
-     * advanced for {@code stoodStillFor}. It is cut off from the log and cannot stay a member.
+     * The node sends heartbeats, but it lags behind the log and its applied index has not advanced for
+     * {@code stoodStillFor}. It cannot stay a member. A node hears this about itself first, and must stop its
+     * resources and exit. The leader hears it about another node much later.
      */
     record NodeStalled(NodeName node, Incarnation incarnation, long appliedIndex,
             Duration stoodStillFor) implements MembershipEvent {}

@@ -13,12 +13,27 @@ import java.util.TreeMap;
  * @param hears the nodes that each voter hears, according to its latest answer
  * @param contactAge the time since the last contact with a majority, counted from when the request was sent
  * @param counts whether this node counts as a voter yet, that is, has applied an entry of this life
+ * @param logWaited how long entries have waited on this node to be agreed or applied
  */
 public record MembershipView(SortedMap<NodeName, Duration> heard,
-        SortedMap<NodeName, SortedSet<NodeName>> hears, Duration contactAge, boolean counts) {
+        SortedMap<NodeName, SortedSet<NodeName>> hears, Duration contactAge, boolean counts,
+        Duration logWaited) {
+
+    /** A view in which nothing waits for the log. */
+    public MembershipView(SortedMap<NodeName, Duration> heard, SortedMap<NodeName, SortedSet<NodeName>> hears,
+            Duration contactAge, boolean counts) {
+        this(heard, hears, contactAge, counts, Duration.ZERO);
+    }
 
     public MembershipView {
         heard = Collections.unmodifiableSortedMap(new TreeMap<>(heard));
         hears = Collections.unmodifiableSortedMap(new TreeMap<>(hears));
+    }
+
+    /** This view, with a wait for the log of at least that length. */
+    public MembershipView waitedAtLeast(Duration wait) {
+        return wait.compareTo(logWaited) <= 0
+                ? this
+                : new MembershipView(heard, hears, contactAge, counts, wait);
     }
 }

@@ -17,12 +17,10 @@ import java.time.Duration;
  *    guarding                 B - killing     180 ms   then the guardian kills
  *    killing                  0.1 B or 20 ms  20 ms    the larger one; time to scan all processes
  *    takeover wait            1.03 (L + B)    515 ms   two clocks drift apart by at most 3 %
- *    stalled log              10 D            5 s      a node that applies nothing loses its membership
  * </pre>
  *
  * <p>D is at least {@link #SHORTEST}; a smaller value would leave no time between stopping and killing.
- * Heartbeats never wait for a disk. But a disk that blocks a commit for 10 D stalls the log, and the node
- * loses its membership.
+ * Heartbeats never wait for a disk.
  *
  * <p>A change of D takes effect on each node when that node applies it. Raft's own timeouts do not depend on
  * D, because Ratis cannot change them while it runs.
@@ -85,11 +83,6 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
     /** Adds 3 %, so that the wait has also passed on another node's clock. */
     public static Duration withDrift(Duration wait) {
         return part(wait, 103, 100);
-    }
-
-    /** A lagging node loses its membership if its applied index does not advance for this long. */
-    public Duration stallLimit() {
-        return part(failureDetection, 10, 1);
     }
 
     /** An exact fraction, truncated to nanoseconds. Uses only longs, because every heartbeat calls it. */

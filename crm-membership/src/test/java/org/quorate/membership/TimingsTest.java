@@ -21,7 +21,6 @@ class TimingsTest {
         assertThat(times.stopping()).hasMillis(120);
         assertThat(times.guarding()).hasMillis(180);
         assertThat(times.takeoverWait()).hasMillis(515);
-        assertThat(times.stallLimit()).hasSeconds(5);
     }
 
     /** Each rule prevents either two owners of one resource or the needless loss of a lease. */

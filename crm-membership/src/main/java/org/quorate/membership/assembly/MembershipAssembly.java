@@ -227,7 +227,7 @@ public final class MembershipAssembly implements Membership {
 
     @Override
     public MembershipView view() {
-        return heartbeats.state().view(clock.nanos());
+        return heartbeats.view().waitedAtLeast(log.longestWait());
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.quorate.membership.BootClock;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.MembershipEvent;
+import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
@@ -131,6 +132,13 @@ public final class Heartbeats implements AutoCloseable {
     /** The state after the latest step. Thread-safe. */
     public HeartbeatState state() {
         return state;
+    }
+
+    /** What this node hears, and how long its log has not advanced. Thread-safe. */
+    public MembershipView view() {
+        var latest = state;
+        long now = clock.nanos();
+        return latest.view(now).waitedAtLeast(latest.logWaited(settings.self(), now));
     }
 
     /** The timing statistics of the heartbeat thread. Thread-safe. */

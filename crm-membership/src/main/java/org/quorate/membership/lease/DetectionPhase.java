@@ -34,6 +34,7 @@ final class DetectionPhase {
     }
 
     static void settle(HeartbeatStep step) {
+        StallPhase.watchOwnLog(step);
         switch (step.detector.leadership()) {
             case Leadership.Leads _ -> {
                 checkSilence(step, step.detector.watchedSince().keySet());

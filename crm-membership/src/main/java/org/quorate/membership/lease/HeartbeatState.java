@@ -86,6 +86,11 @@ public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook b
         return applied.counts();
     }
 
+    /** How long this node's log has held entries without applying any. */
+    public Duration logWaited(NodeName self, long now) {
+        return StallPhase.waited(detector, self, now);
+    }
+
     public MembershipView view(long now) {
         var ages = new TreeMap<NodeName, Duration>();
         contact.heardAt().forEach((node, at) -> ages.put(node, Duration.ofNanos(now - at)));

@@ -102,7 +102,10 @@ final class HeartbeatStep {
                 answer(from, renew);
                 alignRenew(from);
             }
-            case Message.Answer answer -> LeasePhase.take(this, from, answer);
+            case Message.Answer answer -> {
+                LeasePhase.take(this, from, answer);
+                StallPhase.compare(this, answer);
+            }
             case Message.SilenceAsk ask -> answerSilence(from, ask);
             case Message.SilenceTell tell -> DetectionPhase.take(this, from, tell);
             case Message.TakeoverAsk ask -> answerTakeover(from, ask);

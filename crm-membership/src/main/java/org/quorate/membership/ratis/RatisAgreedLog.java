@@ -10,16 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
-import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.util.ProtoUtils;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.AgreedState;
 import org.quorate.membership.Leadership;
@@ -40,6 +36,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
     private static final Logger LOG = LoggerFactory.getLogger(RatisAgreedLog.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration TOKEN_LIMIT = Duration.ofSeconds(10);
+    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(30);
 
     private final VoterMarker marker;
     private final RaftGroupId group;
@@ -49,6 +46,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
     private final RatisStateMachine machine;
     private final Submitter submitter;
     private final RaftPeers peers;
+    private final PeerConnections connections;
     private final LeaderChanges leaderChanges;
     private final AtomicLong adminCalls = new AtomicLong(1);
     private final Started started;
@@ -67,6 +65,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         this.leaderChanges = new LeaderChanges(marker, server, peers, client.getId(),
                 adminCalls::getAndIncrement);
         this.submitter = new Submitter(server, machine, client.getClientRpc(), client.getId(), group);
+        this.connections = new PeerConnections(server, division, peers, submitter);
         machine.setPeerCheck(peers::hasSelf);
     }
 
@@ -154,6 +153,11 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         return submitter.submit(Envelope.write(new Envelope.Command(command)), limit);
     }
 
+    /** How long the oldest pending submission of this node has waited. */
+    public Duration longestWait() {
+        return submitter.longestWait();
+    }
+
     @Override
     public Leadership leadership() {
         var info = division.getInfo();
@@ -200,55 +204,14 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         return lifeCycle == LifeCycle.State.CLOSED || lifeCycle == LifeCycle.State.EXCEPTION;
     }
 
-    /**
-     * Opens the connections to the leader and the other voters in advance. A first TLS connection takes
-     * longer than the rest of an election.
-     */
+    /** Opens the connections to the leader and the other voters in advance. */
     public void warm() {
-        var leader = division.getInfo().getLeaderId();
-        if (leader != null) {
-            submitter.warm(leader);
-        }
-        for (var peer : peers.known()) {
-            if (!peer.getId().equals(server.getId())) {
-                warm(peer.getId());
-            }
-        }
+        connections.warm();
     }
 
-    /** Sends a request that a follower answers at once with "not the leader". */
-    private void warm(RaftPeerId peer) {
-        var request = RaftRpcRequestProto.newBuilder().setRequestorId(server.getId().toByteString())
-                .setReplyId(peer.toByteString())
-                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
-        try {
-            var _ = server.getServerRpc().async()
-                    .readIndexAsync(ReadIndexRequestProto.newBuilder().setServerRequest(request).build())
-                    .exceptionally(_ -> ReadIndexReplyProto.getDefaultInstance());
-        } catch (IOException | RuntimeException e) {
-            LOG.debug("no connection to {}: {}", peer, e.getMessage());
-        }
-    }
-
-    /**
-     * After an outage TCP waits about as long again before it retransmits, and gRPC up to two minutes before
-     * it connects. New connections work at once.
-     */
     @Override
     public void reconnect(NodeName node) {
-        var outage = new IOException("node " + node + " was away");
-        // Ratis waits 3 s for each old connection to drain, unless the thread is interrupted.
-        Thread.currentThread().interrupt();
-        try {
-            peers.idOf(node).ifPresent(peer -> {
-                server.getServerRpc().handleException(peer, outage, true);
-                submitter.reconnect(peer, outage);
-            });
-        } catch (RuntimeException e) {
-            LOG.debug("connections to {} not replaced: {}", node, e.toString());
-        } finally {
-            var _ = Thread.interrupted();
-        }
+        connections.reconnect(node);
     }
 
     @Override
@@ -283,7 +246,15 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         submitter.close();
         // Close in the background: the client waits up to 3 s for replies that are no longer needed.
         Thread.ofVirtual().start(() -> close(client));
-        close(server);
+        // A stalled disk blocks the server for ever. The node must still fall silent and exit.
+        try {
+            if (!Thread.ofPlatform().name("log-close").daemon().start(() -> close(server))
+                    .join(CLOSE_LIMIT)) {
+                LOG.warn("the log was not closed within {} s", CLOSE_LIMIT.toSeconds());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static void close(Closeable part) {

@@ -73,6 +73,7 @@ final class Submitter implements AutoCloseable {
         final long id;
         final Message entry;
         final long deadline;
+        final long begunAt = System.nanoTime();
         final CompletableFuture<Submission> result = new CompletableFuture<>();
         volatile @Nullable RaftPeerId asked;
         volatile boolean mayBeInLog;
@@ -102,6 +103,12 @@ final class Submitter implements AutoCloseable {
         sendToLeader(call, leader());
         scheduleRetry(limit);
         return call.result;
+    }
+
+    /** How long the oldest pending submission has waited. */
+    Duration longestWait() {
+        long now = System.nanoTime();
+        return Duration.ofNanos(open.stream().mapToLong(call -> now - call.begunAt).max().orElse(0));
     }
 
     private static CompletionStage<Submission> refused(String why) {

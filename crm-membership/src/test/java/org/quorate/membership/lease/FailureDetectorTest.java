@@ -6,6 +6,7 @@ import static org.quorate.membership.lease.Scene.Y;
 import static org.quorate.membership.lease.Scene.Z;
 import static org.quorate.membership.lease.Scene.owner;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -117,30 +118,56 @@ class FailureDetectorTest {
         assertThat(y.sent(Z, Message.SilenceAsk.class)).hasSize(1);
     }
 
-    @Test
-    void reportsAMemberThatIsHeardButAppliesNothing() {
-        var y = leadingY().on(new HeartbeatEvent.StandingsApplied(Scene.members(20)))
-                .on(new HeartbeatEvent.LogApplied(20, 20));
-
-        for (int i = 0; i < 52; i++) {
-            y.hears(X, y.twoWay(6)).hears(Z, y.twoWay(20 + i)).passes(100);
+    /** Passes time in which x reports that index, and z the leader's own. */
+    private static void lags(Scene y, long xApplied, Duration time) {
+        for (long passed = 0; passed < time.toMillis(); passed += 200) {
+            y.hears(X, y.twoWay(xApplied)).hears(Z, y.twoWay(6)).hears(Z, y.member(y.nowMs)).passes(200);
         }
-
-        assertThat(y.told(MembershipEvent.NodeStalled.class)).hasSize(1).first()
-                .satisfies(stalled -> assertThat(stalled.node()).isEqualTo(X));
-        assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
     }
 
     @Test
-    void aMemberThatAppliesSlowlyIsNotStalled() {
-        var y = leadingY().on(new HeartbeatEvent.StandingsApplied(Scene.members(90)))
-                .on(new HeartbeatEvent.LogApplied(90, 90));
+    void reportsAMemberThatIsHeardButAppliesNothingOnlyAfterTheTimeForACleanStop() {
+        var y = leadingY();
 
-        for (int i = 0; i < 80; i++) {
-            y.hears(X, y.twoWay(6 + i / 20)).hears(Z, y.twoWay(90)).passes(100);
-        }
-
+        lags(y, 3, Duration.ofMinutes(1));
+        lags(y, 4, StallPhase.MEMBER_LIMIT.minusSeconds(1));
         assertThat(y.told(MembershipEvent.NodeStalled.class)).isEmpty();
+        lags(y, 4, Duration.ofSeconds(2));
+
+        assertThat(y.told(MembershipEvent.NodeStalled.class)).extracting(MembershipEvent.NodeStalled::node)
+                .containsExactly(X);
+        assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
+    }
+
+    private static void othersAreAhead(Scene y, Duration time) {
+        for (long passed = 0; passed < time.toMillis(); passed += 100) {
+            y.passes(100).hears(X, y.twoWay(20)).hears(X,
+                    new Message.Answer(Scene.ONE, y.nanos(), Standing.MEMBER, 20, 0, new TreeSet<>()));
+        }
+    }
+
+    @Test
+    void aMemberFindsItsOwnLogStalledAndCountsNoTimeWithoutAMajority() {
+        var y = followingX(Y);
+
+        othersAreAhead(y, Duration.ofSeconds(1));
+        y.passes(StallPhase.OWN_LIMIT.toMillis());
+        othersAreAhead(y, StallPhase.OWN_LIMIT.minusSeconds(1));
+        assertThat(y.told(MembershipEvent.NodeStalled.class)).isEmpty();
+        othersAreAhead(y, Duration.ofSeconds(2));
+
+        assertThat(y.told(MembershipEvent.NodeStalled.class)).extracting(MembershipEvent.NodeStalled::node)
+                .containsExactly(Y);
+    }
+
+    @Test
+    void aFollowerKnowsHowLongEntriesHaveWaited() {
+        var y = followingX(Y).on(new HeartbeatEvent.LogGrew(new LogEnd(2, 7))).passesWith(4000, X, Z);
+        assertThat(y.state.logWaited(Y, y.nanos())).hasSeconds(4);
+
+        y.on(new HeartbeatEvent.LogApplied(5, 7));
+
+        assertThat(y.state.logWaited(Y, y.nanos())).isZero();
     }
 
     @Test
