@@ -1,39 +1,50 @@
 package org.quorate.simulation;
 
-import java.time.Duration;
+import java.util.List;
+import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 
 /**
- * No at-most-one resource stays active or promoted beyond its machine's lease, budget and drift margin.
- * Resources that need fencing are exempt, and so is one that is arriving by live migration.
+ * No at-most-one resource stays active or promoted beyond its machine's lease, budget, drift margin and grace.
+ * It meets two limits: the wait that the log has stored for the others, and the longest grace that was ever
+ * configured. Resources that need fencing are exempt, and so is one that is arriving by live migration.
  */
 final class ActiveUnderLease implements Invariant {
 
+    /** The shortest lease of any run. A stored wait counts from the start of a lease. */
+    private static final long SHORTEST_LEASE = 240_000_000L;
+
     @Override
     public void afterStep(World world) {
+        long now = world.agenda().now();
         for (var machine : world.machines()) {
-            if (machine.services().owned().isEmpty()) {
+            long leaseEnd = machine.longestLease().until();
+            if (now <= leaseEnd || machine.services().owned().isEmpty()) {
                 continue;
             }
-            if (world.agenda().now() <= machine.longestLease().until()) {
-                continue;
-            }
-            long end = machine.longestLease().until() == Long.MIN_VALUE
-                    ? Long.MIN_VALUE
-                    : machine.longestLease().until() + grace(world).toNanos();
-            if (world.agenda().now() > end) {
-                machine.services().owned().forEach((resource, truth) -> require(
-                        truth != Truth.HONEST
-                                || !world.power().isEndedByWaiting(resource, machine.name()),
-                        () -> resource + " is active on " + machine + ", whose lease and budget ended at "
-                                + end / 1e9));
-            }
+            machine.services().owned().forEach((resource, truth) -> {
+                long allowed = truth == Truth.HONEST ? allowed(machine, resource) : Promise.FOR_EVER;
+                require(allowed >= Promise.FOR_EVER || now <= leaseEnd + allowed,
+                        () -> resource + " is active on "
+                                + machine + ", whose lease, grace and budget ended at "
+                                + (leaseEnd + allowed) / 1e9);
+            });
         }
     }
 
-    /** The isolation budget plus the takeover's drift margin, which is 3 % of L + B. */
-    private static Duration grace(World world) {
+    /** How long the resource may stay after the lease. */
+    private static long allowed(Machine machine, ResourceId resource) {
+        var world = machine.world();
         var timings = world.log().longestTimings();
-        return timings.takeoverWait().minus(timings.lease());
+        long budget = timings.takeoverWait().minus(timings.lease()).toNanos();
+        var state = world.log().newest();
+        var family = state.hasGraces() ? world.cib().family(resource) : List.of(resource);
+        boolean isKilled = family.stream()
+                .allMatch(member -> world.power().isEndedByWaiting(member, machine.name()))
+                && world.happenings().of(FaultEffect.ESCAPED) == 0;
+        long configured = isKilled ? world.longestGrace().withPlannedWork() : Promise.FOR_EVER;
+        long stored = StoredTerms.waitedFor(state, resource, machine.name())
+                .map(wait -> Math.max(budget, wait.toNanos() - SHORTEST_LEASE)).orElse(Promise.FOR_EVER);
+        return Math.min(stored, budget + configured + configured / 100 * 3);
     }
 }

@@ -12,8 +12,8 @@ import org.quorate.membership.Timings;
 import org.quorate.simulation.Invariant.Agreed;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Owners;
 import org.quorate.state.MembershipFacts;
+import org.quorate.state.Owners;
 
 /** The commands that any machine has applied. Caches their results and passes them to the invariants. */
 final class CommittedLog {
@@ -123,6 +123,8 @@ final class CommittedLog {
             }
             world.trace().add(machine,
                     () -> index + " " + CommandText.of(ordered.command()) + " -> " + applied.outcome());
+            world.excuses().agreed(agreed);
+            world.longestGrace().agreed(agreed);
             invariants.forEach(invariant -> invariant.agreed(world, agreed));
             observer.committed(ordered.command(), applied);
         } else {

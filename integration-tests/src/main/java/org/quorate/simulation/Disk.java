@@ -41,9 +41,16 @@ final class Disk {
     Health health = Health.WELL;
     /** The maximum duration of a write, in nanoseconds. */
     long slowestWrite;
+    /** No write completes before this time. */
+    long stalledUntil;
 
     Disk(SortedMap<NodeName, Integer> peers) {
         configurations.put(0L, peers);
+    }
+
+    /** Draws the duration of a write that begins now. */
+    long writeTakes(Dice dice, long now) {
+        return Math.max(0, stalledUntil - now) + dice.between(0, slowestWrite);
     }
 
     /** Whether a daemon can start from this disk, now or once it has free space. */

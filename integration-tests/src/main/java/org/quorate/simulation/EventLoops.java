@@ -10,10 +10,10 @@ import org.quorate.dc.DcEffect;
 import org.quorate.dc.DcEvent;
 import org.quorate.dc.DcState;
 import org.quorate.membership.lease.HeartbeatEvent;
+import org.quorate.node.LocalState;
 import org.quorate.node.NodeController;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
-import org.quorate.node.LocalState;
 import org.quorate.node.Now;
 
 /**
@@ -148,6 +148,7 @@ final class EventLoops {
 
     private void step(List<NodeEvent> events) {
         var before = local;
+        events.forEach(machine.promises()::before);
         var step = NodeController.step(local, events,
                 new Now(machine.clock().wall(), machine.clock().boot()));
         local = step.state();
@@ -167,6 +168,7 @@ final class EventLoops {
                         .run(() -> performer.perform(machine.world().seams().wanted(daemon, effect)));
             }
         }
+        daemon.life().run(() -> events.forEach(machine.promises()::after));
     }
 
     private boolean isStart(NodeEffect effect) {

@@ -27,6 +27,11 @@ final class EverythingRuns implements Invariant {
         var state = world.log().newest();
         require(world.voterAdmin().isIdle() && state.voters().haveSettled(),
                 () -> "a change of voters has not finished: " + state.voters());
+        requireServices(world);
+    }
+
+    void requireServices(World world) {
+        var state = world.log().newest();
         for (var primitive : state.configuration().instances()) {
             if (primitive.isFenceDevice() || primitive.id().isInstance()) {
                 continue;

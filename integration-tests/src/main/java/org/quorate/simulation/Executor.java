@@ -198,6 +198,7 @@ final class Executor {
         var call = chain.getFirst();
         var id = new ResourceId(call.resource());
         var rest = new ArrayList<>(chain.subList(1, chain.size()));
+        machine.world().harms(machine, id, Harm.RELEASED);
         long left = deadlineBoot - machine.clock().boot();
         boolean isLast = rest.isEmpty() || !rest.getFirst().resource().equals(call.resource());
         Consumer<ResourceId> tell = isLast ? told : _ -> {};

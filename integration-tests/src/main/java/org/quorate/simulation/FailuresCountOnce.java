@@ -19,7 +19,8 @@ final class FailuresCountOnce implements Invariant {
         }
     }
 
-    private static ExitCode expected(Machine machine, String operation, String resource) {
+    /** The exit code of an operation on a healthy resource. */
+    static ExitCode expected(Machine machine, String operation, String resource) {
         return machine.world().hasRoles(new ResourceId(resource))
                 && operation.equals(SimulatedCib.MONITOR_OF_PROMOTED) ? ExitCode.PROMOTED : ExitCode.OK;
     }

@@ -1,8 +1,11 @@
 package org.quorate.simulation;
 
+import java.util.List;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -34,6 +37,12 @@ interface Invariant {
     /** Called when a daemon receives an agent's result. */
     default void ended(Machine machine, String operation, String resource, AgentOutcome outcome) {}
 
+    /** Called before a node harms a running or frozen service without an order. */
+    default void harms(Machine machine, ResourceId resource, Harm harm) {}
+
+    /** Called before a frozen service wakes. */
+    default void thaws(Machine machine, ResourceId resource) {}
+
     /** Called when a machine loses power. */
     default void off(Machine machine) {}
 
@@ -45,6 +54,15 @@ interface Invariant {
 
         Command command() {
             return entry.command();
+        }
+
+        /** The actions that this entry has adopted, without those that it carries over. */
+        List<Action> newActions() {
+            var transition = after.progress().transition();
+            return transition.id() == before.progress().transition().id()
+                    ? List.of()
+                    : transition.actions().stream()
+                            .filter(action -> action.id().transition() == transition.id()).toList();
         }
     }
 

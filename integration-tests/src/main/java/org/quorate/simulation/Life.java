@@ -33,6 +33,10 @@ final class Life {
         return stopped;
     }
 
+    long now() {
+        return agenda.now();
+    }
+
     void in(long nanos, Runnable what) {
         agenda.in(nanos, () -> run(what));
     }

@@ -120,11 +120,12 @@ final class LogReplication {
         disk.add(new Entry(disk.term, content));
         long written = disk.lastIndex();
         long term = disk.term;
-        if (disk.slowestWrite == 0) {
+        long takes = disk.writeTakes(dice, life.now());
+        if (takes == 0) {
             matched.put(self, written);
         } else {
             happenings.note(FaultEffect.WRITE_SLOW);
-            life.in(dice.between(0, disk.slowestWrite), () -> {
+            life.in(takes, () -> {
                 if (replica.leads() && disk.term == term) {
                     matched.merge(self, written, Math::max);
                     commit();

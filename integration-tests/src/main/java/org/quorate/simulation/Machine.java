@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
@@ -11,8 +12,9 @@ import org.quorate.model.Configuration;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.ResourceId;
+import org.quorate.node.NodeEvent;
 import org.quorate.state.Boot;
-import org.quorate.state.FeatureLevel;
+import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Kind;
 
@@ -32,6 +34,7 @@ final class Machine {
     private final Processes processes;
     private final SimulatedGuardian guardian;
     private final OneDeadlineGuardian oldGuardian = new OneDeadlineGuardian(this);
+    private final Promises promises = new Promises(this);
     private final LongestLease longestLease = new LongestLease();
     private Set<ResourceId> exempt = new TreeSet<>();
     private Configuration exemptBy = Configuration.EMPTY;
@@ -41,6 +44,9 @@ final class Machine {
     private boolean powered = true;
     private boolean unplugged;
     private boolean staysDown;
+    private long returnsAfter = RESTART_DELAY_AFTER_EXIT;
+    private boolean isShuttingDown;
+    private boolean hasLostItsLog;
     private long stoppedAt;
     private long stoppedUntil;
 
@@ -96,6 +102,10 @@ final class Machine {
         return guardian;
     }
 
+    Promises promises() {
+        return promises;
+    }
+
     LongestLease longestLease() {
         return longestLease;
     }
@@ -133,6 +143,9 @@ final class Machine {
         }
         oldGuardian.inherit();
         var inheritance = guardian.inherit();
+        isShuttingDown = false;
+        hasLostItsLog = false;
+        world.disturbedUntil(world.agenda().now());
         var life = new Life(world.agenda(), ++lives);
         world.trace().add(this, () -> "daemon starts, life " + life.number());
         var next = new SimulatedDaemon(this, life, inheritance);
@@ -172,6 +185,7 @@ final class Machine {
         if (living != null) {
             world.trace().add(this, () -> "daemon dies");
             world.happened(FaultEffect.DAEMON_KILLED);
+            promises.daemonEnded(Duration.ZERO);
             living.life().end();
             daemon = null;
         }
@@ -181,13 +195,51 @@ final class Machine {
     void exit(String why) {
         world.trace().add(this, () -> "daemon ends: " + why);
         if (daemon != null) {
-            services.runs().forEach(SimulatedAgentRun::kill);
+            var known = daemon.state().nodes().get(name);
+            if (known != null && known.presence() == NodeStatus.Presence.RESTARTING && !isShuttingDown) {
+                world.happened(FaultEffect.RESTARTED);
+                promises.daemonEnded(Command.NodeRestarting.WINDOW);
+            }
+            services.runs().forEach(SimulatedAgentRun::cutShort);
         }
         killDaemon();
         if (!staysDown) {
-            world.agenda().in(RESTART_DELAY_AFTER_EXIT, this::startDaemon);
+            world.agenda().in(returnsAfter, this::startDaemon);
         }
         staysDown = false;
+        returnsAfter = RESTART_DELAY_AFTER_EXIT;
+    }
+
+    /** Sets the time from the daemon's next exit until it is started again. */
+    void returnsAfter(long nanos) {
+        returnsAfter = nanos;
+    }
+
+    /** Sends SIGTERM to the daemon. */
+    void askToLeave() {
+        if (daemon != null) {
+            isShuttingDown = true;
+            world.excuses().asked();
+            daemon.loops().offer(new NodeEvent.LeaveAsked());
+        }
+    }
+
+    /** Whether this life of the daemon was asked to leave. */
+    boolean isShuttingDown() {
+        return isShuttingDown;
+    }
+
+    /** Simulates a failure to write the log. */
+    void loseLog() {
+        if (daemon != null) {
+            hasLostItsLog = true;
+            askToLeave();
+            daemon.logFailed();
+        }
+    }
+
+    boolean hasLostItsLog() {
+        return hasLostItsLog;
     }
 
     /** Tells the supervisor not to restart the daemon after its next exit. */
@@ -203,6 +255,8 @@ final class Machine {
         powered = false;
         boots++;
         killDaemon();
+        Stream.concat(services.active().keySet().stream(), services.paused().stream())
+                .forEach(resource -> world.excuses().broke(this, resource));
         services.clear();
         guardian.forget();
         oldGuardian.forget();
@@ -213,6 +267,7 @@ final class Machine {
     /** Simulates the reset by a watchdog. */
     void reset() {
         world.trace().add(this, () -> "is reset by its watchdog");
+        world.happened(FaultEffect.RESET);
         crash();
         world.agenda().in(world.dice().millis(200, 1200), this::boot);
     }
@@ -239,7 +294,7 @@ final class Machine {
     NodeStatus.Traits traits() {
         return new NodeStatus.Traits(kind,
                 world.power().isGuarded(name) ? NodeStatus.Isolation.GUARDIAN : NodeStatus.Isolation.NONE,
-                FeatureLevel.NEWEST, currentBoot(),
+                world.plannedWork().featureLevel(), currentBoot(),
                 world.graces().hasWatchdog(name) ? SimulatedWatchdog.RESET_TAKES : Duration.ZERO);
     }
 
@@ -258,6 +313,7 @@ final class Machine {
             return;
         }
         long until = world.agenda().now() + nanos;
+        world.disturbedUntil(until);
         if (living.life().isStopped()) {
             stoppedUntil = Math.max(stoppedUntil, until);
             return;

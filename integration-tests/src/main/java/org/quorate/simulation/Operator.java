@@ -2,8 +2,10 @@ package org.quorate.simulation;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -22,7 +24,9 @@ final class Operator {
 
     /** The operator's commands. */
     enum Act {
-        WRITE, MOVE, RESTART, CLEANUP, REFRESH, STANDBY, ONLINE, STOP, START, SLOWER, FASTER
+        WRITE, MOVE, RESTART, CLEANUP, REFRESH, STANDBY, ONLINE, STOP, START, SLOWER, FASTER, //
+        MAINTAIN, END_MAINTENANCE, UNMANAGE, MANAGE, //
+        LONG_GRACE, SHORT_GRACE, NO_GRACE, STOP_ON_LEASE_LOSS, PAUSE_ON_LEASE_LOSS
     }
 
     /** The attribute name prefix. Each write sets a separate attribute on the first node. */
@@ -30,9 +34,15 @@ final class Operator {
     private static final NodeName FIRST = new NodeName("n1");
     private static final Origin ORIGIN = new Origin("root", "n1", "simulation");
     private static final long LIMIT = 3_000_000_000L;
+    /** The commands that ask for a stop. */
+    private static final Set<Act> MOVING = EnumSet.of(Act.MOVE, Act.RESTART, Act.STANDBY, Act.STOP);
+    /** The commands that keep a service from running until they are undone. */
+    private static final Set<Act> HOLDING_BACK = EnumSet.of(Act.STANDBY, Act.STOP, Act.MAINTAIN,
+            Act.UNMANAGE);
     private static final ResourceId DB = SimulatedCib.DB;
 
     private final World world;
+    private boolean hasHeldBack;
     private long keys;
     private long numbers;
     private final SortedMap<String, Long> acknowledged = new TreeMap<>();
@@ -44,6 +54,11 @@ final class Operator {
     /** The writes that were acknowledged, and the index at which each was agreed. */
     SortedMap<String, Long> acknowledged() {
         return Collections.unmodifiableSortedMap(acknowledged);
+    }
+
+    /** Whether a command was typed that may keep a service from running. */
+    boolean hasHeldBack() {
+        return hasHeldBack;
     }
 
     static boolean has(ClusterState state, String written) {
@@ -63,6 +78,10 @@ final class Operator {
     void act(Act act, NodeName node) {
         var at = world.machine(node).clock().wall();
         world.trace().add("op", () -> act + " " + node);
+        hasHeldBack |= HOLDING_BACK.contains(act);
+        if (MOVING.contains(act)) {
+            world.excuses().asked();
+        }
         switch (act) {
             case WRITE -> write(node);
             case MOVE -> submit(act, node,
@@ -75,11 +94,20 @@ final class Operator {
             case STANDBY -> submit(act, node, attribute(node, "standby", "on"));
             case ONLINE -> submit(act, node, attribute(node, "standby", "off"));
             case STOP -> submit(act, node,
-                    edit(List.of(new ConfigurationEdit.SetMeta(DB, "target-role", "Stopped"))));
+                    meta("target-role", "Stopped"));
             case START -> submit(act, node,
-                    edit(List.of(new ConfigurationEdit.SetMeta(DB, "target-role", "Started"))));
-            case SLOWER -> submit(act, node, detection("1s"));
-            case FASTER -> submit(act, node, detection("400ms"));
+                    meta("target-role", "Started"));
+            case SLOWER -> submit(act, node, property("failure-detection", "1s"));
+            case FASTER -> submit(act, node, property("failure-detection", "400ms"));
+            case MAINTAIN -> submit(act, node, property("maintenance-mode", "true"));
+            case END_MAINTENANCE -> submit(act, node, property("maintenance-mode", "false"));
+            case UNMANAGE -> submit(act, node, meta("is-managed", "false"));
+            case MANAGE -> submit(act, node, meta("is-managed", "true"));
+            case LONG_GRACE -> submit(act, node, meta("grace", "3s"));
+            case SHORT_GRACE -> submit(act, node, meta("grace", "700ms"));
+            case NO_GRACE -> submit(act, node, meta("grace", "0"));
+            case STOP_ON_LEASE_LOSS -> submit(act, node, meta("on-lease-loss", "stop"));
+            case PAUSE_ON_LEASE_LOSS -> submit(act, node, meta("on-lease-loss", "pause"));
         }
     }
 
@@ -107,6 +135,12 @@ final class Operator {
         }
     }
 
+    /** Turns graces on, by way of the leader. */
+    void turnOnGraces() {
+        world.machines().stream().filter(Machine::leads)
+                .forEach(machine -> submit(machine.name(), new Command.TurnOnGraces(machine.clock().wall())));
+    }
+
     /** Ends a standby. */
     void online(NodeName by, NodeName node) {
         submit(by, attribute(node, "standby", "off"));
@@ -121,9 +155,13 @@ final class Operator {
         return edit(List.of(new ConfigurationEdit.SetNodeAttribute(node, name, value)));
     }
 
-    private Command detection(String duration) {
+    private Command meta(String name, String value) {
+        return edit(List.of(new ConfigurationEdit.SetMeta(DB, name, value)));
+    }
+
+    private Command property(String name, String value) {
         return edit(List.of(new ConfigurationEdit.SetValues(Section.PROPERTIES,
-                NvSet.of(new TreeMap<>(Map.of("failure-detection", duration))))));
+                NvSet.of(new TreeMap<>(Map.of(name, value))))));
     }
 
     private void write(NodeName node) {

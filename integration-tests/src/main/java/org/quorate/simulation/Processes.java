@@ -20,6 +20,13 @@ final class Processes {
 
     /** Kills the resource's processes and removes its addresses. An unkillable resource survives this. */
     void kill(ResourceId resource) {
+        if (services.isFrozen(resource) || isKillable(resource)) {
+            world.harms(machine, resource, Harm.KILLED);
+        }
+        end(resource);
+    }
+
+    private void end(ResourceId resource) {
         killAgents(resource);
         killIfPaused(resource);
         if (services.isActive(resource) && isKillable(resource)) {
@@ -33,29 +40,38 @@ final class Processes {
     void killIfPaused(ResourceId resource) {
         if (services.isPaused(resource)) {
             world.trace().add(machine, () -> "killed the paused " + resource);
+            if (services.isFrozen(resource)) {
+                world.happened(FaultEffect.KILLED_FROZEN);
+            }
             services.die(resource);
         }
     }
 
     /** @return whether the pause is certain; otherwise the resource was killed */
     boolean pause(ResourceId resource) {
-        killAgents(resource);
         if (services.isPaused(resource)) {
             return true;
         }
+        world.harms(machine, resource, Harm.PAUSED);
+        killAgents(resource);
         if (!isKillable(resource) || !world.graces().canPause(machine.name())
                 || world.dice().chance(UNCERTAIN_PERCENT)) {
             world.trace().add(machine, () -> "the pause of " + resource + " is not certain");
-            kill(resource);
+            world.happened(FaultEffect.PAUSE_UNCERTAIN);
+            world.excuses().broke(machine, resource);
+            end(resource);
             return false;
         }
         world.trace().add(machine, () -> "paused " + resource);
+        world.happened(FaultEffect.PAUSED);
         services.pause(resource);
         return true;
     }
 
     void thaw(ResourceId resource) {
         if (services.isPaused(resource)) {
+            world.thaws(machine, resource);
+            world.happened(FaultEffect.THAWED);
             services.thaw(resource);
             world.trace().add(machine,
                     () -> (services.isActive(resource) ? "THAWED " : "nothing to thaw of ") + resource);
@@ -63,7 +79,7 @@ final class Processes {
     }
 
     boolean isKillable(ResourceId resource) {
-        return !world.power().isUnkillable(resource);
+        return !world.power().isUnkillable(resource) && !services.hasEscaped(resource);
     }
 
     /** Whether the resource has its exclusive role here, and killing would not end that. */
@@ -73,6 +89,6 @@ final class Processes {
 
     private void killAgents(ResourceId resource) {
         services.runs().stream().filter(run -> run.resource().equals(resource))
-                .forEach(SimulatedAgentRun::kill);
+                .forEach(SimulatedAgentRun::cutShort);
     }
 }

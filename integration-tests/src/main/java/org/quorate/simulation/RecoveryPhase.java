@@ -3,6 +3,7 @@ package org.quorate.simulation;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
+import org.quorate.model.OptionCatalog;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
 
@@ -45,6 +46,7 @@ final class RecoveryPhase {
         for (var machine : world.machines()) {
             for (var resource : List.copyOf(machine.services().active().keySet())) {
                 if (machine.services().active().get(resource) == Services.Truth.DENIED) {
+                    world.excuses().broke(machine, resource);
                     machine.services().die(resource);
                 }
             }
@@ -63,11 +65,13 @@ final class RecoveryPhase {
                 world.voterAdmin().replace(machine.name(), 0);
             }
         }
+        world.disturbedUntil(calm);
         world.voterAdmin().hurry();
         world.agenda().in(2 * LOOK_EVERY, this::look);
     }
 
     private void look() {
+        endMaintenance();
         boolean all = world.machines().stream()
                 .allMatch(m -> !world.log().newestVoters().contains(m.name()) || isStayingMember(m));
         long now = world.agenda().now();
@@ -102,8 +106,21 @@ final class RecoveryPhase {
         }
     }
 
+    /** Maintenance keeps a node from stopping what it must, so it ends before all nodes are back. */
+    private void endMaintenance() {
+        var configuration = world.log().newest().configuration();
+        if (Promise.isUnmanaged(configuration, SimulatedCib.DB)) {
+            var act = OptionCatalog.isOn(configuration, "maintenance-mode")
+                    ? Operator.Act.END_MAINTENANCE
+                    : Operator.Act.MANAGE;
+            world.machines().stream().filter(Machine::leads)
+                    .forEach(leader -> world.operator().act(act, leader.name()));
+        }
+    }
+
     /** A delayed standby command may be committed after the command that was meant to undo it. */
     private void endLateStandbys() {
+        endMaintenance();
         for (var name : scenario.shape().machines().keySet()) {
             if (world.log().newest().configuration().node(name)
                     .filter(node -> "on".equals(node.attributes().values().get("standby"))).isPresent()) {

@@ -1,6 +1,7 @@
 package org.quorate.simulation;
 
 import org.quorate.decision.Scheduler;
+import org.quorate.state.TermsChanges;
 import org.quorate.transition.Readiness;
 
 /** After a completed transition the next one is empty, and an idle cluster writes nothing. */
@@ -11,6 +12,8 @@ final class RestIsIdle implements Invariant {
         var state = world.log().newest();
         require(Readiness.isComplete(state.progress()),
                 () -> "the transition has not ended: " + state.progress());
+        require(TermsChanges.awaited(state).isEmpty(),
+                () -> TermsChanges.awaited(state) + " have not confirmed their terms");
         var now = leader(world).clock().wall();
         var decision = Scheduler.schedule(state, now);
         require(!decision.isNeeded(state), () -> "the next transition is " + decision.transition());

@@ -38,6 +38,12 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     static Scenario draw(long seed, ClusterShape shape, long drift) {
+        return new GraceDraw(Dice.of(~seed * 53 + shape.machines().size()), withDefaultGraces(seed, shape, drift))
+                .draw();
+    }
+
+    /** Like {@link #draw}, but without the set-ups and troubles of {@link GraceDraw}. */
+    static Scenario withDefaultGraces(long seed, ClusterShape shape, long drift) {
         var scenario = withQuickDecisions(seed, shape, drift);
         var dice = Dice.of(~seed * 47 + shape.machines().size());
         if (!dice.chance(SLOW_DECISIONS_PERCENT)) {
@@ -114,6 +120,11 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
         return drawn.with(plots.plot(story, from.plusMillis(500).toNanos()));
     }
 
+    /** This scenario with live migration. */
+    Scenario migrating() {
+        return with(SimulatedCib.MIGRATING).with(GraceDraw.withMoves(Dice.of(~seed * 59), this));
+    }
+
     Scenario with(SimulatedCib other) {
         return new Scenario(seed, shape, other, ppm, chaos, graces, troubles, power);
     }
@@ -135,6 +146,7 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     List<ConfigurationEdit> edits() {
         var edits = new ArrayList<>(cib.edits());
         edits.addAll(power.edits(new TreeSet<>(shape.machines().keySet())));
+        edits.addAll(graces.options());
         return edits;
     }
 

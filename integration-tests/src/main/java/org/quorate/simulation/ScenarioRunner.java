@@ -9,7 +9,7 @@ final class ScenarioRunner {
     /** The fault-free time at the start, in nanoseconds. */
     static final long BOOT = 3_000_000_000L;
     /** More events than this in one run indicate a livelock. */
-    private static final long MOST_STEPS = 60_000;
+    private static final long MOST_STEPS = 90_000;
 
     /** How often recovery is checked, so that a run can end early. */
     private static final long NEXT_LOOK = 500_000_000L;
@@ -41,7 +41,8 @@ final class ScenarioRunner {
                 new FailuresCountOnce(), new OwnersAreKnown(), new OrderHolds(), new DecidedOnNewestState(),
                 new TransitionsStaySmall(),
                 new NothingInFlightForgotten(), new FencedBeforeTakeover(), new EverythingRuns(),
-                new RestIsIdle());
+                new RestIsIdle(), new ThawedOnlyIfUnclaimed(), new UnmanagedIsLeftAlone(),
+                new HealthyIsLeftAlone(), new StopsAreNotCutShort(), new GracesAreKept(), new HealsInTime());
     }
 
     static Result run(Scenario scenario, Trace.Reader reader) {

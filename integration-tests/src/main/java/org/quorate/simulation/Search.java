@@ -49,7 +49,7 @@ public final class Search {
     }
 
     private int replay() {
-        var result = run(Scenario.draw(options.from(), options.shapeOf(options.from())),
+        var result = run(options.scenarioOf(options.from()),
                 Trace.Reader.SOMEBODY);
         result.trace().forEach(out::println);
         return result.violation().isPresent() ? 1 : 0;
@@ -77,7 +77,7 @@ public final class Search {
 
     private void work() {
         for (long seed = next.getAndIncrement(); isWanted(seed); seed = next.getAndIncrement()) {
-            var result = run(Scenario.draw(seed, options.shapeOf(seed)), Trace.Reader.NOBODY);
+            var result = run(options.scenarioOf(seed), Trace.Reader.NOBODY);
             done.incrementAndGet();
             steps.addAndGet(result.steps());
             happenings.add(result.happenings());
@@ -108,7 +108,8 @@ public final class Search {
         var least = new Minimizer(scenario -> run(scenario, Trace.Reader.NOBODY))
                 .minimize(failure);
         out.println("\n== seed " + seed + ": " + failure.violation().orElseThrow().getMessage());
-        out.println("replay: ./verify --replay " + seed + " --nodes " + failure.scenario().shape().word());
+        out.println("replay: ./verify --replay " + seed + " --nodes " + failure.scenario().shape().word()
+                + (options.isMigrating(seed) ? " --migrating 1" : ""));
         out.println("least: " + least.scenario().troubles().size() + " of "
                 + failure.scenario().troubles().size() + " troubles");
         run(least.scenario(), Trace.Reader.SOMEBODY).trace().forEach(out::println);

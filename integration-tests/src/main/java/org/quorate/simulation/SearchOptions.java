@@ -8,13 +8,14 @@ import java.util.List;
  * The command line options of the search.
  *
  * @param replay whether to print the trace of one seed, whatever its result
+ * @param migratingOneIn every seed that this divides has live migration and extra moves; zero for none
  * @param limit no new seed starts after this time; zero for no limit
  */
 record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration limit, boolean replay,
-        int threads) {
+        int threads, int migratingOneIn) {
 
-    static final String USAGE = "--seeds N [--from SEED] [--nodes 3|5|7|2+1] | --minutes M"
-            + " | --replay SEED --nodes SHAPE";
+    static final String USAGE = "--seeds N [--from SEED] [--nodes 3|5|7|2+1] [--migrating N] | --minutes M"
+            + " | --replay SEED --nodes SHAPE [--migrating N]";
 
     SearchOptions {
         shapes = List.copyOf(shapes);
@@ -27,6 +28,7 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
         var shapes = new ArrayList<ClusterShape>();
         var limit = Duration.ZERO;
         boolean replay = false;
+        int migrating = 0;
         int threads = Runtime.getRuntime().availableProcessors();
         for (int i = 0; i < arguments.length; i += 2) {
             var value = i + 1 < arguments.length ? arguments[i + 1] : "";
@@ -34,6 +36,7 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
                 case "--seeds" -> seeds = number(arguments[i], value);
                 case "--from" -> from = number(arguments[i], value);
                 case "--threads" -> threads = (int) number(arguments[i], value);
+                case "--migrating" -> migrating = (int) Math.min(number(arguments[i], value), Integer.MAX_VALUE);
                 case "--nodes" -> shapes.add(ClusterShape.of(value).orElseThrow(
                         () -> new IllegalArgumentException(
                                 "--nodes is one of 3, 5, 7 and 2+1, not '" + value + "'")));
@@ -51,7 +54,7 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
         }
         return new SearchOptions(seeds, from,
                 shapes.isEmpty() ? List.of(ClusterShape.THREE, ClusterShape.TWO_AND_ARBITER) : shapes,
-                limit, replay, threads);
+                limit, replay, threads, migrating);
     }
 
     private static long number(String option, String value) {
@@ -64,6 +67,15 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
             // Reported below, like a negative number.
         }
         throw new IllegalArgumentException(option + " needs a number, not '" + value + "'");
+    }
+
+    Scenario scenarioOf(long seed) {
+        var scenario = Scenario.draw(seed, shapeOf(seed));
+        return isMigrating(seed) ? scenario.migrating() : scenario;
+    }
+
+    boolean isMigrating(long seed) {
+        return migratingOneIn > 0 && seed % migratingOneIn == 0;
     }
 
     /** Consecutive seeds cycle through the shapes. */

@@ -2,12 +2,15 @@ package org.quorate.simulation;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.quorate.agent.AgentAction;
 import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
 
@@ -35,6 +38,8 @@ final class Services {
     private final SortedSet<ResourceId> paused = new TreeSet<>();
     /** The paused resources that have processes,. */
     private final SortedMap<ResourceId, Frozen> frozen = new TreeMap<>();
+    /** The services whose processes the guardian cannot find. */
+    private final Set<ResourceId> escaped = new HashSet<>();
     private long changes;
 
     /** @param claims gives the action that makes a machine a resource's owner */
@@ -172,8 +177,29 @@ final class Services {
         changed();
     }
 
+    /** Whether the service runs or is frozen, and nobody was told otherwise. */
+    boolean isHealthy(ResourceId resource) {
+        var asleep = frozen.get(resource);
+        return (asleep == null ? active.get(resource) : asleep.truth()) == Truth.HONEST;
+    }
+
+    /** Whether an agent is at work on the service that does more than look at it. */
+    boolean isChanging(ResourceId resource) {
+        return runs.stream()
+                .anyMatch(run -> run.resource().equals(resource) && run.action() != AgentAction.MONITOR);
+    }
+
+    void escape(ResourceId resource) {
+        escaped.add(resource);
+    }
+
+    boolean hasEscaped(ResourceId resource) {
+        return escaped.contains(resource);
+    }
+
     private void changed() {
         changes++;
+        escaped.retainAll(active.keySet());
         owned.clear();
         active.forEach((resource, truth) -> {
             boolean isOwned = switch (claims.apply(resource)) {

@@ -47,7 +47,12 @@ final class SimulatedAgentRun {
     static SimulatedAgentRun begin(Machine machine, AgentCall call, Purpose purpose,
             Consumer<AgentOutcome> then) {
         var run = new SimulatedAgentRun(machine, call, purpose, then);
-        machine.processes().killIfPaused(run.resource());
+        if (machine.services().isPaused(run.resource())) {
+            if (!run.takesDown()) {
+                machine.world().harms(machine, run.resource(), Harm.KILLED);
+            }
+            machine.processes().killIfPaused(run.resource());
+        }
         machine.services().add(run);
         var agenda = machine.world().agenda();
         if (run.plan.effectAfter() == 0) {
@@ -194,9 +199,28 @@ final class SimulatedAgentRun {
     /** Cancels the run at the daemon's request. The daemon receives the outcome. */
     void cancel() {
         if (!over) {
+            noteCut();
             end();
             then.accept(new AgentOutcome.CouldNotRun("cancelled"));
         }
+    }
+
+    /** Kills the agent by a decision of the daemon or the guardian. */
+    void cutShort() {
+        if (!over) {
+            noteCut();
+            kill();
+        }
+    }
+
+    private void noteCut() {
+        if (takesDown()) {
+            machine.world().harms(machine, resource(), Harm.STOP_CUT);
+        }
+    }
+
+    private boolean takesDown() {
+        return call.action() == AgentAction.STOP || call.action() == AgentAction.DEMOTE;
     }
 
     /** Kills the agent from outside. If its daemon is still alive, it sees the agent end with a signal. */

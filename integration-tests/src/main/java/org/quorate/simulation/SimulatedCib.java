@@ -41,6 +41,10 @@ enum SimulatedCib {
     static final String MONITOR_OF_PROMOTED = "monitor_1000";
     static final ResourceId DB = new ResourceId("db");
     private static final ResourceId CLONE = new ResourceId("db-clone");
+    private static final Map<SimulatedCib, List<ResourceId>> SERVICES = Map.of( //
+            ORDERED, List.of(DB, id("web")), MIGRATING, List.of(DB, id("web")), //
+            GROUP, List.of(DB, id("fs"), id("web")), WITH_PROMOTED, List.of(DB, id("fs"), id("web")), //
+            WITH_SHARED_ADDRESS, List.of(DB, id("ip")), INSTANCES, List.of(id("db:0"), id("db:1")));
     private static final AgentName DUMMY = AgentName.parse("ocf:pacemaker:Dummy").orElseThrow();
 
     List<ConfigurationEdit> edits() {
@@ -108,6 +112,20 @@ enum SimulatedCib {
             return Claim.NOTHING;
         }
         return PROMOTABLES.contains(this) && resource.equals(DB) ? Claim.PROMOTE : Claim.START;
+    }
+
+    /** The resources that agents run, without fence devices. */
+    List<ResourceId> services() {
+        return SERVICES.getOrDefault(this, List.of(DB));
+    }
+
+    /** The resources that must run together with this one, and itself. */
+    List<ResourceId> family(ResourceId resource) {
+        return switch (this) {
+            case ORDERED, MIGRATING, WITH_PROMOTED -> services().contains(resource) ? services() : List.of(resource);
+            case GROUP -> services().indexOf(resource) > 0 ? services().subList(1, 3) : List.of(resource);
+            case ONE, WITH_SHARED_ADDRESS, PROMOTABLE, INSTANCES -> List.of(resource);
+        };
     }
 
     /** Whether a pause removes an address of the resource, which its start must bring back. */

@@ -284,7 +284,6 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
 
     /** Simulates a failure to write the log. The daemon gives up its resources and then exits. */
     void logFailed() {
-        loops.offer(new NodeEvent.LeaveAsked());
         loops.offer(new NodeEvent.LeaseEnded(loops.local().mine(), "the log cannot be written"));
         life.in(5_000_000_000L, () -> machine.exit("the log failed"));
     }

@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
@@ -14,6 +16,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.Hold;
 import org.quorate.simulation.SimulatedAgentRun.Purpose;
+import org.quorate.state.Guard;
 
 /** Releases, pauses and resumes resources for one life of a daemon, like the daemon's {@code Isolator}. */
 final class SimulatedIsolator {
@@ -43,6 +46,7 @@ final class SimulatedIsolator {
     void resume(AgentCall start, Predicate<ResourceId> isTooLate) {
         var resource = new ResourceId(start.resource());
         if (isTooLate.test(resource) || !machine.services().isPaused(resource)) {
+            machine.world().excuses().broke(machine, resource);
             answerSoon(new NodeEvent.Resumed(resource, false));
             return;
         }
@@ -57,7 +61,10 @@ final class SimulatedIsolator {
         };
         if (SimulatedCib.hasAddress(resource)) {
             executor.run(key, start, Purpose.ORDERED,
-                    (outcome, _) -> done.accept(outcome.code() == ExitCode.OK));
+                    (outcome, _) -> {
+                machine.world().excuses().ended(machine, start, outcome);
+                done.accept(outcome.code() == ExitCode.OK);
+            });
         } else {
             soon(() -> done.accept(true));
         }
@@ -71,7 +78,13 @@ final class SimulatedIsolator {
     }
 
     void examine(long basedOn, Set<ResourceId> resources) {
-        soon(() -> daemon.offer(new NodeEvent.Examined(basedOn, Set.of())));
+        soon(() -> daemon.offer(new NodeEvent.Examined(basedOn,
+                resources.stream().filter(this::isUnguarded).collect(Collectors.toCollection(TreeSet::new)))));
+    }
+
+    private boolean isUnguarded(ResourceId resource) {
+        var hold = machine.guardian().orders().holds().get(resource);
+        return machine.services().hasEscaped(resource) && (hold == null || hold.guard() != Guard.WATCHDOG);
     }
 
     private void answerSoon(NodeEvent event) {
@@ -84,6 +97,7 @@ final class SimulatedIsolator {
 
     /** Runs the chain's demotions and stops in sequence. At the deadline, kills what is left first. */
     void isolate(List<AgentCall> calls, long deadline) {
+        calls.forEach(call -> machine.world().harms(machine, new ResourceId(call.resource()), Harm.RELEASED));
         var chain = new Chain(calls);
         if (deadline != Hold.NEVER && deadline - machine.clock().boot() < LEAST_TIME) {
             chain.expire();

@@ -45,6 +45,7 @@ final class SimulatedWatchdog {
             if (now < reset - early) {
                 next = Math.min(next, reset - early);
             } else if (machine.processes().wouldOutlastKilling(held.getKey())) {
+                machine.world().harms(machine, held.getKey(), Harm.RESET);
                 machine.reset();
                 return;
             }

@@ -76,6 +76,24 @@ sealed interface Trouble {
     /** An administrator stops the daemon cleanly; its supervisor starts it again later. */
     record Leave(long at, NodeName node) implements Trouble {}
 
+    /** No packet passes anywhere. */
+    record Blackout(long at, long length) implements Trouble {}
+
+    /** No write to the node's log completes. */
+    record StalledDisk(long at, long length, NodeName node) implements Trouble {}
+
+    /** All daemons are asked to leave at once. Each returns {@code length} after its exit. */
+    record AllShutDown(long at, long length) implements Trouble {}
+
+    /** An administrator restarts the daemon, and its resources keep running. */
+    record Restart(long at, NodeName node) implements Trouble {}
+
+    /** An administrator upgrades one node after the other, and turns graces on. */
+    record Upgrade(long at) implements Trouble {}
+
+    /** An administrator restarts the services that are in maintenance. They escape the guardian. */
+    record RestartedByHand(long at) implements Trouble {}
+
     /** A fence device misbehaves. */
     record BadSwitch(long at, long length, ResourceId device,
             SimulatedPowerSwitch.Fault fault) implements Trouble {}

@@ -21,6 +21,7 @@ final class TroubleDraw {
 
     /** Extending these lists would change every seed's scenario. */
     private static final List<Moment> MOMENTS = List.of(Moment.values()).subList(0, 7);
+    private static final List<Operator.Act> ACTS = List.of(Operator.Act.values()).subList(0, 11);
     private static final List<Reaction> REACTIONS = List.of(Reaction.values()).subList(0, 8);
 
     private final Dice dice;
@@ -52,7 +53,7 @@ final class TroubleDraw {
                 troubles.add(new Trouble.BadAgents(when(), length(), dice.pick(dataNodes), defect()));
             }
             if (operator) {
-                troubles.add(new Trouble.Operation(when(), dice.pick(List.of(Operator.Act.values())),
+                troubles.add(new Trouble.Operation(when(), dice.pick(ACTS),
                         dice.pick(dataNodes)));
             }
         }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
-import org.quorate.node.NodeEvent;
 import org.quorate.simulation.AgentBehaviour.Defect;
 import org.quorate.simulation.Network.Kind;
 import org.quorate.simulation.Network.Way;
@@ -28,16 +27,19 @@ final class TroubleMaker {
     }
 
     private final World world;
+    private final Targets targets;
     private final long end;
     private final List<Waiting> waiting = new ArrayList<>();
 
     TroubleMaker(World world, long end) {
         this.world = world;
+        this.targets = new Targets(world);
         this.end = end;
     }
 
     void begin(Trouble trouble) {
         world.trace().add("!!", trouble::toString);
+        world.disturbedUntil(world.agenda().now());
         switch (trouble) {
             case Trouble.PowerLoss(_, var length, var node) -> powerLoss(world.machine(node), length);
             case Trouble.DaemonKilled(_, var length, var node) -> killDaemon(world.machine(node), length);
@@ -61,7 +63,7 @@ final class TroubleMaker {
                 world.voterAdmin().replace(node, within(length));
             }
             case Trouble.BadAgents bad -> addFault(world.machine(bad.node()).behaviour(), bad);
-            case Trouble.ServicesDie(_, var node) -> servicesDie(world.machine(node).services());
+            case Trouble.ServicesDie(_, var node) -> servicesDie(world.machine(node));
             case Trouble.LaggingReplica(_, var length, var node, var lag) ->
                 lag(world.machine(node), lag, length);
             case Trouble.SlowLoop(_, var length, var node, var slowest) -> daemon(world.machine(node))
@@ -70,16 +72,22 @@ final class TroubleMaker {
                 world.machines().forEach(machine -> daemon(machine)
                         .ifPresent(living -> slowDecisions(living.loops(), slowest, length)));
             case Trouble.LateResults(_, var length, var node) ->
-                daemon(world.machine(node)).ifPresent(living -> living.sender().resultsLate(length));
+                daemon(world.machine(node)).ifPresent(living -> lateResults(living, length));
             case Trouble.WallClockSet(_, var node, var by) -> setWallClock(world.machine(node), by);
-            case Trouble.Leave(_, var node) -> daemon(world.machine(node))
-                    .ifPresent(living -> living.loops().offer(new NodeEvent.LeaveAsked()));
+            case Trouble.Leave(_, var node) -> world.machine(node).askToLeave();
+            case Trouble.Blackout(_, var length) -> cut(List.of(Kind.values()),
+                    world.machines().stream().flatMap(machine -> around(machine).stream()).toList(), length);
+            case Trouble.StalledDisk(_, var length, var node) -> stall(world.machine(node).disk(), length);
+            case Trouble.AllShutDown(_, var length) -> world.plannedWork().shutDownAll(within(length));
+            case Trouble.Restart(_, var node) -> world.plannedWork().restart(world.machine(node));
+            case Trouble.Upgrade _ -> world.plannedWork().upgrade();
+            case Trouble.RestartedByHand _ -> world.plannedWork().restartByHand();
             case Trouble.BadSwitch bad -> addFault(bad);
             case Trouble.ConfirmedDead(_, var length, var node) ->
                 confirmedDead(world.machine(node), length);
             case Trouble.Operation(_, var act, var node) -> operate(act, node);
             case Ambush ambush -> waiting.add(new Waiting(ambush));
-            case Trouble.Strike strike -> target(strike.target())
+            case Trouble.Strike strike -> targets.target(strike.target())
                     .ifPresent(machine -> {
                         world.happened(strike.target());
                         hit(strike.reaction(), machine, strike.length());
@@ -97,15 +105,27 @@ final class TroubleMaker {
         later(length, () -> disk.slowestWrite = 0);
     }
 
+    private void stall(Disk disk, long length) {
+        world.happened(FaultEffect.DISK_STALLED);
+        disk.stalledUntil = Math.max(disk.stalledUntil, world.agenda().now() + within(length));
+        world.disturbedUntil(disk.stalledUntil);
+    }
+
+    private void lateResults(SimulatedDaemon living, long length) {
+        living.sender().resultsLate(length);
+        world.disturbedUntil(end + length);
+    }
+
     private static void diskLost(Machine machine, Disk.Health health) {
         machine.crash();
         machine.disk().health = health;
     }
 
-    private void servicesDie(Services services) {
-        for (var resource : List.copyOf(services.active().keySet())) {
-            world.happened(FaultEffect.SERVICE_DIED);
-            services.die(resource);
+    private void servicesDie(Machine machine) {
+        for (var resource : List.copyOf(machine.services().active().keySet())) {
+            world.happened(FaultEffect.SERVICE_FAILED);
+            world.excuses().broke(machine, resource);
+            machine.services().die(resource);
         }
     }
 
@@ -157,26 +177,7 @@ final class TroubleMaker {
 
     /** Like {@link #moment}, for the machine that has an active resource. */
     void momentOnActiveMachine(Moment moment) {
-        target(Trouble.Target.ACTIVE).ifPresent(machine -> moment(moment, machine));
-    }
-
-    private Optional<Machine> partner(Machine of) {
-        return world.machines().stream()
-                .filter(machine -> machine != of && !machine.leads()
-                        && world.voters().contains(machine.name()))
-                .findFirst();
-    }
-
-    private Optional<Machine> target(Trouble.Target target) {
-        if (target == Trouble.Target.PARTNER) {
-            return target(Trouble.Target.ACTIVE).flatMap(this::partner);
-        }
-        return world.machines().stream().filter(machine -> switch (target) {
-            case ACTIVE -> !machine.services().owned().isEmpty();
-            case LEADER -> machine.leads();
-            case PARTNER -> false;
-            case IDLE -> machine.services().owned().isEmpty() && daemon(machine).isPresent();
-        }).findFirst();
+        targets.target(Trouble.Target.ACTIVE).ifPresent(machine -> moment(moment, machine));
     }
 
     private void trigger(Ambush ambush, Machine machine) {
@@ -196,7 +197,7 @@ final class TroubleMaker {
                 int first = world.dice().below(ways.size() / 2) * 2;
                 cut(List.of(Kind.values()), ways.subList(first, first + 2), length);
             }
-            case CUT_OFF_WITH_ONE -> partner(machine).ifPresent(partner -> {
+            case CUT_OFF_WITH_ONE -> targets.partner(machine).ifPresent(partner -> {
                 var ways = new ArrayList<>(around(machine));
                 ways.addAll(around(partner));
                 ways.removeIf(way -> way.isBetween(machine.name(), partner.name()));
@@ -231,6 +232,7 @@ final class TroubleMaker {
     }
 
     private void later(long length, Runnable what) {
+        world.disturbedUntil(world.agenda().now() + within(length));
         world.agenda().in(within(length), what);
     }
 
@@ -266,7 +268,7 @@ final class TroubleMaker {
         if (machine.disk().health == Disk.Health.WELL) {
             machine.disk().health = Disk.Health.FULL;
             world.happened(FaultEffect.DISK_FULL);
-            daemon(machine).ifPresent(SimulatedDaemon::logFailed);
+            machine.loseLog();
             later(length, () -> {
                 if (machine.disk().health == Disk.Health.FULL) {
                     machine.disk().health = Disk.Health.WELL;

@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Claim;
-import org.quorate.model.Role;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
-import org.quorate.node.NodeEvent;
+import org.quorate.model.Role;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -201,7 +200,7 @@ final class VoterAdministrator {
             var living = machine.daemon();
             if (living != null) {
                 machine.staysDown();
-                living.loops().offer(new NodeEvent.LeaveAsked());
+                machine.askToLeave();
             }
         } else {
             if (machine.daemon() == null && ++patient % ATTEMPTS_BEFORE_CONFIRM == 0) {

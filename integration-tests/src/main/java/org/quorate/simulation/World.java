@@ -33,12 +33,16 @@ final class World {
     private final List<Invariant> stepInvariants;
     private final List<Machine> machineList;
     private final VoterAdministrator voterAdmin = new VoterAdministrator(this);
+    private final Excuses excuses = new Excuses(this);
+    private final LongestGrace longestGrace = new LongestGrace(this);
+    private final PlannedWork plannedWork;
     private final CommittedLog log;
     private final SimulatedCib cib;
     private final FencingSetup power;
     private final GraceSetup graces;
     private final SimulatedPowerSwitch powerSwitch;
     private final FaultEffectCounts happenings = new FaultEffectCounts();
+    private long disturbedUntil;
 
     World(Scenario scenario, Seams seams, List<Invariant> invariants, Trace.Reader reader) {
         this.seams = seams;
@@ -59,6 +63,7 @@ final class World {
         addSpares(scenario);
         machineList = List.copyOf(machines.values());
         log = new CommittedLog(this, invariants);
+        plannedWork = new PlannedWork(this, ScenarioRunner.calmFrom(scenario));
         troubleMaker = new TroubleMaker(this, ScenarioRunner.calmFrom(scenario));
     }
 
@@ -84,6 +89,45 @@ final class World {
 
     FencingSetup power() {
         return power;
+    }
+
+    SimulatedCib cib() {
+        return cib;
+    }
+
+    Excuses excuses() {
+        return excuses;
+    }
+
+    LongestGrace longestGrace() {
+        return longestGrace;
+    }
+
+    PlannedWork plannedWork() {
+        return plannedWork;
+    }
+
+    /** Notes that a fault is at work until then. */
+    void disturbedUntil(long end) {
+        disturbedUntil = Math.max(disturbedUntil, end);
+    }
+
+    long disturbedUntil() {
+        return disturbedUntil;
+    }
+
+    /** Judges what a node is about to do to a service on its own. */
+    void harms(Machine machine, ResourceId resource, Harm harm) {
+        if (machine.services().isHealthy(resource) && cib.services().contains(resource)) {
+            invariants.forEach(invariant -> invariant.harms(machine, resource, harm));
+        }
+        if (harm != Harm.PAUSED) {
+            excuses.broke(machine, resource);
+        }
+    }
+
+    void thaws(Machine machine, ResourceId resource) {
+        invariants.forEach(invariant -> invariant.thaws(machine, resource));
     }
 
     GraceSetup graces() {
@@ -207,6 +251,7 @@ final class World {
 
     void begins(Machine machine, ActionId action, AgentCall call) {
         invariants.forEach(invariant -> invariant.begins(machine, action, call));
+        excuses.begins(machine, call);
         if (activates(call)) {
             troubleMaker.moment(Moment.STARTS, machine);
         }
@@ -215,6 +260,7 @@ final class World {
     void ended(Machine machine, AgentCall call, AgentOutcome outcome) {
         invariants.forEach(
                 invariant -> invariant.ended(machine, Invariant.operation(call), call.resource(), outcome));
+        excuses.ended(machine, call, outcome);
         if (activates(call)) {
             troubleMaker.moment(Moment.ACTIVE, machine);
         }

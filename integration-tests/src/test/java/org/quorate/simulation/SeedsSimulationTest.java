@@ -37,7 +37,9 @@ class SeedsSimulationTest {
     }
 
     private static Stream<Enum<?>> faults() {
-        return Stream.of(FaultEffect.values(), AgentBehaviour.Defect.values(), Operator.Act.values(),
+        return Stream.of(
+                EnumSet.range(FaultEffect.POWER_LOST, FaultEffect.DISK_STALLED).toArray(new FaultEffect[0]),
+                AgentBehaviour.Defect.values(), Operator.Act.values(),
                 Trouble.Moment.values(), Trouble.Reaction.values(), Trouble.Target.values(),
                 SimulatedPowerSwitch.Fault.values()).flatMap(Arrays::stream);
     }
@@ -173,7 +175,7 @@ class SeedsSimulationTest {
             "934005946, 3"})
     void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape) {
         var result = ScenarioRunner.run(
-                Scenario.draw(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),
+                Scenario.withDefaultGraces(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),
                 Trace.Reader.NOBODY);
 
         assertThat(result.broken()).as("seed %d", seed).isEmpty();

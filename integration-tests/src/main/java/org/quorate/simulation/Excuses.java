@@ -1,0 +1,117 @@
+package org.quorate.simulation;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.quorate.agent.AgentAction;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.AgentOutcome;
+import org.quorate.agent.ExitCode;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Claims;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.OtherOwner;
+import org.quorate.state.Work;
+
+/** The things that have happened in a run and that justify stopping a service. */
+final class Excuses {
+
+    private final World world;
+    /** The services that have failed or were given up, or run together with one, until they start again. */
+    private final Set<Service> broken = new HashSet<>();
+    /** The services for which another node's claim, or a fencing, was adopted, until they start again. */
+    private final Set<Service> givenAway = new HashSet<>();
+    private boolean mayMove;
+
+    private record Service(NodeName node, ResourceId resource) {
+
+        Service(Machine machine, ResourceId resource) {
+            this(machine.name(), resource.resource());
+        }
+    }
+
+    Excuses(World world) {
+        this.world = world;
+    }
+
+    /** Whether anything has happened for which the DC may stop, demote or move a service. */
+    boolean mayMove() {
+        return mayMove;
+    }
+
+    boolean isBroken(Machine machine, ResourceId resource) {
+        return broken.contains(new Service(machine, resource)) || machine.behaviour().hasLied();
+    }
+
+    boolean isGivenAway(Machine machine, ResourceId resource) {
+        return givenAway.contains(new Service(machine, resource));
+    }
+
+    /** The operator has asked for something that can move services. */
+    void asked() {
+        mayMove = true;
+    }
+
+    /** The service or one of its agents has failed, or the node has rightly given it up. */
+    void broke(Machine machine, ResourceId resource) {
+        mayMove = true;
+        world.cib().family(resource).forEach(member -> broken.add(new Service(machine, member)));
+    }
+
+    void begins(Machine machine, AgentCall call) {
+        if (call.action() == AgentAction.START || world.isClaim(call)) {
+            var service = new Service(machine, new ResourceId(call.resource()));
+            broken.remove(service);
+            givenAway.remove(service);
+        }
+    }
+
+    void ended(Machine machine, AgentCall call, AgentOutcome outcome) {
+        var resource = new ResourceId(call.resource());
+        var operation = Invariant.operation(call);
+        var expected = !operation.equals("monitor_0")
+                ? FailuresCountOnce.expected(machine, operation, call.resource())
+                : machine.services().isPromoted(resource)
+                        ? ExitCode.PROMOTED
+                        : machine.services().isActive(resource) ? ExitCode.OK : ExitCode.NOT_RUNNING;
+        if (outcome.code() != expected || (call.action() != AgentAction.MONITOR && machine.behaviour().hasLied())) {
+            broke(machine, resource);
+        }
+    }
+
+    void agreed(Invariant.Agreed entry) {
+        var state = entry.after();
+        switch (entry.command()) {
+            case Command.AdoptTransition _ -> state.progress().transition().actions().stream()
+                    .filter(action -> !state.progress().hasEnded(action))
+                    .forEach(action -> adopted(state, action.work()));
+            case Command.ConfirmDead dead -> fenced(dead.node());
+            case Command.NodeLost _ -> mayMove |= world.hasRoles(SimulatedCib.DB);
+            case Command.NodeLeaving _,Command.ChangeVoters _ -> mayMove = true;
+            default -> {
+            }
+        }
+    }
+
+    private void adopted(ClusterState state, Work work) {
+        if (work instanceof Work.Fence fence) {
+            fenced(fence.target());
+        } else if (work instanceof Work.Run run && Claims.isMadeBy(state, run)) {
+            for (var other : OtherOwner.of(state, run)) {
+                if (other.owner().isLost() && !other.owner().node().equals(run.node())) {
+                    giveAway(world.machine(other.owner().node()), other.resource());
+                }
+            }
+        }
+    }
+
+    private void fenced(NodeName node) {
+        world.cib().services().forEach(resource -> giveAway(world.machine(node), resource));
+    }
+
+    private void giveAway(Machine machine, ResourceId resource) {
+        mayMove = true;
+        world.cib().family(resource).forEach(member -> givenAway.add(new Service(machine, member)));
+    }
+}

@@ -1,0 +1,60 @@
+package org.quorate.simulation;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.dc.DcState;
+
+/**
+ * Once no fault is at work and all voters run, there is a DC within 2 s. All services run 2 s later, unless an
+ * agent, a fence device or the operator stands in the way. A takeover that has begun may add its wait.
+ */
+final class HealsInTime implements Invariant {
+
+    private static final long DC_WITHIN = 2_000_000_000L;
+    private static final long SERVICES_WITHIN = 4_000_000_000L;
+    /** How long a healthy cluster may lack a DC while its leadership moves. */
+    private static final long HANDING_OVER = 500_000_000L;
+    private static final long LOOK_EVERY = 100_000_000L;
+    private static final List<Enum<?>> OBSTACLES = Stream
+            .<Enum<?>[]>of(AgentBehaviour.Defect.values(), SimulatedPowerSwitch.Fault.values(),
+                    new Enum<?>[]{FaultEffect.SERVICE_FAILED})
+            .flatMap(Arrays::stream).toList();
+
+    private long dcSeenAt;
+    private long nextLook = ScenarioRunner.BOOT;
+
+    @Override
+    public void afterStep(World world) {
+        long now = world.agenda().now();
+        if (now < nextLook) {
+            return;
+        }
+        nextLook = now + LOOK_EVERY;
+        if (!world.voterAdmin().isIdle() || world.log().newestVoters().stream()
+                .anyMatch(voter -> world.machine(voter).daemon() == null)) {
+            world.disturbedUntil(now);
+        }
+        if (world.machines().stream().anyMatch(HealsInTime::isDc)) {
+            dcSeenAt = now;
+        }
+        long healed = world.disturbedUntil();
+        if (now > healed + DC_WITHIN) {
+            require(now < dcSeenAt + HANDING_OVER,
+                    () -> "there is no DC, and nothing was in the way since " + healed / 1e9);
+        }
+        if (now > healed + SERVICES_WITHIN + world.longestGrace().ofAnyResource()
+                && !world.operator().hasHeldBack() && OBSTACLES.stream().allMatch(obstacle -> world.happenings().of(obstacle) == 0)) {
+            try {
+                new EverythingRuns().requireServices(world);
+            } catch (Violation late) {
+                require(false, () -> "nothing was in the way since " + healed / 1e9 + ": " + late.getMessage());
+            }
+        }
+    }
+
+    private static boolean isDc(Machine machine) {
+        var living = machine.daemon();
+        return living != null && living.loops().dc().office() == DcState.Office.IN;
+    }
+}

@@ -1,0 +1,61 @@
+package org.quorate.simulation;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.quorate.agent.AgentAction;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.AgentOutcome;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.state.ActionId;
+
+/**
+ * No service is paused, stopped or killed unless it failed, the operator asked for it, a takeover may have
+ * begun, or its {@link Promise} has run out.
+ */
+final class HealthyIsLeftAlone implements Invariant {
+
+    /** The longest lease of any run. An action that ended so shortly before its end may be unreported. */
+    private static final long LEASE = 600_000_000L;
+
+    /** When an ordered action last began or ended on each node. */
+    private final Map<NodeName, Long> acted = new HashMap<>();
+
+    @Override
+    public void begins(Machine machine, ActionId action, AgentCall call) {
+        var world = machine.world();
+        var resource = new ResourceId(call.resource());
+        if (call.action() != AgentAction.MONITOR) {
+            acted.put(machine.name(), world.agenda().now());
+        }
+        boolean takesDown = call.action() == AgentAction.STOP || call.action() == AgentAction.DEMOTE;
+        if (takesDown && world.cib().services().contains(resource) && machine.services().isHealthy(resource)
+                && world.agenda().now() > ScenarioRunner.BOOT && world.log().newest().hasGraces()) {
+            require(world.excuses().mayMove(), () -> "the DC orders " + call.action().word() + " " + resource
+                    + " on " + machine + ", though nothing has failed, was asked for or was taken over");
+        }
+    }
+
+    @Override
+    public void ended(Machine machine, String operation, String resource, AgentOutcome outcome) {
+        if (!operation.startsWith("monitor")) {
+            acted.put(machine.name(), machine.world().agenda().now());
+        }
+    }
+
+    @Override
+    public void harms(Machine machine, ResourceId resource, Harm harm) {
+        var excuses = machine.world().excuses();
+        if (harm == Harm.STOP_CUT || harm == Harm.RESET || excuses.isBroken(machine, resource)
+                || excuses.isGivenAway(machine, resource) || machine.isShuttingDown()) {
+            return;
+        }
+        var promises = machine.promises();
+        boolean wasBusy = acted.getOrDefault(machine.name(), Long.MIN_VALUE) >= promises.leaseEnd(resource)
+                - LEASE
+                || machine.services().isChanging(resource);
+        require(promises.isOver(resource, harm == Harm.PAUSED || wasBusy ? Promise::runs : Promise::lives),
+                () -> "the healthy " + resource + " is " + harm + " on " + machine + "; "
+                        + promises.describe(resource));
+    }
+}

@@ -1,0 +1,53 @@
+package org.quorate.simulation;
+
+import org.quorate.state.Command;
+
+/** The longest that the configuration has ever let a node keep a resource beyond its lease and budget. */
+final class LongestGrace {
+
+    /** The time to stop and the reset, on top of the grace under a watchdog. */
+    private static final long WATCHDOG_ADDS = 5_000_000_000L + SimulatedWatchdog.RESET_TAKES.toNanos();
+    /** The timeouts of the demotions and stops of the largest family. */
+    private static final long STOPPING = 6_000_000_000L;
+
+    private final World world;
+    private long configured;
+    private long planned;
+
+    LongestGrace(World world) {
+        this.world = world;
+    }
+
+    void agreed(Invariant.Agreed entry) {
+        var state = entry.after();
+        if (entry.command() instanceof Command.NodeRestarting) {
+            planned = Math.max(planned, Command.NodeRestarting.WINDOW.toNanos());
+        }
+        if (!state.hasGraces() || state.configuration().primitives().isEmpty()) {
+            return;
+        }
+        if (Promise.isQuorumGivenUp(state, world)) {
+            planned = Math.max(planned, Promise.quorumGrace(state.configuration()) + STOPPING
+                    + Command.NodeRestarting.WINDOW.toNanos());
+        }
+        if (entry.command() instanceof Command.EditConfiguration || !entry.before().hasGraces()) {
+            for (var resource : world.cib().services()) {
+                world.machines().forEach(machine -> configured = Math.max(configured,
+                        Promise.grace(state.configuration(), resource, machine)));
+                if (Promise.isUnmanaged(state.configuration(), resource)) {
+                    planned = Promise.FOR_EVER;
+                }
+            }
+        }
+    }
+
+    /** The longest grace of any resource, and what a watchdog adds. */
+    long ofAnyResource() {
+        return configured + (world.graces().watchdogs().isEmpty() ? 0 : WATCHDOG_ADDS);
+    }
+
+    /** Like {@link #ofAnyResource}, and what restarts, shutdowns and maintenance have added. */
+    long withPlannedWork() {
+        return ofAnyResource() + planned;
+    }
+}

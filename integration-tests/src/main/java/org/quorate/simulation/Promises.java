@@ -1,0 +1,161 @@
+package org.quorate.simulation;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.quorate.model.Claim;
+import org.quorate.model.ResourceId;
+import org.quorate.node.NodeEvent;
+import org.quorate.state.ClusterState;
+import org.quorate.state.PossibleOwner;
+
+/**
+ * The {@link Promise} of each resource on one machine, and the end of the lease that it counts from. A promise
+ * gets weaker with any state that the node applies. It gets stronger only once the node has confirmed its terms.
+ */
+final class Promises {
+
+    /** A clock that is 1 % fast ends a grace early. */
+    private static final int DRIFT_PERCENT = 2;
+    /** Deadlines reach the guardian in whole milliseconds. */
+    private static final long ROUNDING = 2_000_000;
+
+    /** What is known of one resource. */
+    private static final class Kept {
+
+        Promise promise = Promise.NONE;
+        long leaseEnd;
+        /** Whether the lease of the current incarnation covers it. */
+        boolean isRenewed;
+    }
+
+    private final Machine machine;
+    private final Map<ResourceId, Kept> kept = new HashMap<>();
+    private ClusterState applied = ClusterState.EMPTY;
+    private NodeEvent.@Nullable LeaseHeld lease;
+    private long leaseEnd;
+
+    Promises(Machine machine) {
+        this.machine = machine;
+    }
+
+    /** Takes note of what weakens a promise, before the node reacts to it. */
+    void before(NodeEvent event) {
+        switch (event) {
+            case NodeEvent.Applied(var state) -> {
+                applied = state;
+                review((known, _, promise) -> known.promise = known.promise.orWeaker(promise));
+            }
+            case NodeEvent.LeaseHeld held -> endLeaseBy(machine.clock().worldAt(held.untilBootNanos()));
+            case NodeEvent.LeaseEnded _,NodeEvent.DeclaredLost _ ->
+                endLeaseBy(machine.world().agenda().now());
+            default -> {
+            }
+        }
+    }
+
+    /** Takes note of what strengthens a promise, after the node's reaction has taken effect. */
+    void after(NodeEvent event) {
+        if (event instanceof NodeEvent.LeaseHeld held) {
+            boolean isNew = lease == null || !lease.mine().equals(held.mine());
+            lease = held;
+            leaseEnd = machine.clock().worldAt(held.untilBootNanos());
+            if (isNew) {
+                review(this::renew);
+            }
+            kept.values().stream().filter(known -> known.isRenewed)
+                    .forEach(known -> known.leaseEnd = leaseEnd);
+        } else if (event instanceof NodeEvent.Applied) {
+            review(this::renew);
+        }
+    }
+
+    /** The daemon has ended. After a planned restart's exit, its resources have the window on top. */
+    void daemonEnded(Duration window) {
+        lease = null;
+        for (var known : kept.values()) {
+            known.leaseEnd += known.isRenewed ? window.toNanos() : 0;
+            known.isRenewed = false;
+        }
+    }
+
+    private void endLeaseBy(long end) {
+        leaseEnd = Math.min(leaseEnd, end);
+        kept.values().stream().filter(known -> known.isRenewed)
+                .forEach(known -> known.leaseEnd = Math.min(known.leaseEnd, end));
+    }
+
+    private interface Review {
+
+        void of(Kept known, List<PossibleOwner> owners, Promise promise);
+    }
+
+    private void review(Review review) {
+        for (var resource : machine.world().cib().services()) {
+            var owners = applied.resource(resource).owners().stream()
+                    .filter(owner -> owner.node().equals(machine.name())).toList();
+            review.of(kept.computeIfAbsent(resource, _ -> new Kept()), owners,
+                    owners.isEmpty() ? withoutOwner(resource) : Promise.of(applied, resource, machine));
+        }
+    }
+
+    /** An unpromoted instance has no owner. Only maintenance promises it something. */
+    private Promise withoutOwner(ResourceId resource) {
+        return machine.services().isActive(resource) && applied.hasGraces()
+                && machine.world().claim(resource) == Claim.PROMOTE
+                && !machine.services().isPromoted(resource)
+                && Promise.isUnmanaged(applied.configuration(), resource) ? Promise.UNTOUCHED : Promise.NONE;
+    }
+
+    private void renew(Kept known, List<PossibleOwner> owners, Promise promise) {
+        var held = lease;
+        var mine = owners.stream()
+                .filter(owner -> held != null && owner.incarnation().equals(held.mine()) && !owner.isLost())
+                .findFirst();
+        known.isRenewed = held != null && (mine.isPresent() || owners.isEmpty());
+        if (known.isRenewed) {
+            known.leaseEnd = leaseEnd;
+            if (leaseEnd > machine.world().agenda().now()
+                    && mine.stream().allMatch(StoredTerms::areConfirmed)) {
+                known.promise = promise;
+            }
+        }
+    }
+
+    Promise of(ResourceId resource) {
+        var known = kept.get(resource);
+        return known == null ? Promise.NONE : known.promise;
+    }
+
+    /** The end of the last lease that covered the resource, in true time. */
+    long leaseEnd(ResourceId resource) {
+        var known = kept.get(resource);
+        return known == null ? 0 : known.leaseEnd;
+    }
+
+    /** Whether that part of the resource's promise has run out. */
+    boolean isOver(ResourceId resource, ToLongFunction<Promise> part) {
+        var promise = of(resource);
+        return (promise.equals(Promise.NONE) && !isCovered(resource))
+                || hasPassed(part.applyAsLong(promise), leaseEnd(resource));
+    }
+
+    private boolean isCovered(ResourceId resource) {
+        var known = kept.get(resource);
+        return known != null && known.isRenewed && applied.hasGraces()
+                && applied.resource(resource).owners().stream()
+                        .anyMatch(owner -> owner.node().equals(machine.name()));
+    }
+
+    /** Whether any clock can have counted that length since that time. */
+    boolean hasPassed(long length, long since) {
+        return machine.world().agenda().now() >= since + length - length / 100 * DRIFT_PERCENT - ROUNDING;
+    }
+
+    String describe(ResourceId resource) {
+        return "its lease ended at " + leaseEnd(resource) / 1e9 + ", with " + of(resource);
+    }
+}
