@@ -167,11 +167,12 @@ final class SimulatedAgentRun {
         };
     }
 
-    /** Notes a false "stopped" or "unpromoted" report. The cluster has no way to detect it. */
+    /** Notes a false "stopped", "unpromoted" or "not installed". The cluster has no way to detect it. */
     private void noteLie(ExitCode code) {
         boolean isPromoted = machine.services().isPromoted(resource());
         boolean denies = switch (call.action()) {
             case STOP, MIGRATE_TO -> code == ExitCode.OK;
+            case START -> code == ExitCode.NOT_INSTALLED;
             case DEMOTE -> code == ExitCode.OK && isPromoted;
             case MONITOR -> code == ExitCode.NOT_RUNNING || code == ExitCode.ARGS
                     || code == ExitCode.NOT_INSTALLED || (isPromoted && isProbe()
