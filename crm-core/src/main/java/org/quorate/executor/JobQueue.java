@@ -16,8 +16,8 @@ import java.util.TreeSet;
 
 /**
  * The queue of agent jobs. The most urgent job starts first, and among equals the oldest. The jobs of one
- * resource run one at a time and in order. There is a node-wide limit per kind. Monitors and checks have their
- * own limits, so they delay no start if they hang. Each job runs on a virtual thread. Thread-safe.
+ * resource run one at a time and in order. There is a node-wide limit per kind. Monitors and checks have
+ * their own limits, so they delay no start if they hang. Each job runs on a virtual thread. Thread-safe.
  */
 final class JobQueue {
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A list of objects that is being edited. Each step takes constant time, because a commit may have thousands. */
+/** A list that is being edited. Each step takes constant time, because a commit may have thousands. */
 final class EditedList<T> {
 
     private final Function<T, ResourceId> idOf;

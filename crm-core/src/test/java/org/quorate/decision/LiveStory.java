@@ -1,5 +1,6 @@
 package org.quorate.decision;
 
+import org.quorate.model.Score;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.quorate.model.ConfigurationEdit;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 /** Three nodes whose DC decides after every event. The test chooses which action ends next. */
 final class LiveStory {
 
+    static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final int MOST_ACTIONS = 1000;
 
     final Story story = Story.ofUpgraded(3);
@@ -36,6 +38,11 @@ final class LiveStory {
 
     LiveStory() {
         story.delete("db");
+    }
+
+    static Constraint prefers(String resource, String node, int score) {
+        return new Constraint.Location(Story.r(resource + "-on-" + node), Story.r(resource),
+                new Constraint.Preference.OfNode(Story.n(node), new Score(score)));
     }
 
     /** Commits resources, constraints and other edits together. */

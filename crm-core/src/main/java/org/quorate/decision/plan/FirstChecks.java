@@ -26,7 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds the node attributes that decide a placement, and that are about to get their first value on a node. */
+/** Finds the node attributes that decide a placement and are about to get their first value on a node. */
 public final class FirstChecks {
 
     /** No value is expected later than this after the last commit, the node's join or the setter's start. */

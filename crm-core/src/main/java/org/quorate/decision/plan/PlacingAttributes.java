@@ -46,7 +46,8 @@ final class PlacingAttributes {
     }
 
     private static List<ResourceId> subjects(Configuration configuration, Constraint location) {
-        if (!(location instanceof Constraint.LocationOfMany(_, Constraint.Subject.Pattern(var regex), _, _))) {
+        if (!(location instanceof Constraint.LocationOfMany many
+                && many.subject() instanceof Constraint.Subject.Pattern(var regex))) {
             return location.resources();
         }
         boolean isInverted = regex.startsWith("!");
