@@ -17,6 +17,7 @@ import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
+import org.quorate.state.Owners;
 
 /**
  * Finds resources that killing does not stop and that have no other protection. After their node is lost, the
@@ -82,7 +83,7 @@ final class Hazards {
         var nodes = state.nodes().values().stream()
                 .filter(node -> node.isMember() && node.traits().kind() == NodeStatus.Kind.NODE).toList();
         return !nodes.isEmpty()
-                && nodes.stream().allMatch(node -> node.traits().isolation() == Isolation.WATCHDOG);
+                && nodes.stream().allMatch(node -> Owners.isolationOf(state, node) == Isolation.WATCHDOG);
     }
 
     private boolean isHard(Primitive primitive) {

@@ -9,7 +9,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Owners;
 
-/** Checks that watchdogs reset their nodes before other nodes take over. */
+/** Checks that watchdogs reset their nodes before other nodes take over, in a cluster without graces. */
 final class ResetTimes {
 
     private ResetTimes() {}
@@ -21,7 +21,7 @@ final class ResetTimes {
     static Optional<Problem> problem(ClusterState state, Configuration after) {
         var times = Owners.timings(after);
         return state.nodes().entrySet().stream()
-                .filter(node -> relies(node.getValue())
+                .filter(node -> !state.hasGraces() && relies(node.getValue())
                         && !times.suitsReset(node.getValue().traits().resetTakes()))
                 .findFirst().map(node -> {
                     var takes = node.getValue().traits().resetTakes();

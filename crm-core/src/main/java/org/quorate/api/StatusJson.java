@@ -136,7 +136,7 @@ final class StatusJson {
                     .put("presence", EnumWords.word(status.presence()))
                     .put("since", status.since().toString())
                     .put("incarnation", status.incarnation().value())
-                    .put("isolation", EnumWords.word(status.traits().isolation()));
+                    .put("isolation", EnumWords.word(Owners.isolationOf(snapshot.state(), status)));
         }
         return fields.put("standby", snapshot.nodeIs(name, "standby"))
                 .put("maintenance", snapshot.nodeIs(name, "maintenance"))

@@ -23,7 +23,6 @@ import org.quorate.membership.AgreedLog;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Membership;
 import org.quorate.membership.MembershipEvent;
-import org.quorate.membership.Timings;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.setup.ClusterKey;
@@ -51,7 +50,6 @@ final class Daemon implements AutoCloseable {
     private final LocalExecutor executor;
     private final GuardedWatchdog watchdog;
     private final Guardian guardian;
-    private final Exempt exempt;
     private final ReplicatedState replicated;
     private final KeptDetection detection;
     private final VoterKeeper voterKeeper;
@@ -104,16 +102,13 @@ final class Daemon implements AutoCloseable {
         guardian = Guardian.start(ExecutorSetUp.of(settings),
                 settings.folders().program().resolve("lib/guardian/quorate-guardian"));
         watchdog.awaitNotice();
-        exempt = new Exempt(guardian);
         voterKeeper = new VoterKeeper(replicated, membership);
         attributes = new AttributeKeeper(settings.node(), replicated::current, membership.log()::submit);
         executor.tell(attributes);
         var inbox = new AtomicReference<Inbox>(_ -> {});
         Inbox toLoop = event -> inbox.get().accept(event);
         var endings = new Endings(executor, guardian::orders, replicated::current, toLoop);
-        var needs = new ResetNeeds(settings.node(), replicated::current);
-        executor.relyOn(watchdog,
-                id -> guardian.orders().holds().isEmpty() ? needs.of(id) : endings.need(id));
+        executor.relyOn(watchdog, endings::need);
         executor.escapes().tell(endings::escaped);
         effects = new Effects(settings.node(), replicated,
                 new Effects.Parts(membership, executor, guardian, watchdog,
@@ -197,22 +192,19 @@ final class Daemon implements AutoCloseable {
         return new LocalState.Self(settings.node(), life,
                 new NodeStatus.Traits(kind, isolation(), Version.FEATURE_LEVEL, BootNames.read(),
                         watchdog.notice().orElse(java.time.Duration.ZERO)),
-                guardian.deadline().isPresent()
-                        ? LocalState.Leftover.GUARDED_RESOURCES
-                        : LocalState.Leftover.NOTHING,
-                guardian.deadline().map(java.time.Duration::toNanos).orElse(Long.MIN_VALUE));
+                guardian.inheritance(), executor.pauses().obstacle().isEmpty()
+                        ? LocalState.Pausing.POSSIBLE
+                        : LocalState.Pausing.IMPOSSIBLE);
     }
 
-    /** A watchdog counts only if it resets the machine before other nodes take over. */
+    /** Without graces a watchdog counts only if it resets the machine within the isolation budget. */
     private NodeStatus.Isolation isolation() {
         var takes = watchdog.notice();
         if (takes.isPresent() && detection.atStart().suitsReset(takes.get())) {
             return NodeStatus.Isolation.WATCHDOG;
         }
-        takes.ifPresent(late -> LOG.warn("the watchdog is not relied on: it may take {} ms, and"
-                + " failure-detection={} ms leaves it {} ms; raise that to {} ms, and restart this daemon",
-                late.toMillis(), detection.atStart().failureDetection().toMillis(),
-                detection.atStart().guarding().toMillis(), Timings.leastFor(late).toMillis()));
+        takes.ifPresent(late -> LOG.info("the watchdog may take {} ms; it is relied on once graces are on",
+                late.toMillis()));
         return guardian.isRunning() ? NodeStatus.Isolation.GUARDIAN : NodeStatus.Isolation.NONE;
     }
 
@@ -284,7 +276,6 @@ final class Daemon implements AutoCloseable {
             attributes.update();
             detection.update(Owners.timings(newest.configuration()));
             membership.watch(MembershipFacts.members(newest));
-            exempt.update(newest.configuration());
             executor.follow(newest.configuration());
             loop.stateChanged();
             dc.stateChanged();

@@ -56,7 +56,6 @@ final class Effects {
     private final ConcurrentMap<Long, ActionId> questions = new ConcurrentHashMap<>();
     /** {@link #LONGEST_GUARD} minus the time left when the guardian's deadline was extended. */
     private final RecentWorst guardUsed;
-    private NodeEffect.GuardUntil guard = new NodeEffect.GuardUntil(NodeEffect.GuardUntil.NOTHING);
 
     /** The components that perform the effects. */
     record Parts(Membership membership, LocalExecutor executor, Guardian guardian, Watchdog watchdog,
@@ -124,11 +123,6 @@ final class Effects {
                 parts.membership().withdraw(question);
             }
             case NodeEffect.TakeIncarnation(var incarnation) -> parts.membership().incarnation(incarnation);
-            case NodeEffect.GuardUntil until -> {
-                recordGuardMargin(until);
-                guard = until;
-                guard(until.bootNanos());
-            }
             case NodeEffect.Isolate isolate -> parts.isolator().isolate(isolate);
             case NodeEffect.Instruct(var changed) -> instruct(changed);
             case NodeEffect.Pause(var resource) -> parts.executor().pauses().pause(resource.value(),
@@ -169,8 +163,7 @@ final class Effects {
 
     private boolean isTooLateFor(AgentCall call) {
         long now = parts.membership().clock().nanos();
-        return guard.hasPassed(now)
-                || parts.guardian().orders().isTooLateFor(new ResourceId(call.resource()), now);
+        return parts.guardian().orders().isTooLateFor(new ResourceId(call.resource()), now);
     }
 
     private void instruct(GuardOrders changed) {
@@ -188,15 +181,6 @@ final class Effects {
         }
     }
 
-    private void recordGuardMargin(NodeEffect.GuardUntil next) {
-        boolean extended = guard.bootNanos() != NodeEffect.GuardUntil.NOTHING
-                && next.bootNanos() > guard.bootNanos();
-        if (extended) {
-            long now = parts.membership().clock().nanos();
-            guardUsed.add(LONGEST_GUARD - (guard.bootNanos() - now), now);
-        }
-    }
-
     /**
      * The least time left until the guardian's deadline at an extension in the last minute; zero if there was
      * none. Thread-safe.
@@ -204,20 +188,6 @@ final class Effects {
     Duration guardLeft() {
         long used = guardUsed.of(parts.membership().clock().nanos());
         return used == 0 ? Duration.ZERO : Duration.ofNanos(Math.max(0, LONGEST_GUARD - used));
-    }
-
-    private void guard(long until) {
-        try {
-            if (until == NodeEffect.GuardUntil.NOTHING) {
-                parts.guardian().none();
-                parts.executor().reviewNeeds();
-            } else {
-                parts.guardian().until(Duration.ofNanos(until));
-                parts.watchdog().resetBy(until);
-            }
-        } catch (IOException e) {
-            fail("the guardian's deadline cannot be written: " + e.getMessage());
-        }
     }
 
     private long begin(ActionId action, Optional<AgentCall> call) {

@@ -6,11 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.dc.DcState.Considered;
 import org.quorate.dc.DcState.Office;
-import org.quorate.membership.Leadership;
 import org.quorate.decision.Scheduler;
+import org.quorate.membership.Leadership;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
 import org.quorate.transition.Readiness;
 
@@ -142,6 +143,11 @@ public final class Controller {
             return new Step(state, List.of());
         }
         var cluster = state.cluster();
+        if (Graces.areDue(cluster)) {
+            var number = state.lastNumber() + 1;
+            return new Step(state.proposed(number),
+                    List.of(new DcEffect.Propose(number, new Command.TurnOnGraces(now))));
+        }
         var decision = Scheduler.schedule(cluster, now);
         var considered = state.decided(Considered.of(cluster), notSoonerThan(now, decision.nextLook()));
         if (!decision.isNeeded(cluster)) {

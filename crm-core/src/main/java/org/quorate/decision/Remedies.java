@@ -64,7 +64,9 @@ final class Remedies {
             case STICKINESS, MOVE, BETTER_NODE -> Optional.of("crm resource move " + named);
             case POSSIBLE_OWNER -> Optional.of(facts.getOrDefault("why", "").contains("under way")
                     ? "wait for the start on " + node
-                    : "crm node ready " + node);
+                    : facts.getOrDefault("why", "").contains("grace")
+                            ? "wait; or, when " + node + " is certainly off, crm node confirm-dead " + node
+                            : "crm node ready " + node);
             case NOT_RUNNING, NO_NODE, TOO_MANY, REMOVED, WATCH, CHANGED, RESTART, NODE_FREE, PROMOTION_SCORE,
                     ROLE ->
                 Optional.empty();

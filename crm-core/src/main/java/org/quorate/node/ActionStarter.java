@@ -12,6 +12,7 @@ import org.quorate.model.OptionCatalog;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Asked;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.Hold;
 import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.Claims;
@@ -35,17 +36,17 @@ final class ActionStarter {
         if (!(step.state.phase() instanceof Phase.In(var mine, _))) {
             return;
         }
-        LeftoverProbes.advance(step);
+
         var actions = step.state.actions();
         var ready = Readiness.ready(step.cluster(), step.self(), mine, actions.succeeded(), actions.failed());
-        boolean isRefused = false;
+
         for (var action : urgentFirst(ready)) {
             if (!step.state.actions().hasSeen(action.id())) {
                 consider(step, action);
-                isRefused |= waitsForLeftovers(step, action);
+
             }
         }
-        LeftoverProbes.endIfStuck(step, isRefused);
+
     }
 
     private static List<Action> urgentFirst(List<Action> actions) {
@@ -116,7 +117,10 @@ final class ActionStarter {
         step.state = step.state
                 .withActions(step.state.actions().begin(action.id(), Calls.digest(step.state, run)));
         step.say(run.key() + " resource=" + run.resource() + " action=" + action.id());
-        if (run.isRecurring()) {
+        if (run.isProbe() && step.holds().of(run.resource()).filter(hold -> hold.stage() == Hold.Stage.PAUSED)
+                .isPresent()) {
+            Reports.foundPaused(step, action, run, call);
+        } else if (run.isRecurring()) {
             Monitors.begin(step, action, run, call);
         } else {
             step.add(new NodeEffect.RunAction(action.id(), call.with(action.urgency())));
@@ -132,7 +136,7 @@ final class ActionStarter {
     /**
      * Whether a ready action may start now.
      * <ul>
-     * <li>A recurring monitor never waits.
+     * <li>With graces every action waits for a lease, and none disturbs a pause or a release.
      * <li>A stop or demote waits for a running promote.
      * <li>A claim of an at-most-one resource waits for the lease rules.
      * <li>A probe waits for a lease. This incarnation will own what it finds, and must release that when the
@@ -140,6 +144,10 @@ final class ActionStarter {
      * </ul>
      */
     private static boolean mayRun(NodeStep step, Action action, Run run) {
+        if ((step.cluster().hasGraces() && !step.holdsLease())
+                || step.holds().of(run.resource()).filter(hold -> !isAllowedBy(hold, run)).isPresent()) {
+            return false;
+        }
         if (run.isProbe()) {
             return hasRoomForProbe(step, action) && step.holdsLease()
                     && !isBeingPromoted(step, run.resource());
@@ -153,10 +161,19 @@ final class ActionStarter {
         if (!isGated(step, run)) {
             return true;
         }
-        if (!step.holdsLease() || LeftoverProbes.arePending(step.state)) {
-            return false;
-        }
-        return isFree(step, action, run);
+        return step.holdsLease() && isFree(step, action, run);
+    }
+
+    /**
+     * What is paused is only reported, or killed and stopped. Nothing is brought up under the deadlines of an
+     * earlier incarnation.
+     */
+    private static boolean isAllowedBy(Hold hold, Run run) {
+        return switch (hold.stage()) {
+            case RUNNING, RELEASED -> !hold.isHeldOver() || !(run.isStart() || run.task() == Task.PROMOTE);
+            case PAUSED -> run.isProbe() || run.task() == Task.STOP;
+            case PAUSING, RESUMING, RELEASING, KILLED -> false;
+        };
     }
 
     /**
@@ -181,11 +198,6 @@ final class ActionStarter {
         return !begun.isEmpty() && step.cluster().progress().transition().actions().stream()
                 .anyMatch(action -> action.work() instanceof Run run && run.task() == Task.PROMOTE
                         && run.resource().equals(resource) && begun.contains(action.id()));
-    }
-
-    private static boolean waitsForLeftovers(NodeStep step, Action action) {
-        return LeftoverProbes.arePending(step.state) && step.holdsLease() && action.work() instanceof Run run
-                && isGated(step, run);
     }
 
     /** Whether no other possible owner remains, except lost ones that can no longer be active. */

@@ -18,6 +18,7 @@ import org.quorate.model.OperationTimes;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
+import org.quorate.node.isolation.Hold;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
 import org.quorate.state.Attributes;
@@ -102,14 +103,15 @@ final class Calls {
                 : timeout.compareTo(LONGEST) > 0 ? LONGEST : timeout;
     }
 
-    /** The stop or demote call for an isolation, which runs outside any transition. */
-    static Optional<AgentCall> forIsolation(LocalState state, ResourceId resource, Task task) {
+    /** The stop or demote of an isolation, or the start that ends a pause. */
+    static Optional<AgentCall> outsideTransition(LocalState state, ResourceId resource, Task task) {
         return state.cluster().definition(resource).flatMap(primitive -> {
             var effective = new EffectiveAttributes(state.cluster().configuration(),
                     state.cluster().progress().transition().computedAt());
             var timeout = effective.timeout(primitive, Operation.key(task.word(), Duration.ZERO));
             return of(state, new Run(state.self().name(), state.mine(), resource, task, Duration.ZERO,
-                    task == Task.STOP ? Role.STOPPED : Role.UNPROMOTED, timeout));
+                    task == Task.STOP ? Role.STOPPED : task == Task.START ? Role.STARTED : Role.UNPROMOTED,
+                    timeout));
         });
     }
 
@@ -148,11 +150,17 @@ final class Calls {
                 .orElse("");
     }
 
-    /** A stop gets the parameters of the start, even if the configuration has changed since. */
+    /**
+     * A stop gets the parameters of the start, even if the configuration has changed since. So does the probe of
+     * what is held over, which would otherwise miss it, and the start that resumes a pause.
+     */
     private static SortedMap<String, String> parameters(LocalState state, EffectiveAttributes effective,
             Primitive primitive, Task task) {
-        var started = state.actions().started().get(primitive.id());
-        if (started != null && (task == Task.STOP || task == Task.DEMOTE || task == Task.MIGRATE_TO)) {
+        var hold = state.holds().of(primitive.id());
+        var started = state.actions().started().getOrDefault(primitive.id(),
+                state.holds().parameters().get(primitive.id()));
+        if (started != null && (task == Task.STOP || task == Task.DEMOTE || task == Task.MIGRATE_TO
+                || hold.filter(held -> held.isHeldOver() || held.stage() == Hold.Stage.PAUSED).isPresent())) {
             return started;
         }
         return effective.parameters(primitive, facts(state.cluster(), state.self().name()));

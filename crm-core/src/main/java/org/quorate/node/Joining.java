@@ -2,9 +2,9 @@ package org.quorate.node;
 
 import java.time.Duration;
 import org.quorate.membership.Incarnation;
-import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
 /** Joins the cluster, each time with a new incarnation. */
@@ -19,22 +19,23 @@ final class Joining {
     private Joining() {}
 
     static void advance(NodeStep step) {
-        if (!(step.state.phase() instanceof Phase.Joining(var tried, var notBefore))) {
+        if (!(step.state.phase() instanceof Phase.Joining joining)) {
             return;
         }
+        var tried = joining.tried();
         var known = step.cluster().nodes().get(step.self());
         if (known != null && known.incarnation().equals(tried)
                 && known.life().equals(step.state.self().life())
                 && known.isMember()) {
-            step.state = step.state.withPhase(new Phase.In(tried, Intent.STAY));
+            step.state = step.state.withPhase(new Phase.In(tried, joining.intent()));
             step.say("joined node=" + step.self() + " incarnation=" + tried);
             return;
         }
-        if (step.now.bootNanos() < notBefore) {
+        if (step.now.bootNanos() < joining.notBefore()) {
             return;
         }
         var next = new Incarnation(known == null ? 1 : known.incarnation().value() + 1);
-        step.state = step.state.withPhase(new Phase.Joining(next, step.now.plus(RETRY)))
+        step.state = step.state.withPhase(joining.again(next, step.now.plus(RETRY)))
                 .withOutbox(Outbox.EMPTY);
         if (!step.state.lease().mine().equals(next)) {
             step.state = step.state.withLease(LeaseClock.NONE);
@@ -47,22 +48,22 @@ final class Joining {
 
     /** The log refused the join, because its state expects another incarnation. */
     static void refused(NodeStep step) {
-        if (step.state.phase() instanceof Phase.Joining(var tried, _)) {
-            step.state = step.state.withPhase(new Phase.Joining(tried, step.now.plus(AGAIN)));
+        if (step.state.phase() instanceof Phase.Joining joining) {
+            step.state = step.state.withPhase(joining.again(joining.tried(), step.now.plus(AGAIN)));
         }
     }
 
     /** The incarnation with which this node is trying to join; NONE if it is not joining. */
     static Incarnation tried(NodeStep step) {
-        return step.state.phase() instanceof Phase.Joining(var tried, _) ? tried : Incarnation.NONE;
+        return step.state.phase() instanceof Phase.Joining joining ? joining.tried() : Incarnation.NONE;
     }
 
     /** Whether the log has ended the incarnation under which this node is a member. */
-    static boolean isDeclaredLost(NodeStep step) {
+    static boolean isDeclaredLost(NodeStep step, ClusterState cluster) {
         if (!(step.state.phase() instanceof Phase.In(var mine, _))) {
             return false;
         }
-        var known = step.cluster().nodes().get(step.self());
+        var known = cluster.nodes().get(step.self());
         return known == null || !known.incarnation().equals(mine) || switch (known.presence()) {
             case MEMBER, LEAVING, RESTARTING, LEFT -> false;
             case LOST, FENCED -> true;

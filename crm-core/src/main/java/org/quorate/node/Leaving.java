@@ -5,17 +5,19 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.quorate.membership.Incarnation;
 import org.quorate.model.Configuration;
 import org.quorate.model.Durations;
 import org.quorate.model.OptionCatalog;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.HeldResources;
-import org.quorate.node.isolation.IsolationScope;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
+import org.quorate.state.TermsChanges;
 
 /**
  * Shuts a node down cleanly. It asks to leave, waits until its resources have moved, reports that and exits.
@@ -39,9 +41,24 @@ public final class Leaving {
     private Leaving() {}
 
     static void advance(NodeStep step) {
-        if (!(step.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.LEAVE) {
-            return;
+        if (step.state.phase() instanceof Phase.In(var mine, var intent) && intent == Intent.LEAVE) {
+            leave(step, mine);
+        } else if (step.state.phase() instanceof Phase.Joining joining && joining.intent() == Intent.LEAVE
+                && (step.now.bootNanos() >= hiccupEnd(joining) || IsolationPhase.stoppable(step).isEmpty())) {
+            IsolationPhase.shutDown(step, "leaving, and not a member");
         }
+        if (step.state.phase() instanceof Phase.Isolating && !step.holds().isReleasing()) {
+            step.state = step.state.withPhase(new Phase.Gone());
+            step.add(new NodeEffect.Exit("nothing that it manages runs here any more"));
+        }
+    }
+
+    /** A node that was declared lost in the middle of its shutdown tries to finish it as a member. */
+    static long hiccupEnd(Phase.Joining joining) {
+        return joining.since() + HICCUP.toNanos();
+    }
+
+    private static void leave(NodeStep step, Incarnation mine) {
         var known = step.cluster().nodes().get(step.self());
         if (known == null || !known.incarnation().equals(mine)) {
             return;
@@ -53,7 +70,7 @@ public final class Leaving {
         }
         if (!step.holdsLease()) {
             if (!awaitsLease(step, known)) {
-                IsolationPhase.begin(step, IsolationScope.EVERYTHING, "leaving, and no lease is held");
+                IsolationPhase.shutDown(step, "leaving, and no lease is held");
             }
             return;
         }
@@ -65,10 +82,10 @@ public final class Leaving {
             return;
         }
         boolean isLate = !step.now.wall().isBefore(escalation(step.cluster(), known));
-        if (isIdle(step) && (isLate || !isVoteNeeded(step, known))) {
+        if (isIdle(step) && (isLate || !(isVoteNeeded(step, known) || awaitsTerms(step)))) {
             step.offer(new Command.NodeLeft(step.self(), mine, step.now.wall()));
         } else if (isLate) {
-            IsolationPhase.begin(step, IsolationScope.EVERYTHING,
+            IsolationPhase.shutDown(step,
                     "leaving, and not everything was stopped within shutdown-escalation");
         }
     }
@@ -129,13 +146,18 @@ public final class Leaving {
         return carries && staying <= voters.size() / 2;
     }
 
+    /** The owners that this node's exit leaves without quorum must have their longer terms first. */
+    static boolean awaitsTerms(NodeStep step) {
+        return Graces.isQuorumGivenUp(step.cluster()) && !TermsChanges.awaited(step.cluster()).isEmpty();
+    }
+
     private static boolean isIdle(NodeStep step) {
         return step.state.actions().begun().isEmpty() && isIdle(step.state.holdings());
     }
 
     private static boolean isIdle(HeldResources held) {
         var progress = held.cluster().progress();
-        return held.here().isEmpty()
+        return held.here().stream().allMatch(held::isLeftAlone)
                 && progress.transition().actions().stream().noneMatch(action -> !progress.hasEnded(action)
                         && ActionStarter.isFor(action.work(), held.node(), held.incarnation()));
     }

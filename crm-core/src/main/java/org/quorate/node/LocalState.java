@@ -2,16 +2,14 @@ package org.quorate.node;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.HeldResources;
+import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Frozen;
@@ -30,9 +28,12 @@ import org.quorate.state.PossibleOwner;
  * @param monitors the recurring monitors that run here, by ticket
  * @param outbox commands for the log
  * @param counters the last numbers used
+ * @param holds what may run here, with its deadlines
+ * @param graces the timers of the nodes that are away
  */
 public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseClock lease, LocalActions actions,
-        SortedMap<Long, RunningMonitor> monitors, Outbox outbox, Counters counters) {
+        SortedMap<Long, RunningMonitor> monitors, Outbox outbox, Counters counters, Custody holds,
+        GraceTimers graces) {
 
     public LocalState {
         monitors = Frozen.of(monitors);
@@ -41,27 +42,22 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
     public static LocalState initial(Self self) {
         return new LocalState(self, new Phase.Joining(Incarnation.NONE, 0), ClusterState.EMPTY,
                 LeaseClock.NONE,
-                LocalActions.NONE, new TreeMap<>(), Outbox.EMPTY, new Counters(0, 0));
+                LocalActions.NONE, new TreeMap<>(), Outbox.EMPTY, new Counters(0, 0), Custody.NONE,
+                GraceTimers.NONE);
     }
 
     /**
      * The identity of this daemon.
      *
      * @param life identifies this daemon process
-     * @param guardedUntil the guardian deadline that an earlier daemon left; {@link Long#MIN_VALUE} if there
-     *     is none, or if this daemon must not change it
+     * @param inheritance what an earlier daemon left, until it has become holds
      */
-    public record Self(NodeName name, String life, NodeStatus.Traits traits, Leftover leftover,
-            long guardedUntil) {
+    public record Self(NodeName name, String life, NodeStatus.Traits traits, Inheritance inheritance,
+            Pausing pausing) {}
 
-        public Self(NodeName name, String life, NodeStatus.Traits traits, Leftover leftover) {
-            this(name, life, traits, leftover, Long.MIN_VALUE);
-        }
-    }
-
-    /** Whether an earlier daemon left resources whose guardian deadline is still running. */
-    public enum Leftover {
-        NOTHING, GUARDED_RESOURCES
+    /** Whether this machine can freeze processes. Without that, resources are stopped instead. */
+    public enum Pausing {
+        POSSIBLE, IMPOSSIBLE
     }
 
     /**
@@ -102,36 +98,35 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
      * The membership phase of a node. The legal changes are:
      * <ul>
      * <li>Joining to In;
-     * <li>In to Isolating: the lease ended, or the node was declared lost;
-     * <li>Isolating to Joining, with a new incarnation;
+     * <li>In to Joining: the node was declared lost, or has released a resource by itself;
      * <li>In to Gone (clean shutdown) or Away (planned restart);
-     * <li>Joining or Isolating to Gone: it was asked to leave.
+     * <li>In or Joining to Isolating, and then Gone: it shuts down without the cluster.
      * </ul>
      */
     public sealed interface Phase {
 
         /**
-         * The node asks to join, not before {@code notBefore}. {@code tried} is the incarnation of its last
-         * attempt.
+         * The node asks to join, not before {@code notBefore}.
+         *
+         * @param tried the incarnation of its last attempt
+         * @param since when its last incarnation ended
          */
-        record Joining(Incarnation tried, long notBefore) implements Phase {}
+        record Joining(Incarnation tried, long notBefore, Intent intent, long since) implements Phase {
+
+            /** A daemon that has just started. */
+            public Joining(Incarnation tried, long notBefore) {
+                this(tried, notBefore, Intent.STAY, Long.MIN_VALUE);
+            }
+
+            Joining again(Incarnation next, long later) {
+                return new Joining(next, later, intent, since);
+            }
+        }
 
         record In(Incarnation mine, Intent intent) implements Phase {}
 
-        /**
-         * The node is releasing its resources.
-         *
-         * @param left the resources that are not released yet
-         * @param leftover whether leftovers of an earlier daemon may remain afterwards
-         */
-        record Isolating(Incarnation was, SortedSet<ResourceId> left, Intent intent, Leftover leftover)
-                implements
-                    Phase {
-
-            public Isolating {
-                left = Collections.unmodifiableSortedSet(new TreeSet<>(left));
-            }
-        }
+        /** The node stops its resources without the cluster, and then exits. */
+        record Isolating() implements Phase {}
 
         record Gone() implements Phase {}
 
@@ -198,37 +193,52 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         return new HeldResources(cluster, self.name(), mine(), actions.started().keySet());
     }
 
-    LocalState withoutLeftovers() {
-        return new LocalState(new Self(self.name(), self.life(), self.traits(), Leftover.NOTHING), phase,
-                cluster,
-                lease, actions, monitors, outbox, counters);
+    LocalState withoutInheritance() {
+        return new LocalState(
+                new Self(self.name(), self.life(), self.traits(), Inheritance.NOTHING, self.pausing()),
+                phase, cluster, lease, actions, monitors, outbox, counters, holds, graces);
+    }
+
+    LocalState withHolds(Custody changed) {
+        return new LocalState(self, phase, cluster, lease, actions, monitors, outbox, counters, changed,
+                graces);
+    }
+
+    LocalState withGraces(GraceTimers changed) {
+        return new LocalState(self, phase, cluster, lease, actions, monitors, outbox, counters, holds,
+                changed);
     }
 
     LocalState withPhase(Phase changed) {
-        return new LocalState(self, changed, cluster, lease, actions, monitors, outbox, counters);
+        return new LocalState(self, changed, cluster, lease, actions, monitors, outbox, counters, holds,
+                graces);
     }
 
     LocalState withCluster(ClusterState changed) {
-        return new LocalState(self, phase, changed, lease, actions, monitors, outbox, counters);
+        return new LocalState(self, phase, changed, lease, actions, monitors, outbox, counters, holds,
+                graces);
     }
 
     LocalState withLease(LeaseClock changed) {
-        return new LocalState(self, phase, cluster, changed, actions, monitors, outbox, counters);
+        return new LocalState(self, phase, cluster, changed, actions, monitors, outbox, counters, holds,
+                graces);
     }
 
     LocalState withActions(LocalActions changed) {
-        return new LocalState(self, phase, cluster, lease, changed, monitors, outbox, counters);
+        return new LocalState(self, phase, cluster, lease, changed, monitors, outbox, counters, holds,
+                graces);
     }
 
     LocalState withMonitors(SortedMap<Long, RunningMonitor> changed) {
-        return new LocalState(self, phase, cluster, lease, actions, changed, outbox, counters);
+        return new LocalState(self, phase, cluster, lease, actions, changed, outbox, counters, holds, graces);
     }
 
     LocalState withOutbox(Outbox changed) {
-        return new LocalState(self, phase, cluster, lease, actions, monitors, changed, counters);
+        return new LocalState(self, phase, cluster, lease, actions, monitors, changed, counters, holds,
+                graces);
     }
 
     LocalState withCounters(Counters changed) {
-        return new LocalState(self, phase, cluster, lease, actions, monitors, outbox, changed);
+        return new LocalState(self, phase, cluster, lease, actions, monitors, outbox, changed, holds, graces);
     }
 }

@@ -45,7 +45,7 @@ final class LogSubmissions {
     static void inOrder(NodeStep step, Command.ActionResult result) {
         var own = resource(step, result);
         if (own.isPresent() && (isBusy(step) || isBehindAnother(step, own))) {
-            step.hold(result);
+            step.queue(result);
         } else {
             step.submit(result);
         }

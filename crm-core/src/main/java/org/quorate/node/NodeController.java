@@ -6,12 +6,11 @@ import java.util.List;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
-import org.quorate.node.isolation.IsolationScope;
 import org.quorate.state.Owners;
 
 /**
  * The controller of one node. It runs the node's actions as soon as their prerequisites are done, and reports
- * the results. It releases the node's resources when the lease ends.
+ * the results. Without a lease it pauses or releases resources, as their terms say.
  *
  * <p>It is level-triggered: every step reads the newest state, never the entries in between.
  */
@@ -37,35 +36,39 @@ public final class NodeController {
      */
     public static Step step(LocalState before, List<NodeEvent> events, Now now) {
         var step = new NodeStep(before, now);
-        IsolationPhase.advance(step);
-        for (var event : events) {
-            react(step, event);
-            IsolationPhase.advance(step);
-        }
+        HoldUpdates.inherit(step);
+        GraceTimers.interrupt(step);
+        events.forEach(event -> react(step, event));
         Joining.advance(step);
+
+        HoldUpdates.refresh(step);
+        IsolationPhase.advance(step);
+        PauseSteps.resume(step);
         Leaving.advance(step);
         Restarting.advance(step);
         ActionStarter.advance(step);
+        HoldUpdates.refresh(step);
+        TermsConfirmation.advance(step);
+        GraceTimers.advance(step);
         Monitors.tell(step);
         LogSubmissions.retry(step);
         LogSubmissions.release(step);
         var effects = new ArrayList<>(step.effects());
-        GuardEffects.extend(before, step.state, effects);
-        WakeUps.next(step.state, now).ifPresent(effects::add);
+        GuardEffects.instruct(before, step.state, effects);
+        WakeUps.next(step).ifPresent(effects::add);
         return new Step(step.state, effects);
     }
 
     private static void react(NodeStep step, NodeEvent event) {
         switch (event) {
             case NodeEvent.Applied(var cluster) -> {
-                step.state = step.state.withCluster(cluster);
+                if (Joining.isDeclaredLost(step, cluster)) {
+                    IsolationPhase.lost(step, "the cluster has declared this node lost");
+                }
+                step.apply(cluster);
                 step.state = step.state.withLease(step.state.lease().under(lease(step)));
                 Reports.settle(step);
                 Monitors.dropUnwanted(step);
-                if (Joining.isDeclaredLost(step)) {
-                    IsolationPhase.begin(step, IsolationScope.EVERYTHING,
-                            "the cluster has declared this node lost");
-                }
             }
             case NodeEvent.LeaseHeld(var mine, var until, var lease) -> {
                 if (mine.equals(step.mine()) || mine.equals(Joining.tried(step))) {
@@ -81,8 +84,7 @@ public final class NodeController {
             }
             case NodeEvent.DeclaredLost(var mine) -> {
                 if (mine.equals(step.mine())) {
-                    IsolationPhase.begin(step, IsolationScope.EVERYTHING,
-                            "a voter says that this node is lost");
+                    IsolationPhase.lost(step, "a voter says that this node is lost");
                 }
             }
             case NodeEvent.ActionEnded ended -> Reports.actionEnded(step, ended);
@@ -98,7 +100,11 @@ public final class NodeController {
             case NodeEvent.Isolated isolated -> IsolationPhase.isolated(step, isolated);
             case NodeEvent.LeaveAsked _ -> asked(step, Intent.LEAVE);
             case NodeEvent.RestartAsked _ -> asked(step, Intent.RESTART);
-            case NodeEvent.Woken _,NodeEvent.Killed _,NodeEvent.Paused _,NodeEvent.Resumed _,NodeEvent.Examined _ -> {
+            case NodeEvent.Killed(var resource) -> IsolationPhase.killed(step, resource);
+            case NodeEvent.Paused paused -> PauseSteps.paused(step, paused);
+            case NodeEvent.Resumed resumed -> PauseSteps.resumed(step, resumed);
+            case NodeEvent.Examined examined -> TermsConfirmation.examined(step, examined);
+            case NodeEvent.Woken _ -> {
             }
         }
     }
@@ -110,14 +116,10 @@ public final class NodeController {
 
     private static void asked(NodeStep step, Intent intent) {
         switch (step.state.phase()) {
-            case Phase.Joining _ -> {
-                step.state = step.state.withPhase(new Phase.Gone());
-                step.add(new NodeEffect.Exit("asked to shut down before it had joined"));
-            }
+            case Phase.Joining(var tried, var notBefore, _, var since) ->
+                step.state = step.state.withPhase(new Phase.Joining(tried, notBefore, intent, since));
             case Phase.In(var mine, _) -> step.state = step.state.withPhase(new Phase.In(mine, intent));
-            case Phase.Isolating(var was, var left, _, var leftover) ->
-                step.state = step.state.withPhase(new Phase.Isolating(was, left, intent, leftover));
-            case Phase.Gone _,Phase.Away _ -> {
+            case Phase.Isolating _,Phase.Gone _,Phase.Away _ -> {
             }
         }
     }

@@ -7,7 +7,6 @@ import org.quorate.agent.AgentCall;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.model.ResourceId;
-import org.quorate.node.isolation.GuardDeadline;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ActionId;
 import org.quorate.state.Command;
@@ -40,24 +39,6 @@ public sealed interface NodeEffect {
 
     /** From now on ask for a lease under this incarnation. */
     record TakeIncarnation(Incarnation incarnation) implements NodeEffect {}
-
-    /**
-     * Sets the guardian's deadline. The guardian kills if it passes. {@code NOTHING} means that there is
-     * nothing to guard.
-     */
-    record GuardUntil(long bootNanos) implements NodeEffect {
-
-        public static final long NOTHING = GuardDeadline.NONE;
-
-        /**
-         * Whether it is too late to start a guarded action. This is checked again after the deadline is
-         * written and before the agent starts. The check catches a stall before the write. The guardian
-         * catches a stall after it.
-         */
-        public boolean hasPassed(long nowBootNanos) {
-            return bootNanos != NOTHING && nowBootNanos >= bootNanos;
-        }
-    }
 
     /** Give the guardian these orders, in place of the last ones, before any later effect is performed. */
     record Instruct(GuardOrders orders) implements NodeEffect {}

@@ -2,8 +2,10 @@ package org.quorate.node;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
+import org.quorate.node.isolation.IsolationTimes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
@@ -14,8 +16,13 @@ final class NodeStep {
     LocalState state;
     private final List<NodeEffect> effects = new ArrayList<>();
 
+    /** The state for which the holds were last computed; null if something else has changed them since. */
+    private @Nullable LocalState refreshed;
+    private @Nullable IsolationTimes times;
+
     NodeStep(LocalState state, Now now) {
         this.state = state;
+        refreshed = state;
         this.now = now;
     }
 
@@ -35,6 +42,39 @@ final class NodeStep {
         return state.lease().mine().equals(mine()) && now.bootNanos() < state.lease().untilBootNanos();
     }
 
+    Custody holds() {
+        return state.holds();
+    }
+
+    void hold(Custody changed) {
+        state = state.withHolds(changed);
+    }
+
+    /** The times of the newest configuration. */
+    IsolationTimes times() {
+        if (times == null) {
+            times = new IsolationTimes(cluster().configuration());
+        }
+        return times;
+    }
+
+    void apply(ClusterState cluster) {
+        state = state.withCluster(cluster);
+        times = null;
+    }
+
+    /** Whether anything that the holds follow from has changed since the last call. */
+    boolean takeChange() {
+        boolean isSame = refreshed != null && refreshed.cluster().equals(state.cluster())
+                && refreshed.actions().equals(state.actions()) && refreshed.phase().equals(state.phase());
+        refreshed = state;
+        return !isSame;
+    }
+
+    void noteChange() {
+        refreshed = null;
+    }
+
     void add(NodeEffect effect) {
         effects.add(effect);
     }
@@ -51,7 +91,7 @@ final class NodeStep {
     }
 
     /** Queues a command until an earlier one is finished. */
-    void hold(Command command) {
+    void queue(Command command) {
         var submit = numbered(command);
         state = state.withOutbox(state.outbox().holding(submit));
     }

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
@@ -59,6 +60,17 @@ final class Reports {
                 && Calls.digest(step.state, run).equals(record.digest())
                         ? record.with(record.digest(), Calls.reloadable(step.state, run, ended.reloadable()))
                         : record;
+    }
+
+    /** Answers a probe from the hold. The agent would miss the address, and freeze beside the service. */
+    static void foundPaused(NodeStep step, Action probe, Run run, AgentCall call) {
+        var actions = step.state.actions();
+        var digest = actions.digests().getOrDefault(probe.id(), "");
+        step.state = step.state
+                .withActions(actions.startedWith(run.resource(), call.parameters()).end(probe.id(), false));
+        report(step, probe,
+                new OpRecord(probe.id(), 0, OpRecord.Status.PAUSED, step.now.wall(), Duration.ZERO, "",
+                        digest));
     }
 
     static void report(NodeStep step, Action action, OpRecord record) {

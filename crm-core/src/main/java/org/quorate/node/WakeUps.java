@@ -5,6 +5,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.Hold;
 import org.quorate.state.NodeStatus.Presence;
 
 /** Computes when the node controller must next wake up without an event. */
@@ -12,9 +13,11 @@ final class WakeUps {
 
     private WakeUps() {}
 
-    static Optional<NodeEffect> next(LocalState state, Now now) {
-        var times = Stream.of(retries(state), joining(state), leaseEnd(state), leaving(state, now),
-                leftoverLimit(state, now))
+    static Optional<NodeEffect> next(NodeStep step) {
+        var state = step.state;
+        var now = step.now;
+        var times = Stream.of(retries(state), joining(state), holds(step), leaving(state, now),
+                state.graces().wakeUps())
                 .flatMapToLong(stream -> stream);
         var first = times.min();
         return first.isPresent()
@@ -27,8 +30,10 @@ final class WakeUps {
     }
 
     private static LongStream joining(LocalState state) {
-        return state.phase() instanceof Phase.Joining(_, var notBefore)
-                ? LongStream.of(notBefore)
+        return state.phase() instanceof Phase.Joining joining
+                ? LongStream.of(joining.intent() == Intent.LEAVE
+                        ? Math.min(joining.notBefore(), Leaving.hiccupEnd(joining))
+                        : joining.notBefore())
                 : LongStream.empty();
     }
 
@@ -41,17 +46,12 @@ final class WakeUps {
         return Leaving.wakeUps(state, known, now);
     }
 
-    private static LongStream leftoverLimit(LocalState state, Now now) {
-        var limit = LeftoverProbes.limit(state);
-        return limit.isPresent() && limit.getAsLong() > now.bootNanos()
-                ? LongStream.of(limit.getAsLong())
-                : LongStream.empty();
-    }
-
-    private static LongStream leaseEnd(LocalState state) {
-        return state.phase() instanceof Phase.In(var mine, _) && state.lease().mine().equals(mine)
-                && state.holdings().endsWithTheLease()
-                        ? LongStream.of(state.lease().untilBootNanos())
-                        : LongStream.empty();
+    /** A hold that is overdue waits for the end of the lease, or for its definition. */
+    private static LongStream holds(NodeStep step) {
+        long now = step.now.bootNanos();
+        long leaseEnd = step.state.lease().untilBootNanos();
+        return step.holds().all().values().stream()
+                .mapToLong(hold -> step.times().dueAt(hold, step.holds().base()))
+                .map(due -> due > now ? due : leaseEnd).filter(due -> due > now && due != Hold.NEVER);
     }
 }

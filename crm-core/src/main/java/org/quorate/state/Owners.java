@@ -81,8 +81,15 @@ public final class Owners {
         return status.withOwners(owners);
     }
 
-    /** Terms with graces follow the state by themselves, so a further grant leaves them as they are. */
+    /**
+     * Terms with graces follow the state by themselves, so a further grant leaves them as they are. An owner
+     * whose instance had escaped it proves its terms anew after the restart.
+     */
     private static PossibleOwner renewed(PossibleOwner known, PossibleOwner again, PossibleOwner merged) {
+        if (known.terms().newest().isPresent() && known.isolation() == Isolation.NONE
+                && merged.isolation() != Isolation.NONE) {
+            return merged.on(OwnerTerms.waiting(PossibleOwner.FOR_EVER));
+        }
         return known.terms().newest().isPresent() && again.terms().newest().isPresent()
                 ? merged.on(known.terms())
                 : merged.on(known.terms())

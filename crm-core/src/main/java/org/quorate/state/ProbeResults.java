@@ -78,10 +78,11 @@ final class ProbeResults {
             case PROMOTE -> active.role() == Role.PROMOTED;
             case NOTHING -> false;
         };
-        var others = (owns && status.owners().stream().anyMatch(owner -> !owner.node().equals(run.node())))
+        var others = (owns && status.owners().stream()
+                .anyMatch(owner -> !owner.node().equals(run.node()) && isRival(state, run, owner)))
                 || (active.role() == Role.PROMOTED && isAnotherPromoted(state, run.resource()));
         var before = status.on(run.node());
-        Activity activity = others
+        Activity activity = others || (owns && isGivenAway(state, run, result.result()))
                 ? new Activity.Failing(active.role(), key)
                 : MonitorResults.standing(before).orElse(active);
         var known = before.withActivity(activity).withOperation(key, result.result());
@@ -92,6 +93,18 @@ final class ProbeResults {
                 : Owners.withoutEarlier(Owners.released(state, run, result.action()), run.node(),
                         run.incarnation());
         return owned.with(run.node(), known);
+    }
+
+    /** An at-least-one resource keeps its lost owners, and they are no reason to stop it after a hiccup. */
+    private static boolean isRival(ClusterState state, Run run, PossibleOwner owner) {
+        return !state.hasGraces() || !owner.isLost() || Claims.isExclusive(state, run.resource());
+    }
+
+    /** A paused resource has no address and may have slept through another owner, so it needs a record. */
+    private static boolean isGivenAway(ClusterState state, Run run, OpRecord record) {
+        return record.status() == OpRecord.Status.PAUSED
+                ? !Graces.mayGiveBack(state, run.resource(), run.node())
+                : Graces.isForfeited(state, run.resource(), run.node());
     }
 
     /** Whether another instance may be promoted, in a globally unique clone with one promotion. */

@@ -257,9 +257,10 @@ final class Results {
     /** Makes this incarnation a possible owner, in place of the node's earlier ones. */
     static ResourceStatus taken(ClusterState state, ResourceStatus status, Run run,
             Command.ActionResult result) {
-        var owner = new PossibleOwner(run.node(), run.incarnation(), result.action(),
+        var found = new PossibleOwner(run.node(), run.incarnation(), result.action(),
                 state.position().index(), TakeoverWaits.holdOf(state, run), 0,
                 Owners.isolationOf(state, run));
+        var owner = state.hasGraces() ? TermsChanges.found(state, run, found) : found;
         var granted = Owners.granted(Owners.withoutEarlier(status, run.node(), run.incarnation()), owner);
         return Claims.hasExclusivePromotion(state, run.resource()) && !isUnpromoted(result.result())
                 ? Owners.promoted(granted, owner)

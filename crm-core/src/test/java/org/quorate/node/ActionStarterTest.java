@@ -20,7 +20,6 @@ import org.quorate.agent.ExitCode;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Owner;
 import org.quorate.membership.TakeoverQuestion;
-import org.quorate.node.LocalState.Leftover;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 
@@ -271,23 +270,5 @@ class ActionStarterTest {
         node.observeState();
 
         assertThat(node.begun()).isEqualTo("start db");
-    }
-
-    @Test
-    void leftoversAreProbedBeforeAnyStart() {
-        var restarted = OneNode.member(Leftover.GUARDED_RESOURCES);
-        restarted.story.configure(primitive("web"));
-        restarted.story.adopt(fresh(probe("n1", 1, "db")), fresh(probe("n1", 1, "web")),
-                fresh(start("n1", 1, "web"), 2));
-        restarted.observeState();
-
-        restarted.ended(2, ExitCode.NOT_RUNNING);
-        restarted.commit();
-        assertThat(restarted.begun()).isEmpty();
-
-        restarted.ended(1, ExitCode.NOT_RUNNING);
-        restarted.story.apply(restarted.submitted().getLast().command());
-        restarted.observeState();
-        assertThat(restarted.begun()).isEqualTo("start web");
     }
 }

@@ -1,16 +1,16 @@
 package org.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.state.Story.carried;
 import static org.quorate.state.Story.fresh;
-import static org.quorate.state.Story.probe;
+import static org.quorate.state.Story.i;
+import static org.quorate.state.Story.property;
 import static org.quorate.state.Story.start;
 import static org.quorate.state.Story.stop;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
-import org.quorate.node.LocalState.Leftover;
+import org.quorate.node.isolation.Hold;
 import org.quorate.state.Story;
 
 /** Tests the deadlines that a node gives to its guardian. */
@@ -28,8 +28,8 @@ class GuardEffectsTest {
 
         node.observeState();
 
-        assertThat(node.effects.getFirst()).isEqualTo(
-                new NodeEffect.GuardUntil(node.local.lease().untilBootNanos() + GUARD));
+        assertThat(node.effects.getFirst()).isInstanceOf(NodeEffect.Instruct.class);
+        assertThat(node.guard("db")).isEqualTo(node.local.lease().untilBootNanos() + GUARD);
         assertThat(node.begun()).isEqualTo("start db");
     }
 
@@ -40,26 +40,26 @@ class GuardEffectsTest {
 
         node.renew();
 
-        assertThat(node.guard()).isEqualTo(node.now + OneNode.LEASE.toNanos() + GUARD);
+        assertThat(node.guard("db")).isEqualTo(node.now + OneNode.LEASE.toNanos() + GUARD);
     }
 
     @Test
     void theDeadlineIsFixedDuringIsolation() {
         node.running("db");
-        node.pass(OneNode.LEASE);
-        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
+        long deadline = node.guard("db");
 
+        node.pass(OneNode.LEASE);
         node.renew();
-        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
+        assertThat(node.guard("db")).isEqualTo(deadline);
 
         node.isolated("db");
-        assertThat(node.guard()).isEqualTo(NodeEffect.GuardUntil.NOTHING);
+        assertThat(node.guard("db")).isEqualTo(Hold.NEVER);
     }
 
     @Test
     void nothingIsGuardedWhenNothingIsHeld() {
         node.renew();
-        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
+        assertThat(node.all(NodeEffect.Instruct.class)).isEmpty();
 
         node.running("db");
         story.adopt(fresh(stop("n1", 1, "db")));
@@ -68,7 +68,7 @@ class GuardEffectsTest {
         story.apply(node.submitted().getLast().command());
         node.observeState();
 
-        assertThat(node.guard()).isEqualTo(NodeEffect.GuardUntil.NOTHING);
+        assertThat(node.guard("db")).isEqualTo(Hold.NEVER);
     }
 
     @Test
@@ -84,47 +84,34 @@ class GuardEffectsTest {
         story.ended(1, 0);
         node.observeState();
 
-        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
+        assertThat(node.all(NodeEffect.Instruct.class)).isEmpty();
         node.pass(OneNode.LEASE);
         assertThat(node.isolated()).isEqualTo("db");
     }
 
     @Test
-    void theInheritedDeadlineStaysUntilAllProbesAreDone() {
-        var restarted = OneNode.member(Leftover.GUARDED_RESOURCES);
-        restarted.story.adopt(fresh(probe("n1", 1, "db")));
-        restarted.observeState();
-        restarted.renew();
-        assertThat(restarted.all(NodeEffect.GuardUntil.class)).isEmpty();
+    void aLongerLeaseIsCappedByTheConfiguredLength() {
+        var lease = Duration.ofSeconds(6);
+        node.tell(new NodeEvent.LeaseHeld(i(1), node.now + lease.toNanos(), lease));
+        node.pass(OneNode.LEASE);
+        story.adopt(fresh(start("n1", 1, "db")));
 
-        restarted.ended(1, ExitCode.OK);
-        assertThat(restarted.all(NodeEffect.GuardUntil.class)).isEmpty();
-        restarted.story.apply(restarted.submitted().getLast().command());
-        restarted.observeState();
+        node.observeState();
 
-        assertThat(restarted.guard())
-                .isEqualTo(restarted.local.lease().untilBootNanos() + GUARD);
+        assertThat(node.begun()).isEmpty();
     }
 
-    /** Found by the exhaustive search: n2 waits for the old deadline, and may start when that is over. */
     @Test
-    void theInheritedDeadlineStaysUntilAReassignedLeftoverStops() {
-        var restarted = OneNode.member(Leftover.GUARDED_RESOURCES);
-        restarted.story.adopt(fresh(start("n2", 1, "db")));
-        restarted.story.adopt(carried(restarted.story.action(1)), fresh(probe("n1", 1, "db")));
-        restarted.observeState();
-        restarted.ended(2, ExitCode.OK);
-        restarted.commit();
+    void aHeldLeaseShrinksWithTheConfiguration() {
+        var lease = Duration.ofSeconds(6);
+        story.apply(story.edit(property("failure-detection", "10s")));
+        node.observeState();
+        node.tell(new NodeEvent.LeaseHeld(i(1), node.now + lease.toNanos(), lease));
+        assertThat(node.local.lease().untilBootNanos()).isEqualTo(node.now + lease.toNanos());
 
-        restarted.renew();
-        assertThat(restarted.all(NodeEffect.GuardUntil.class)).isEmpty();
-        assertThat(restarted.local.self().leftover()).isEqualTo(Leftover.GUARDED_RESOURCES);
+        story.apply(story.edit(property("failure-detection", "500ms")));
+        node.observeState();
 
-        restarted.story.adopt(carried(restarted.story.action(1)), fresh(stop("n1", 1, "db")));
-        restarted.observeState();
-        restarted.ended(2, ExitCode.OK);
-        restarted.commit();
-
-        assertThat(restarted.local.self().leftover()).isEqualTo(Leftover.NOTHING);
+        assertThat(node.local.lease().untilBootNanos()).isEqualTo(node.now + OneNode.LEASE.toNanos());
     }
 }

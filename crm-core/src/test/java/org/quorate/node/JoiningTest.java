@@ -208,13 +208,13 @@ class JoiningTest {
         node.story.apply(submit.command());
         node.observeState();
 
-        assertThat(node.guard())
+        assertThat(node.guard("db"))
                 .isEqualTo(node.now + OneNode.LEASE.plus(OneNode.BUDGET.multipliedBy(9).dividedBy(10))
                         .plus(Command.NodeRestarting.WINDOW).toNanos());
         assertThat(node.all(NodeEffect.Exit.class)).hasSize(1);
         node.pass(OneNode.LEASE);
         assertThat(node.isolated()).isEmpty();
-        assertThat(node.all(NodeEffect.GuardUntil.class)).isEmpty();
+        assertThat(node.all(NodeEffect.Instruct.class)).isEmpty();
     }
 
     @Test

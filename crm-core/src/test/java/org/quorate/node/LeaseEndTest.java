@@ -41,7 +41,7 @@ class LeaseEndTest {
         node.pass(OneNode.LEASE);
 
         assertThat(node.isolated()).isEqualTo("db | web ip");
-        assertThat(node.local.phase()).isInstanceOf(Phase.Isolating.class);
+        assertThat(node.local.phase()).isInstanceOf(Phase.Joining.class);
     }
 
     /** The membership layer may request the longer lease before the controller learns of the change. */

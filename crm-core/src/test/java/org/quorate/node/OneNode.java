@@ -1,6 +1,5 @@
 package org.quorate.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.i;
 import static org.quorate.state.Story.n;
 
@@ -10,11 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.membership.Incarnation;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
-import org.quorate.node.LocalState.Leftover;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
@@ -25,40 +26,61 @@ final class OneNode {
     static final Duration LEASE = Duration.ofMillis(300);
     static final Duration BUDGET = Duration.ofMillis(200);
 
+    /** From a renewal to the guardian's deadline. The rest of the budget is for the killing. */
+    static final long GUARDED = LEASE.toNanos() + BUDGET.toNanos() * 9 / 10;
+    static final long START = 1_000_000_000L;
+    private static final Duration PERIOD = Duration.ofMillis(100);
+
     final Story story;
+    private GuardOrders orders = GuardOrders.NONE;
     final List<NodeEffect> effects = new ArrayList<>();
     LocalState local;
-    long now = 1_000_000_000L;
+    long now = START;
 
-    private OneNode(Story story, Leftover leftover, long guardedUntil) {
+    private OneNode(Story story, String life, NodeStatus.Traits traits, Inheritance inheritance) {
         this.story = story;
-        local = LocalState
-                .initial(new LocalState.Self(n("n1"), "life-n1-1", Story.TRAITS, leftover, guardedUntil));
+        local = LocalState.initial(
+                new LocalState.Self(n("n1"), life, traits, inheritance, LocalState.Pausing.POSSIBLE));
     }
 
     /** A node that has not joined yet, in a cluster where others have. */
     static OneNode outside(Story story) {
-        return new OneNode(story, Leftover.NOTHING, Long.MIN_VALUE);
+        return new OneNode(story, "life-n1-1", Story.TRAITS, Inheritance.NOTHING);
     }
 
     /** A member with a lease, in a cluster of three. */
     static OneNode member() {
-        return member(Leftover.NOTHING);
-    }
-
-    static OneNode member(Leftover leftover) {
-        return member(new OneNode(new Story(), leftover, Long.MIN_VALUE), Story.TRAITS);
-    }
-
-    /** A node whose previous daemon left resources with that guardian deadline. */
-    static OneNode restarted(long guardedUntil) {
-        return member(new OneNode(new Story(), Leftover.GUARDED_RESOURCES, guardedUntil), Story.TRAITS);
+        return member(outside(new Story()), Story.TRAITS);
     }
 
     /** A member of a cluster whose nodes all have this version. */
     static OneNode upgraded() {
-        return member(new OneNode(new Story(), Leftover.NOTHING, Long.MIN_VALUE), new NodeStatus.Traits(
-                Story.TRAITS.kind(), Story.TRAITS.isolation(), FeatureLevel.NEWEST));
+        return member(new OneNode(new Story(), "life-n1-1", Story.UPGRADED, Inheritance.NOTHING),
+                Story.UPGRADED);
+    }
+
+    static OneNode withGraces() {
+        var node = upgraded();
+        node.story.apply(new Command.TurnOnGraces(Story.NOON));
+        node.observeState();
+        return node;
+    }
+
+    /** The next daemon of this node, as a member with a lease. */
+    OneNode restarted(Inheritance inheritance) {
+        var next = new OneNode(story, "life-n1-2", local.self().traits(), inheritance);
+        next.rejoin();
+        return next;
+    }
+
+    /** Shows the state to a node that is not a member in it, commits its join, and gives it a lease. */
+    void rejoin() {
+        observeState();
+        if (submitted().isEmpty()) {
+            pass(LEASE.plus(BUDGET));
+        }
+        commit();
+        renew();
     }
 
     private static OneNode member(OneNode node, NodeStatus.Traits traits) {
@@ -79,6 +101,7 @@ final class OneNode {
         local = step.state();
         effects.clear();
         effects.addAll(step.effects());
+        all(NodeEffect.Instruct.class).forEach(instruct -> orders = instruct.orders());
         return effects;
     }
 
@@ -88,7 +111,19 @@ final class OneNode {
     }
 
     List<NodeEffect> renew() {
-        return tell(new NodeEvent.LeaseHeld(i(1), now + LEASE.toNanos()));
+        return tell(new NodeEvent.LeaseHeld(local.mine().equals(Incarnation.NONE) ? i(1) : local.mine(),
+                now + LEASE.toNanos()));
+    }
+
+    /** Passes time with a renewal in each period. Returns the commands that were submitted. */
+    List<Command> live(Duration time) {
+        var commands = new ArrayList<Command>();
+        for (long period = 0; period < time.dividedBy(PERIOD); period++) {
+            now += PERIOD.toNanos();
+            renew();
+            commands.addAll(commands());
+        }
+        return commands;
     }
 
     List<NodeEffect> pass(Duration time) {
@@ -105,7 +140,10 @@ final class OneNode {
 
     /** Applies the only submitted command and passes the new state to the controller. */
     void commit() {
-        var submit = submitted().getLast();
+        commit(submitted().getLast());
+    }
+
+    void commit(NodeEffect.Submit submit) {
         var outcome = story.apply(submit.command());
         observeState();
         tell(new NodeEvent.Answered(submit, outcome));
@@ -155,11 +193,19 @@ final class OneNode {
         return tell(new NodeEvent.Answered(submit, new Outcome.Refused(List.of())));
     }
 
-    /** Which deadline the guardian was given in this step. */
-    long guard() {
-        var guards = all(NodeEffect.GuardUntil.class);
-        assertThat(guards).hasSize(1);
-        return guards.getFirst().bootNanos();
+    /** The last orders that the guardian was given. */
+    GuardOrders orders() {
+        return orders;
+    }
+
+    /** When the guardian acts on the resource. */
+    long guard(String resource) {
+        var hold = orders.holds().get(new ResourceId(resource));
+        return hold == null ? Hold.NEVER : hold.guardianAt(orders.base());
+    }
+
+    Hold.Stage stage(String resource) {
+        return local.holds().of(new ResourceId(resource)).orElseThrow().stage();
     }
 
     boolean isIn(LocalState.Intent intent) {

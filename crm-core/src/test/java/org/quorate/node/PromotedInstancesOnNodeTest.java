@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
 import org.quorate.membership.Owner;
 import org.quorate.model.Role;
+import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.Story;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Task;
@@ -109,18 +110,17 @@ class PromotedInstancesOnNodeTest {
     /** Another node waits only until the inherited deadline. */
     @Test
     void aPromotedLeftoverKeepsItsDeadlineIfAnotherInstanceIsPromoted() {
-        var restarted = with(OneNode.restarted(MINUTE));
-        restarted.story.started("n2", 1, "db:1");
-        restarted.story.adopt(fresh(promote("n2", "db:1")));
-        restarted.story.ended(1, 0);
-        restarted.story.adopt(fresh(probe("n1", 1, "db:0")), fresh(probe("n1", 1, "db:1")));
+        var node = with(OneNode.upgraded());
+        node.story.started("n1", 1, "db:0").adopt(fresh(promote("n1", "db:0")));
+        node.story.ended(1, 0);
+        var restarted = node.restarted(new Inheritance.Unlisted(MINUTE));
+        restarted.story.started("n2", 1, "db:1").adopt(fresh(promote("n2", "db:1")));
+        restarted.story.adopt(Story.carried(restarted.story.action(1)), fresh(probe("n1", 2, "db:0")));
         restarted.observeState();
 
-        restarted.ended(2, ExitCode.NOT_RUNNING);
-        restarted.commit();
-        restarted.ended(1, ExitCode.PROMOTED);
+        restarted.ended(2, ExitCode.PROMOTED);
         restarted.commit();
 
-        assertThat(LeftoverProbes.arePending(restarted.local)).isTrue();
+        assertThat(restarted.local.holds().of(Story.r("db:0")).orElseThrow().cap()).isEqualTo(MINUTE);
     }
 }

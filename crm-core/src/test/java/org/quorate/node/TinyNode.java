@@ -23,8 +23,10 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.model.ResourceId;
-import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.ActionId;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
@@ -47,7 +49,7 @@ final class TinyNode {
     private LocalState local;
     private DcState dc;
     private Incarnation incarnation = Incarnation.NONE;
-    private long guard = NodeEffect.GuardUntil.NOTHING;
+    private GuardOrders orders = GuardOrders.NONE;
     private boolean isUp = true;
     private boolean isCut;
     private int life;
@@ -56,12 +58,13 @@ final class TinyNode {
     TinyNode(TinyCluster cluster, NodeName name) {
         this.cluster = cluster;
         this.name = name;
-        local = LocalState.initial(self(Leftover.NOTHING));
+        local = LocalState.initial(self());
         dc = DcState.initial(name);
     }
 
-    private LocalState.Self self(Leftover leftover) {
-        return new LocalState.Self(name, name + "-" + ++life, Story.TRAITS, leftover);
+    private LocalState.Self self() {
+        return new LocalState.Self(name, name + "-" + ++life, Story.TRAITS,
+                new Inheritance.Listed(orders, Set.of()), LocalState.Pausing.IMPOSSIBLE);
     }
 
     void begin() {
@@ -101,6 +104,7 @@ final class TinyNode {
     void crash() {
         isUp = false;
         active.clear();
+        orders = GuardOrders.NONE;
         life++;
     }
 
@@ -116,7 +120,7 @@ final class TinyNode {
         questions.clear();
         running.clear();
         incarnation = Incarnation.NONE;
-        local = LocalState.initial(self(active.isEmpty() ? Leftover.NOTHING : Leftover.GUARDED_RESOURCES));
+        local = LocalState.initial(self());
         dc = DcState.initial(name);
         begin();
     }
@@ -219,16 +223,16 @@ final class TinyNode {
             case NodeEffect.Ask(var action, var question) -> questions.put(action, question);
             case NodeEffect.Withdraw(var question) -> questions.values().removeIf(q -> q.id() == question);
             case NodeEffect.TakeIncarnation(var taken) -> incarnation = taken;
-            case NodeEffect.GuardUntil(var until) -> {
-                guard = until;
-                if (until != NodeEffect.GuardUntil.NOTHING) {
-                    cluster.at(until, this::guard);
-                }
+            case NodeEffect.Instruct(var changed) -> {
+                orders = changed;
+                changed.holds().values().stream().mapToLong(hold -> hold.guardianAt(changed.base()))
+                        .filter(at -> at != Hold.NEVER).distinct().forEach(at -> cluster.at(at, this::guard));
             }
             case NodeEffect.Isolate(var chains, _) -> chains.forEach(chain -> isolate(chain, mine));
             case NodeEffect.WakeAt(var when) ->
                 cluster.at(when, () -> alive(mine, () -> local(new NodeEvent.Woken())));
-            case NodeEffect.Instruct _,NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ -> throw new IllegalStateException("not requested by the controller");
+            case NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ ->
+                throw new AssertionError("not without graces: " + effect);
             case NodeEffect.Exit _ -> isUp = false;
             case NodeEffect.Say(var line) -> said.add(line);
         }
@@ -277,14 +281,11 @@ final class TinyNode {
 
     /** Simulates the guardian, which kills the daemon first and then its resources. */
     private void guard() {
-        if (guard == NodeEffect.GuardUntil.NOTHING || cluster.now() < guard) {
-            return;
-        }
-        guard = NodeEffect.GuardUntil.NOTHING;
-        if (isUp) {
+        var late = active.stream().filter(id -> orders.isTooLateFor(id, cluster.now())).toList();
+        if (isUp && !late.isEmpty()) {
             killDaemon();
         }
-        active.clear();
+        active.removeAll(late);
     }
 
     /** Runs the recurring monitors. */

@@ -60,6 +60,13 @@ public final class Story {
         return story.configure(primitive("db"));
     }
 
+    /** Like {@link #ofUpgraded}, with graces turned on. */
+    public static Story withGraces(int count) {
+        var story = ofUpgraded(count);
+        story.apply(new Command.TurnOnGraces(NOON));
+        return story;
+    }
+
     public ClusterState state() {
         return state;
     }
@@ -213,6 +220,10 @@ public final class Story {
 
     public static Work.Run stop(String node, long incarnation, String resource) {
         return run(node, incarnation, resource, Task.STOP, Duration.ZERO);
+    }
+
+    public static Work.Run promote(String node, long incarnation, String resource) {
+        return run(node, incarnation, resource, Task.PROMOTE, Duration.ZERO);
     }
 
     public static Work.Run probe(String node, long incarnation, String resource) {

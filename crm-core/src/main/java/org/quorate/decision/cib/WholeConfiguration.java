@@ -47,7 +47,7 @@ final class WholeConfiguration {
     /** Meta-attributes that are handled outside {@code policy}, or that not every version supports. */
     private static final Set<String> HIDDEN_FROM_POLICY = Set.of("remote-node", MIGRATE, "requires",
             "provides",
-            "isolation", "exclusivity");
+            "isolation", "exclusivity", "grace", "on-lease-loss");
 
     private final Situation situation;
     private final Set<ResourceId> frozen;

@@ -117,7 +117,9 @@ public final class Planner {
     }
 
     private Planned plan() {
-        var denied = new ArrayList<Denied>();
+        var graced = GracedResources.of(state, ties);
+        restraints = restraints.freezing(graced.frozen());
+        var denied = new ArrayList<>(graced.denials());
         var freshest = new FreshestReplica(this::look, restraints);
         for (int round = 1; round < ROUNDS; round++) {
             var look = freshest.look();

@@ -35,7 +35,13 @@ public record Hold(Guard guard, Holding holding, Stage stage, long cap, Follows 
      * of these to RELEASING, then KILLED if the stop was late, then RELEASED.
      */
     public enum Stage {
-        RUNNING, PAUSING, PAUSED, RESUMING, RELEASING, KILLED, RELEASED
+
+        RUNNING, PAUSING, PAUSED, RESUMING, RELEASING, KILLED, RELEASED;
+
+        /** Whether the node has given the resource up. */
+        public boolean isEnding() {
+            return compareTo(RELEASING) >= 0;
+        }
     }
 
     /** Whether renewals of the lease move the anchor, up to the cap. */

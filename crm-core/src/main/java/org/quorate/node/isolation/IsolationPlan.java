@@ -2,49 +2,64 @@ package org.quorate.node.isolation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.quorate.agent.AgentCall;
+import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Work.Task;
 
 /**
- * The agent calls of one isolation.
+ * The agent calls that release some resources.
  *
- * @param held the resources in the isolation's scope
  * @param chains the demote and stop calls; the chains run in parallel, and the calls of each chain in order
+ * @param uncallable the resources whose agents cannot be called
  */
-public record IsolationPlan(SortedSet<ResourceId> held, List<List<AgentCall>> chains) {
+public record IsolationPlan(List<List<AgentCall>> chains, SortedSet<ResourceId> uncallable) {
+
+    /** How much of a resource is released. */
+    public enum Extent {
+        /** What no other node may have. A promoted instance is demoted, and runs on. */
+        OWNERSHIP, EVERYTHING
+    }
 
     /**
-     * Plans the release of a node's resources, in reverse start order.
+     * Plans the release in reverse start order.
      *
      * @param callFor builds the call for an operation; empty if the agent cannot be called
      */
-    public static IsolationPlan of(HeldResources holdings, IsolationScope scope,
+    public static IsolationPlan of(Configuration configuration, SortedMap<ResourceId, Hold> holds,
+            Extent extent,
             BiFunction<ResourceId, Task, Optional<AgentCall>> callFor) {
-        var held = holdings.in(scope);
         var chains = new ArrayList<List<AgentCall>>();
-        for (var chain : Chains.backwards(holdings.cluster().configuration(), held)) {
+        var uncallable = new TreeSet<>(holds.keySet());
+        for (var chain : Chains.backwards(configuration, new TreeSet<>(holds.keySet()))) {
             var calls = new ArrayList<AgentCall>();
             for (var id : chain) {
-                for (var task : holdings.releasingTasks(id, scope)) {
-                    callFor.apply(id, task).ifPresent(calls::add);
+                for (var task : tasks(Objects.requireNonNull(holds.get(id)), extent)) {
+                    callFor.apply(id, task).ifPresent(call -> {
+                        calls.add(call);
+                        uncallable.remove(id);
+                    });
                 }
             }
             if (!calls.isEmpty()) {
                 chains.add(calls);
             }
         }
-        return new IsolationPlan(held, List.copyOf(chains));
+        return new IsolationPlan(List.copyOf(chains), uncallable);
     }
 
-    /** The resources that have a call. The isolation ends when all of them are released. */
-    public SortedSet<ResourceId> awaited() {
-        var resources = new TreeSet<ResourceId>();
-        chains.forEach(chain -> chain.forEach(call -> resources.add(new ResourceId(call.resource()))));
-        return resources;
+    private static List<Task> tasks(Hold hold, Extent extent) {
+        return switch (hold.holding()) {
+            case INSTANCE, START -> List.of(Task.STOP);
+            case PROMOTION ->
+                extent == Extent.OWNERSHIP ? List.of(Task.DEMOTE) : List.of(Task.DEMOTE, Task.STOP);
+            case PROMOTED_INSTANCE -> List.of(Task.DEMOTE, Task.STOP);
+        };
     }
 }

@@ -1,30 +1,73 @@
 package org.quorate.node.isolation;
 
-import java.time.Duration;
-import org.quorate.model.Configuration;
-import org.quorate.state.Owners;
+import static org.quorate.node.isolation.Hold.NEVER;
 
-/** The deadlines of an isolation. All points in time are nanoseconds on CLOCK_BOOTTIME. */
+import java.time.Duration;
+import org.quorate.membership.Timings;
+import org.quorate.model.Configuration;
+import org.quorate.node.isolation.Hold.Offsets;
+import org.quorate.state.Graces;
+import org.quorate.state.Guard;
+import org.quorate.state.Owners;
+import org.quorate.state.Terms;
+
+/** Turns terms into the deadlines of a hold. All points in time are nanoseconds on CLOCK_BOOTTIME. */
 public final class IsolationTimes {
 
-    private IsolationTimes() {}
+    private final Timings timings;
+    private final Duration withoutQuorum;
+
+    public IsolationTimes(Configuration configuration) {
+        timings = Owners.timings(configuration);
+        withoutQuorum = Graces.withoutQuorum(configuration);
+    }
+
+    /** The time at which the guardian acts without a grace. The killing uses the rest of the budget. */
+    public long base(long leaseEnd) {
+        return leaseEnd + timings.guarding().toNanos();
+    }
 
     /**
-     * The deadline for the stops. They get a part of the isolation budget, and the rest is for killing. The
-     * budget counts from the end of the lease, even if that was noticed late.
+     * The deadlines without a grace: the stops begin when the lease ends, and get a part of the budget.
+     *
+     * @param reset the offset by which the watchdog has reset the machine
      */
-    public static long stopDeadline(Configuration configuration, long leaseEnd, long now) {
-        return Math.min(now, leaseEnd) + Owners.timings(configuration).stopping().toNanos();
+    public Offsets strict(long reset) {
+        long release = -timings.guarding().toNanos();
+        return new Offsets(release, release + timings.stopping().toNanos(), 0, reset);
     }
 
-    /** The time at which the guardian kills. The killing uses the rest of the budget. */
-    public static long killDeadline(Configuration configuration, long leaseEnd) {
-        return leaseEnd + Owners.timings(configuration).guarding().toNanos();
+    /** The deadlines of stored terms, on a machine whose watchdog takes that long to reset it. */
+    public Offsets of(Terms terms, Duration resetTakes) {
+        var strict = strict(NEVER);
+        long grace = terms.grace().toNanos();
+        long more = grace + terms.stopTime().toNanos();
+        return switch (terms.guard()) {
+            case PAUSE, STOP, WATCHDOG -> new Offsets(strict.release() + grace, strict.kill() + more, more,
+                    terms.guard() == Guard.WATCHDOG ? more + resetTakes.toNanos() : NEVER);
+            case FENCING ->
+                new Offsets(strict.release() + Math.max(grace, withoutQuorum.toNanos()), NEVER, NEVER, NEVER);
+            case KEEP, UNMANAGED -> Offsets.NONE;
+        };
     }
 
-    /** After an isolation, the node waits this long before it rejoins, so that the others can take over. */
-    public static Duration holdOff(Configuration configuration) {
-        var timings = Owners.timings(configuration);
+    /** When the daemon next acts on a hold by itself: it pauses it, stops it, or ends its pause. */
+    public long dueAt(Hold hold, long base) {
+        long release = hold.at(base, hold.offsets().release());
+        return switch (hold.stage()) {
+            case RUNNING, RESUMING -> release;
+            case PAUSED -> release == NEVER ? NEVER : release + withoutQuorum.toNanos();
+            case PAUSING, RELEASING, KILLED, RELEASED -> NEVER;
+        };
+    }
+
+    /** The deadline for stops that begin now and have no grace. */
+    public long stopDeadline(long now) {
+        return now + timings.stopping().toNanos();
+    }
+
+    /** A node that has given up all it owned waits this long before it rejoins, so that others can take over. */
+    public Duration holdOff() {
         return timings.lease().plus(timings.isolationBudget());
     }
 }

@@ -3,7 +3,7 @@
  * deadlines, including the guardian's.
  *
  * <p>This package computes values and does not depend on the node controller's state, events or effects.
- * {@code node.IsolationPhase} and {@code node.GuardEffects} connect it to those.
+ * {@code node.HoldUpdates} and {@code node.IsolationPhase} connect it to those.
  *
  * <p>Kind: pure.
  */

@@ -1,0 +1,83 @@
+package org.quorate.node;
+
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
+import org.quorate.state.ActionId;
+import org.quorate.state.Frozen;
+
+/**
+ * What this node holds. Unlike its actions, this outlasts an incarnation.
+ *
+ * @param base the anchor of the holds that follow the lease; {@link GuardOrders#NO_BASE} outside the cluster
+ * @param parameters the parameters with which earlier incarnations started what is held over
+ * @param runningOn the actions of earlier incarnations that bring a resource up, and may still run
+ * @param examined the log index of the state whose terms were last examined; negative until the answer
+ */
+public record Custody(long base, SortedMap<ResourceId, Hold> all,
+        SortedMap<ResourceId, SortedMap<String, String>> parameters,
+        SortedMap<ActionId, ResourceId> runningOn,
+        long examined) {
+
+    static final Custody NONE = new Custody(GuardOrders.NO_BASE, new TreeMap<>(), new TreeMap<>(),
+            new TreeMap<>(),
+            0);
+
+    public Custody {
+        all = Frozen.of(all);
+        parameters = Frozen.of(parameters);
+        runningOn = Frozen.of(runningOn);
+    }
+
+    Optional<Hold> of(ResourceId id) {
+        return Optional.ofNullable(all.get(id));
+    }
+
+    /** The base is left out unless a deadline needs it, because an earlier release would kill at that time. */
+    GuardOrders orders() {
+        boolean isNeeded = all.values().stream()
+                .anyMatch(hold -> hold.follows() == Hold.Follows.LEASE && hold.guard().hasDeadline());
+        return new GuardOrders(isNeeded ? base : GuardOrders.NO_BASE, all);
+    }
+
+    /** Whether a release has not ended yet. */
+    boolean isReleasing() {
+        return all.values().stream()
+                .anyMatch(hold -> hold.stage() == Hold.Stage.RELEASING || hold.stage() == Hold.Stage.KILLED);
+    }
+
+    Custody with(SortedMap<ResourceId, Hold> changed) {
+        if (changed.equals(all)) {
+            return this;
+        }
+        var keptParameters = new TreeMap<>(parameters);
+        keptParameters.keySet().retainAll(changed.keySet());
+        var keptActions = new TreeMap<>(runningOn);
+        keptActions.values()
+                .removeIf(id -> Optional.ofNullable(changed.get(id)).filter(Hold::isHeldOver).isEmpty());
+        return new Custody(base, changed, keptParameters, keptActions, examined);
+    }
+
+    Custody with(ResourceId id, Hold hold) {
+        var changed = new TreeMap<>(all);
+        changed.put(id, hold);
+        return with(changed);
+    }
+
+    Custody without(ResourceId id) {
+        var changed = new TreeMap<>(all);
+        changed.remove(id);
+        return with(changed);
+    }
+
+    Custody at(long changed) {
+        return new Custody(changed, all, parameters, runningOn, examined);
+    }
+
+    Custody examining(long index) {
+        return new Custody(base, all, parameters, runningOn, index);
+    }
+}

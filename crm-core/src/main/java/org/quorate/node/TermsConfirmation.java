@@ -1,0 +1,84 @@
+package org.quorate.node;
+
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.Hold;
+import org.quorate.state.Activity;
+import org.quorate.state.Command;
+import org.quorate.state.Guard;
+import org.quorate.state.TermsChanges;
+
+/**
+ * Confirms changed terms to the log, after the guardian has them and the executor has found that the resources
+ * would end as promised. Only then do the others rely on shorter terms (docs/design/leases.md).
+ */
+final class TermsConfirmation {
+
+    private TermsConfirmation() {}
+
+    static void advance(NodeStep step) {
+        long index = step.cluster().position().index();
+        long examined = step.holds().examined();
+        if (!step.cluster().hasGraces() || !step.holdsLease() || examined < 0 || examined >= index
+                || step.state.outbox().open().values().stream()
+                        .anyMatch(submit -> submit.command() instanceof Command.TermsTaken)) {
+            return;
+        }
+        var open = TermsChanges.unconfirmed(step.cluster(), step.self());
+        var holds = open.stream().flatMap(id -> step.holds().of(id).stream()).toList();
+        if (holds.stream().anyMatch(hold -> !hold.isHeldOver() && hold.stage() != Hold.Stage.RUNNING)) {
+            return;
+        }
+        if (open.isEmpty()) {
+            step.hold(step.holds().examining(index));
+            return;
+        }
+        open.removeIf(id -> !needsProof(step, id));
+        step.hold(step.holds().examining(-index));
+        step.add(new NodeEffect.Examine(index, open));
+    }
+
+    /** A resource that is starting or stopping may have no process, and that is no fault. */
+    private static boolean needsProof(NodeStep step, ResourceId id) {
+        boolean isAtRest = step.cluster().resource(id).on(step.self()).activity() instanceof Activity.Active
+                && HoldUpdates.begun(step).values().stream()
+                        .noneMatch(run -> run.resource().equals(id) && !run.isRecurring());
+        return step.holds().of(id).filter(hold -> !hold.isHeldOver())
+                .filter(hold -> hold.guard() == Guard.WATCHDOG || (hold.guard().hasDeadline() && isAtRest))
+                .isPresent();
+    }
+
+    static void examined(NodeStep step, NodeEvent.Examined examined) {
+        if (!step.cluster().hasGraces() || !(step.state.phase() instanceof LocalState.Phase.In)) {
+            return;
+        }
+        if (examined.basedOn() == 0) {
+            submit(step, 0, examined.unguarded());
+        } else if (step.holds().examined() == -examined.basedOn()) {
+            step.hold(step.holds().examining(examined.basedOn()));
+            submit(step, examined.basedOn(), with(examined.unguarded(), heldOver(step)));
+        }
+    }
+
+    /** What is owned and still held over has deadlines of older terms, so nothing is promised for it. */
+    private static Collection<ResourceId> heldOver(NodeStep step) {
+        return TermsChanges.unconfirmed(step.cluster(), step.self()).stream()
+                .filter(id -> step.holds().of(id).filter(Hold::isHeldOver).isPresent()).toList();
+    }
+
+    private static Set<ResourceId> with(Set<ResourceId> some, Collection<ResourceId> more) {
+        var all = new TreeSet<>(some);
+        all.addAll(more);
+        return all;
+    }
+
+    private static void submit(NodeStep step, long basedOn, Set<ResourceId> unguarded) {
+        if (!unguarded.isEmpty()) {
+            step.say("only fencing would end resources=" + unguarded);
+        }
+        step.submit(new Command.TermsTaken(step.self(), step.mine(), basedOn, unguarded.stream().toList(),
+                step.now.wall()));
+    }
+}

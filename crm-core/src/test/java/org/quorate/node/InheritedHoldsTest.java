@@ -1,0 +1,150 @@
+package org.quorate.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.state.Story.carried;
+import static org.quorate.state.Story.fresh;
+import static org.quorate.state.Story.primitive;
+import static org.quorate.state.Story.probe;
+import static org.quorate.state.Story.r;
+import static org.quorate.state.Story.start;
+
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.quorate.agent.ExitCode;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.Inheritance;
+import org.quorate.state.Command;
+import org.quorate.state.Story;
+
+/** The deadlines of a daemon whose predecessor left {@code db} running. */
+class InheritedHoldsTest {
+
+    private static final long MINUTE = Duration.ofMinutes(1).toNanos();
+    private static final long STEP = Duration.ofMillis(100).toNanos();
+
+    private static OneNode restarted(long deadline) {
+        var before = OneNode.member().running("db");
+        var orders = before.orders();
+        return before.restarted(new Inheritance.Listed(
+                new GuardOrders(deadline, orders.holds()), Set.of()));
+    }
+
+    private static OneNode probing(OneNode node) {
+        node.story.configure(primitive("slow"));
+        node.story.adopt(fresh(probe("n1", 2, "db")), fresh(probe("n1", 2, "slow")));
+        node.observeState();
+        return node;
+    }
+
+    @Test
+    void theInheritedDeadlineStaysWhileNothingIsFound() {
+        var node = probing(restarted(MINUTE));
+
+        node.renew();
+
+        assertThat(node.guard("db")).isEqualTo(MINUTE);
+    }
+
+    /** A takeover waits for this incarnation's lease and budget, not for the previous one's restart window. */
+    @Test
+    void theLeaseLimitsWhatWasFoundBeforeItIsReported() {
+        var node = probing(restarted(MINUTE));
+
+        node.ended(1, ExitCode.OK);
+
+        assertThat(node.effects.getFirst()).isInstanceOf(NodeEffect.Instruct.class);
+        assertThat(node.guard("db")).isEqualTo(node.now + OneNode.GUARDED);
+        assertThat(node.commands()).singleElement().isInstanceOf(Command.ActionResult.class);
+    }
+
+    @Test
+    void onlyTheLogExtendsTheInheritedDeadline() {
+        long soon = OneNode.START + OneNode.GUARDED + STEP / 2;
+        var node = probing(restarted(soon));
+        node.ended(1, ExitCode.OK);
+        var report = node.submitted().getLast();
+
+        node.live(Duration.ofNanos(STEP));
+        assertThat(node.guard("db")).isEqualTo(soon);
+
+        node.commit(report);
+        assertThat(node.guard("db")).isEqualTo(node.now + OneNode.GUARDED);
+    }
+
+    /** Found by the exhaustive search: n2 waits for the old deadline, and may start when that is over. */
+    @Test
+    void whatWasGivenToAnotherNodeEndsByTheInheritedDeadline() {
+        long soon = OneNode.START + OneNode.GUARDED + 2 * STEP;
+        var node = restarted(soon);
+        node.story.adopt(fresh(start("n2", 1, "db")));
+        node.story.adopt(carried(node.story.action(1)), fresh(probe("n1", 2, "db")));
+        node.observeState();
+        node.ended(2, ExitCode.OK);
+        node.commit();
+
+        node.live(Duration.ofNanos(3 * STEP));
+        assertThat(node.guard("db")).isEqualTo(soon);
+        node.live(Duration.ofNanos(2 * STEP));
+
+        assertThat(node.stage("db")).isEqualTo(Hold.Stage.RELEASING);
+    }
+
+    @Test
+    void anotherResourceStartsWithoutWaitingForTheProbe() {
+        var node = restarted(MINUTE);
+        node.story.configure(primitive("web"));
+        node.story.adopt(fresh(probe("n1", 2, "db")), fresh(start("n1", 2, "web")));
+
+        node.observeState();
+
+        assertThat(node.begun()).contains("start web");
+        assertThat(node.guard("db")).isEqualTo(MINUTE);
+        assertThat(node.guard("web")).isEqualTo(node.now + OneNode.GUARDED);
+    }
+
+    /** The log extends only this incarnation's waits. */
+    @Test
+    void requestsNoRestartWhileAnOldDeadlineRuns() {
+        var node = probing(restarted(MINUTE));
+
+        node.tell(new NodeEvent.RestartAsked());
+
+        assertThat(node.commands()).noneMatch(Command.NodeRestarting.class::isInstance);
+    }
+
+    @Test
+    void whatTheGuardianHasKilledIsLeftToTheProbe() {
+        var node = probing(restarted(OneNode.START - 1));
+
+        assertThat(node.local.holds().all()).isEmpty();
+        assertThat(node.begun()).contains("monitor db");
+    }
+
+    @Test
+    void theOneDeadlineOfAnEarlierReleaseHoldsForWhatTheLogNames() {
+        var before = OneNode.member().running("db");
+        before.story.configure(primitive("vip", "exclusivity", "at-least-one"), primitive("web"));
+        before.running("vip");
+
+        var node = before.restarted(new Inheritance.Unlisted(MINUTE));
+
+        assertThat(node.orders().holds().keySet()).containsExactly(r("db"));
+        assertThat(node.guard("db")).isEqualTo(MINUTE);
+    }
+
+    /** Killing processes does not demote a device. */
+    @Test
+    void aPromotionThatIsNeverReportedIsDemotedAtItsDeadline() {
+        var before = OneNode.upgraded();
+        before.story.configure(primitive("disk"), Story.clone("disks", "disk", "promotable", "true"));
+        before.story.adopt(fresh(Story.promote("n1", 1, "disk")));
+        var node = before.restarted(new Inheritance.Unlisted(OneNode.START + OneNode.GUARDED));
+
+        node.pass(OneNode.LEASE);
+
+        assertThat(node.all(NodeEffect.Isolate.class)).singleElement().asString().contains("resource=disk")
+                .contains("action=DEMOTE");
+    }
+}
