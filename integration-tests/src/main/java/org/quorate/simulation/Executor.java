@@ -2,7 +2,6 @@ package org.quorate.simulation;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -185,56 +184,5 @@ final class Executor {
                 unwatch(entry.getKey());
             }
         }
-    }
-
-    /**
-     * Runs the chain's demotions and stops in sequence. Kills the resources that have not stopped by the
-     * deadline.
-     */
-    void isolate(List<AgentCall> chain, long deadlineBoot, Consumer<ResourceId> told) {
-        if (chain.isEmpty()) {
-            return;
-        }
-        var call = chain.getFirst();
-        var id = new ResourceId(call.resource());
-        var rest = new ArrayList<>(chain.subList(1, chain.size()));
-        machine.world().harms(machine, id, Harm.RELEASED);
-        long left = deadlineBoot - machine.clock().boot();
-        boolean isLast = rest.isEmpty() || !rest.getFirst().resource().equals(call.resource());
-        Consumer<ResourceId> tell = isLast ? told : _ -> {};
-        if (left < 1_000_000) {
-            killed(id, tell);
-            isolate(rest, deadlineBoot, told);
-            return;
-        }
-        var limit = Duration.ofNanos(Math.min(left, call.timeout().toNanos()));
-        var key = new Object();
-        var done = new boolean[1];
-        Consumer<Boolean> finish = stopped -> {
-            if (!done[0]) {
-                done[0] = true;
-                if (stopped) {
-                    tell.accept(id);
-                } else {
-                    cancel(key);
-                    killed(id, tell);
-                }
-                isolate(rest, deadlineBoot, told);
-            }
-        };
-        run(key, call.within(limit), Purpose.LETTING_GO,
-                (outcome, _) -> {
-                    boolean stopped = outcome.code() == org.quorate.agent.ExitCode.OK;
-                    if (stopped) {
-                        machine.world().ended(machine, call, outcome);
-                    }
-                    finish.accept(stopped);
-                });
-        life.at(machine.clock().worldAt(deadlineBoot), () -> finish.accept(false));
-    }
-
-    private void killed(ResourceId id, Consumer<ResourceId> told) {
-        machine.processes().kill(id);
-        told.accept(id);
     }
 }

@@ -82,7 +82,8 @@ final class GraceDraw {
             options.add(GraceSetup.defaultGrace(dice.pick(List.of(0L, 300L, 1000L, 2000L))));
         }
         if (dice.chance(20)) {
-            options.add(new ConfigurationEdit.SetMeta(SimulatedCib.DB, "grace", dice.between(1, 3000) + "ms"));
+            options.add(
+                    new ConfigurationEdit.SetMeta(SimulatedCib.DB, "grace", dice.between(1, 3000) + "ms"));
         }
         if (dice.chance(15)) {
             options.add(new ConfigurationEdit.SetMeta(SimulatedCib.DB, "on-lease-loss", "stop"));
@@ -98,7 +99,8 @@ final class GraceDraw {
             case 0, 1 -> new Trouble.Blackout(at, length());
             case 2 -> new Trouble.StalledDisk(at, length(), dice.pick(voters));
             default -> new Trouble.Strike(at, length(), Trouble.Target.ACTIVE, dice.pick(
-                    List.of(Trouble.Reaction.CUT, Trouble.Reaction.STOP_DAEMON, Trouble.Reaction.RESTART_DAEMON)));
+                    List.of(Trouble.Reaction.CUT, Trouble.Reaction.STOP_DAEMON,
+                            Trouble.Reaction.RESTART_DAEMON, Trouble.Reaction.LOST_WITH_A_LEASE)));
         });
     }
 
@@ -113,7 +115,8 @@ final class GraceDraw {
             case 2 -> {
                 if (dice.chance(60)) {
                     nodes.forEach(node -> troubles
-                            .add(new Trouble.BadAgents(at, 3_000_000_000L, node, AgentBehaviour.Defect.SLOW)));
+                            .add(new Trouble.BadAgents(at, 3_000_000_000L, node,
+                                    AgentBehaviour.Defect.SLOW)));
                 }
                 troubles.add(new Trouble.AllShutDown(at, length()));
             }

@@ -1,17 +1,10 @@
 package org.quorate.simulation;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Configuration;
-import org.quorate.model.MetaAttributes;
-import org.quorate.model.MetaAttributes.Exclusivity;
-import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.Boot;
 import org.quorate.state.Command;
@@ -33,11 +26,8 @@ final class Machine {
     private final AgentBehaviour behaviour;
     private final Processes processes;
     private final SimulatedGuardian guardian;
-    private final OneDeadlineGuardian oldGuardian = new OneDeadlineGuardian(this);
     private final Promises promises = new Promises(this);
     private final LongestLease longestLease = new LongestLease();
-    private Set<ResourceId> exempt = new TreeSet<>();
-    private Configuration exemptBy = Configuration.EMPTY;
     private @Nullable SimulatedDaemon daemon;
     private int lives;
     private int boots = 1;
@@ -94,10 +84,6 @@ final class Machine {
         return processes;
     }
 
-    OneDeadlineGuardian oldGuardian() {
-        return oldGuardian;
-    }
-
     SimulatedGuardian guardian() {
         return guardian;
     }
@@ -141,7 +127,6 @@ final class Machine {
         if (!world.seams().newLifeSparesAgents()) {
             killOrphans();
         }
-        oldGuardian.inherit();
         var inheritance = guardian.inherit();
         isShuttingDown = false;
         hasLostItsLog = false;
@@ -259,7 +244,6 @@ final class Machine {
                 .forEach(resource -> world.excuses().broke(this, resource));
         services.clear();
         guardian.forget();
-        oldGuardian.forget();
         longestLease.forget();
         world.off(this);
     }
@@ -354,29 +338,8 @@ final class Machine {
         }
     }
 
-    void exempt(Configuration configuration) {
-        if (configuration.equals(exemptBy)) {
-            return;
-        }
-        var next = new TreeSet<ResourceId>();
-        for (var primitive : configuration.instances()) {
-            if (MetaAttributes.exclusivity(configuration, primitive.id()) == Exclusivity.AT_LEAST_ONE) {
-                next.add(primitive.id());
-            }
-        }
-        exempt = next;
-        exemptBy = configuration;
-    }
-
     /** Records the reported end of the lease in {@link LongestLease}. */
     void recordLeaseEnd(long untilBoot) {
         longestLease.told(clock.worldAt(untilBoot));
-    }
-
-    void killGuarded() {
-        var concerned = new TreeSet<ResourceId>(services.active().keySet());
-        services.runs().forEach(run -> concerned.add(run.resource()));
-        concerned.removeAll(exempt);
-        List.copyOf(concerned).forEach(processes::kill);
     }
 }

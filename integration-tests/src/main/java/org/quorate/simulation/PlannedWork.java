@@ -54,7 +54,7 @@ final class PlannedWork {
         var old = state.nodes().entrySet().stream()
                 .filter(node -> node.getValue().traits().featureLevel() < FeatureLevel.NEWEST).findFirst();
         if (old.isEmpty()) {
-            return;
+            world.operator().turnOnGraces();
         } else if (old.get().getValue().presence() == NodeStatus.Presence.MEMBER) {
             var machine = world.machine(old.get().getKey());
             var living = machine.daemon();

@@ -46,6 +46,8 @@ final class ScriptedTroubles {
     private static final NodeName SECOND = new NodeName("n2");
     private static final List<Long> LONG = List.of(900L, 1500L, 3000L, 6000L);
 
+    private static final long STALL_LIMIT = 2_000_000_000L;
+
     private final Dice dice;
     private final long from;
     private final long until;
@@ -106,6 +108,11 @@ final class ScriptedTroubles {
         return new Strike(at, length, target, reaction);
     }
 
+    /** The DC gives up on an owner whose log has stalled since then. A run is too short for the real limit. */
+    private Strike stalled(long since) {
+        return strike(since + STALL_LIMIT, 0, Target.ACTIVE, Reaction.LOST_WITH_A_LEASE);
+    }
+
     /** A voter restarts just after it has confirmed a takeover, and loses its memory. */
     private List<Trouble> confirmerRestarts(long at) {
         return List.of(strike(at, length(), Target.ACTIVE, Reaction.CUT_FROM_ONE),
@@ -144,7 +151,7 @@ final class ScriptedTroubles {
     /** The owner's heartbeats arrive, so it keeps its lease. Its log stalls, so it is declared lost. */
     private List<Trouble> cutOffFromTheLog(long at) {
         long length = dice.millis(5200, 8000);
-        return List.of(strike(at, length, Target.ACTIVE, Reaction.CUT_LOG),
+        return List.of(strike(at, length, Target.ACTIVE, Reaction.CUT_LOG), stalled(at),
                 new Trouble.Operation(at + dice.millis(10, 100), Operator.Act.WRITE,
                         node()));
     }
@@ -169,7 +176,7 @@ final class ScriptedTroubles {
      */
     private List<Trouble> lostWithAYoungLease(long at, Reaction then) {
         long length = dice.millis(7000, 8000);
-        return List.of(strike(at, length, Target.ACTIVE, Reaction.LAG),
+        return List.of(strike(at, length, Target.ACTIVE, Reaction.LAG), stalled(at),
                 new Trouble.Operation(at + dice.millis(10, 100), Operator.Act.WRITE, node()),
                 new Ambush(at, length(), Moment.DECLARED_LOST, 0, Reaction.HANGING_AGENTS, 0),
                 new Ambush(at, length(), Moment.DECLARED_LOST, 0, then, dice.millis(0, 5)));

@@ -12,9 +12,8 @@ import org.quorate.membership.Standings;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.Message;
 import org.quorate.node.LocalState;
-import org.quorate.node.LocalState.Leftover;
-import org.quorate.node.NodeEffect.GuardUntil;
 import org.quorate.node.NodeEvent;
+import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.simulation.Entry.Call;
 import org.quorate.simulation.Entry.Content;
@@ -51,13 +50,12 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         heartbeats = new SimulatedHeartbeats(this,
                 new Standings(-1, new java.util.TreeMap<>(), 0, world.voters()), this::onMembershipEvent);
         performer = new SimulatedEffects(this);
-        world.trace().add(machine, inheritance::toString);
-        var leftover = machine.oldGuardian().deadline() == GuardUntil.NOTHING
-                ? Leftover.NOTHING
-                : Leftover.GUARDED_RESOURCES;
+        var pausing = world.graces().canPause(machine.name()) && world.power().isGuarded(machine.name())
+                ? LocalState.Pausing.POSSIBLE
+                : LocalState.Pausing.IMPOSSIBLE;
         loops = new EventLoops(this,
                 LocalState.initial(new LocalState.Self(machine.name(), machine.name() + "-" + life.number(),
-                        machine.traits(), leftover, machine.oldGuardian().deadline())),
+                        machine.traits(), inheritance, pausing)),
                 DcState.initial(machine.name()), performer);
     }
 
@@ -125,13 +123,13 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
     }
 
     @Override
-    public long guardedUntil() {
-        return machine.oldGuardian().deadline();
+    public GuardOrders orders() {
+        return machine.guardian().orders();
     }
 
     @Override
-    public void guardUntil(long bootNanos) {
-        machine.oldGuardian().until(bootNanos, life.number());
+    public void instruct(GuardOrders orders) {
+        machine.guardian().instruct(orders, life.number());
     }
 
     @Override
@@ -247,7 +245,6 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
     private void changed() {
         heartbeats.post(new HeartbeatEvent.StandingsApplied(standings()));
         heartbeats.post(new HeartbeatEvent.Watch(machine.world().log().members(state)));
-        machine.exempt(state.configuration());
         loops.stateChanged();
         keeper.look();
     }
@@ -271,6 +268,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
             }
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
                 loops.offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + silentFor));
+            case MembershipEvent.NodeStalled stalled when stalled.node().equals(name()) -> machine.loseLog();
             case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stood) ->
                 loops.offer(new DcEvent.NodeSilent(node, incarnation, "its log is stuck at " + index + " for "
                         + stood.toMillis() + " ms"));

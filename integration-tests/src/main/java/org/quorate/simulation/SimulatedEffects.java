@@ -11,7 +11,6 @@ import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.model.ResourceId;
 import org.quorate.node.JoinConditions;
 import org.quorate.node.NodeEffect;
-import org.quorate.node.NodeEffect.GuardUntil;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ActionId;
@@ -33,8 +32,6 @@ final class SimulatedEffects {
     private final Map<Long, ActionId> questions = new HashMap<>();
     private final SimulatedIsolator isolator;
     private GuardOrders orders = GuardOrders.NONE;
-    private boolean hasOneDeadline;
-    private GuardUntil guard = new GuardUntil(GuardUntil.NOTHING);
 
     SimulatedEffects(SimulatedDaemon daemon) {
         this.daemon = daemon;
@@ -83,16 +80,6 @@ final class SimulatedEffects {
             }
             case NodeEffect.TakeIncarnation(var incarnation) ->
                 daemon.heartbeats().post(new HeartbeatEvent.IncarnationTaken(incarnation));
-            case NodeEffect.GuardUntil until -> {
-                guard = until;
-                hasOneDeadline = true;
-                machine.oldGuardian().until(until.bootNanos(), daemon.life().number());
-            }
-            case NodeEffect.Isolate(var chains, var deadline) when hasOneDeadline ->
-                chains.forEach(chain -> executor
-                        .isolate(chain, deadline,
-                                resource -> daemon.loops()
-                                        .offer(new NodeEvent.Isolated(resource, "let go"))));
             case NodeEffect.Instruct(var next) -> {
                 orders = next;
                 machine.guardian().instruct(next, daemon.life().number());
@@ -156,8 +143,7 @@ final class SimulatedEffects {
     }
 
     private boolean isTooLate(ResourceId resource) {
-        return (guard.hasPassed(machine.clock().boot())
-                || orders.isTooLateFor(resource, machine.clock().boot()))
+        return orders.isTooLateFor(resource, machine.clock().boot())
                 && !machine.world().seams().guardianSparesTheDaemon();
     }
 

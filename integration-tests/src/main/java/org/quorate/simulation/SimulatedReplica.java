@@ -266,7 +266,7 @@ final class SimulatedReplica {
         }
         store(append);
         long match = append.previous() + append.entries().size();
-        life.in(disk.slowestWrite == 0 ? 0 : dice.between(0, disk.slowestWrite),
+        life.in(disk.writeTakes(dice, life.now()),
                 () -> host.send(from, new LogMessage.Appended(append.term(), true, match)));
         applier.commitUpTo(Math.max(applier.committed(), Math.min(append.committed(), match)));
     }

@@ -8,6 +8,7 @@ import org.quorate.membership.Standings;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.Message;
 import org.quorate.node.NodeEvent;
+import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
@@ -41,10 +42,10 @@ public interface Site {
 
     void send(NodeName to, Message message);
 
-    /** The guardian's deadline in boottime nanoseconds, or {@code GuardUntil.NOTHING}. */
-    long guardedUntil();
+    /** The guardian's current orders. */
+    GuardOrders orders();
 
-    void guardUntil(long bootNanos);
+    void instruct(GuardOrders orders);
 
     /** Runs an agent at once, even if no transition orders it. */
     void run(AgentCall call);

@@ -147,6 +147,8 @@ sealed interface Trouble {
     enum Reaction {
         RESTART_DAEMON, POWER_LOSS, CUT, CUT_LOG, CUT_FROM_ONE, STOP_DAEMON, LAG, HANGING_AGENTS, //
         /** The machine and one other voter of the set-up are cut off from all others. */
-        CUT_OFF_WITH_ONE
+        CUT_OFF_WITH_ONE,
+        /** The DC declares the machine lost although it holds a lease, as after a long stall of its log. */
+        LOST_WITH_A_LEASE
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.dc.DcEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.simulation.AgentBehaviour.Defect;
 import org.quorate.simulation.Network.Kind;
@@ -203,12 +204,22 @@ final class TroubleMaker {
                 ways.removeIf(way -> way.isBetween(machine.name(), partner.name()));
                 cut(List.of(Kind.values()), ways, length);
             });
+            case LOST_WITH_A_LEASE -> suspect(machine);
             case STOP_DAEMON -> machine.stopDaemon(within(length));
             case LAG -> lag(machine, length, length);
             case HANGING_AGENTS -> {
                 machine.behaviour().add(Defect.HANGS);
                 later(length, () -> machine.behaviour().remove(Defect.HANGS));
             }
+        }
+    }
+
+    private void suspect(Machine machine) {
+        var known = world.log().newest().nodes().get(machine.name());
+        world.disturbedUntil(world.agenda().now());
+        if (known != null) {
+            targets.target(Trouble.Target.LEADER).flatMap(TroubleMaker::daemon).ifPresent(dc -> dc.loops()
+                    .offer(new DcEvent.NodeSilent(machine.name(), known.incarnation(), "its log is stuck")));
         }
     }
 

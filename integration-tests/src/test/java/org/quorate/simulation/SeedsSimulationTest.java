@@ -38,7 +38,7 @@ class SeedsSimulationTest {
 
     private static Stream<Enum<?>> faults() {
         return Stream.of(
-                EnumSet.range(FaultEffect.POWER_LOST, FaultEffect.DISK_STALLED).toArray(new FaultEffect[0]),
+                FaultEffect.values(),
                 AgentBehaviour.Defect.values(), Operator.Act.values(),
                 Trouble.Moment.values(), Trouble.Reaction.values(), Trouble.Target.values(),
                 SimulatedPowerSwitch.Fault.values()).flatMap(Arrays::stream);

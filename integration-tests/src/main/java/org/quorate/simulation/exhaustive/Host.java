@@ -8,11 +8,12 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
-import org.quorate.node.NodeEffect;
 import org.quorate.node.LocalState;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.NodeStatus;
 
-/** A machine: its daemon, its guardian's deadline and the state of the resource. */
+/** A machine: its daemon, its guardian's orders and the state of the resource. */
 final class Host {
 
     /** Whether the daemon runs. */
@@ -43,7 +44,8 @@ final class Host {
         static DaemonState none(NodeName name, NodeStatus.Kind kind, Standings known) {
             return new DaemonState(HeartbeatState.begin(known, 0), Long.MAX_VALUE, LocalState.initial(
                     new LocalState.Self(name, name.value(), new NodeStatus.Traits(kind,
-                            NodeStatus.Isolation.GUARDIAN, 1), LocalState.Leftover.NOTHING)),
+                            NodeStatus.Isolation.GUARDIAN, 1), Inheritance.NOTHING,
+                            LocalState.Pausing.POSSIBLE)),
                     Long.MAX_VALUE);
         }
     }
@@ -89,6 +91,6 @@ final class Host {
         var local = daemon.local();
         return List.of(name, life, machine, applied.number(), post, heartbeats.holder(), heartbeats.book(),
                 heartbeats.takeovers(), heartbeats.nextRenewAt(), heartbeats.counts(), local.phase(),
-                local.lease(), local.actions(), local.outbox(), local.self().leftover());
+                local.lease(), local.actions(), local.outbox(), local.holds(), local.graces().timers());
     }
 }

@@ -24,12 +24,11 @@ import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.lease.Message;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState;
-import org.quorate.node.LocalState.Leftover;
 import org.quorate.node.NodeController;
 import org.quorate.node.NodeEffect;
-import org.quorate.node.NodeEffect.GuardUntil;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.Now;
+import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Host.DaemonState;
@@ -150,10 +149,9 @@ final class HostStep extends HostSite {
     }
 
     private void restart(Agreed from) {
-        boolean guarded = machine.guard() != GuardUntil.NOTHING;
         health = Health.UP;
         life++;
-        machine = machine.guardedUntil(machine.guard(), 0);
+        machine = machine.instructed(machine.orders(), 0);
         if (!seams.newLifeSparesAgents()) {
             machine = machine.with(List.of());
         }
@@ -169,7 +167,7 @@ final class HostStep extends HostSite {
         local = LocalState.initial(new LocalState.Self(name, name + "-" + life,
                 new NodeStatus.Traits(instance.kind(name), NodeStatus.Isolation.GUARDIAN,
                         FeatureLevel.NEWEST),
-                guarded ? Leftover.GUARDED_RESOURCES : Leftover.NOTHING, machine.guard()));
+                inheritance(), LocalState.Pausing.POSSIBLE));
         post(new HeartbeatEvent.LogGrew(new LogEnd(1, 1)));
         post(new HeartbeatEvent.LogApplied(from.commandIndex(), from.index()));
         offer(new NodeEvent.Applied(seams.shown(this, from.state())));
@@ -180,12 +178,6 @@ final class HostStep extends HostSite {
     private void timePassed() {
         renew = null;
         long killing = Timings.DEFAULT.isolationBudget().toNanos() / 10;
-        if (machine.guard() != GuardUntil.NOTHING && now >= machine.guard() + killing) {
-            if (machine.guardedBy() == life) {
-                health = Health.DOWN;
-            }
-            machine = machine.killed(instance.owned());
-        }
         enforce(now - killing);
     }
 
@@ -199,12 +191,12 @@ final class HostStep extends HostSite {
                 }
                 machine = hold.isToBePaused()
                         ? machine.paused(instance.owned())
-                        : machine.ended(instance.owned());
+                        : machine.killed(instance.owned());
             }
         }
     }
 
-    Inheritance inheritance() {
+    private Inheritance inheritance() {
         return new Inheritance.Listed(machine.orders(), machine.service() == MachineState.Service.PAUSED
                 ? Set.of(NextSteps.DB)
                 : Set.of());
@@ -280,17 +272,16 @@ final class HostStep extends HostSite {
             case NodeEffect.Withdraw(var question) -> post(new HeartbeatEvent.Withdrawn(question));
             case NodeEffect.TakeIncarnation(var incarnation) ->
                 post(new HeartbeatEvent.IncarnationTaken(incarnation));
-            case NodeEffect.GuardUntil(var until) -> guardUntil(until);
             case NodeEffect.Isolate(var chains, var _) -> chains.forEach(this::isolate);
             case NodeEffect.WakeAt(var when) -> nodeWake = when;
-            case NodeEffect.Instruct(var orders) -> machine = machine.instructed(orders, life);
+            case NodeEffect.Instruct(var orders) -> instruct(orders);
             case NodeEffect.Pause(var resource) -> {
                 machine = machine.paused(instance.owned());
                 offer(new NodeEvent.Paused(resource, machine.service() == MachineState.Service.PAUSED));
             }
             case NodeEffect.Resume(var starts) -> starts.forEach(this::resume);
             case NodeEffect.Kill(var resource) -> {
-                machine = machine.ended(instance.owned());
+                machine = machine.killed(instance.owned());
                 offer(new NodeEvent.Isolated(resource, "killed"));
             }
             case NodeEffect.Examine(var basedOn, var _) -> offer(new NodeEvent.Examined(basedOn, Set.of()));
@@ -345,8 +336,7 @@ final class HostStep extends HostSite {
     /** A daemon that was paused past its guardian's deadline starts and promotes nothing. */
     private boolean isTooLate(AgentCall call) {
         return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE)
-                && (new GuardUntil(machine.guard()).hasPassed(now)
-                        || machine.orders().isTooLateFor(new ResourceId(call.resource()), now));
+                && machine.orders().isTooLateFor(new ResourceId(call.resource()), now);
     }
 
     /** Runs an instant, truthful agent. */
@@ -368,13 +358,13 @@ final class HostStep extends HostSite {
     }
 
     @Override
-    public long guardedUntil() {
-        return machine.guard();
+    public GuardOrders orders() {
+        return machine.orders();
     }
 
     @Override
-    public void guardUntil(long bootNanos) {
-        machine = machine.guardedUntil(bootNanos, life);
+    public void instruct(GuardOrders orders) {
+        machine = machine.instructed(orders, life);
     }
 
     @Override

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
-import org.quorate.node.NodeEffect.GuardUntil;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ActionId;
 
@@ -12,10 +11,10 @@ import org.quorate.state.ActionId;
  * The state of a machine that survives its daemon.
  *
  * @param agents the running promotions and demotions
- * @param guard the guardian's deadline, on the machine's clock
- * @param guardedBy the life that set the deadline
+ * @param orders the guardian's orders, on the machine's clock
+ * @param guardedBy the life that gave them; 0 for an earlier one
  */
-record MachineState(Service service, List<Agent> agents, long guard, GuardOrders orders, int guardedBy) {
+record MachineState(Service service, List<Agent> agents, GuardOrders orders, int guardedBy) {
 
     /** The state of the resource. */
     enum Service {
@@ -37,19 +36,18 @@ record MachineState(Service service, List<Agent> agents, long guard, GuardOrders
         }
     }
 
-    static final MachineState BARE = new MachineState(Service.INACTIVE, List.of(), GuardUntil.NOTHING,
-            GuardOrders.NONE, 0);
+    static final MachineState BARE = new MachineState(Service.INACTIVE, List.of(), GuardOrders.NONE, 0);
 
     MachineState {
         agents = List.copyOf(agents);
     }
 
     MachineState with(Service next) {
-        return new MachineState(next, agents, guard, orders, guardedBy);
+        return new MachineState(next, agents, orders, guardedBy);
     }
 
     MachineState with(List<Agent> others) {
-        return new MachineState(service, others, guard, orders, guardedBy);
+        return new MachineState(service, others, orders, guardedBy);
     }
 
     MachineState with(Agent begun) {
@@ -62,36 +60,28 @@ record MachineState(Service service, List<Agent> agents, long guard, GuardOrders
         return with(agents.stream().filter(agent -> !agent.action().equals(ended)).toList());
     }
 
-    MachineState guardedUntil(long bootNanos, int life) {
-        return new MachineState(service, agents, bootNanos, orders, life);
-    }
-
     MachineState instructed(GuardOrders next, int life) {
-        return new MachineState(service, agents, guard, next, life);
+        return new MachineState(service, agents, next, life);
     }
 
     /** The state after a pause. What is not simply started cannot be paused, and is killed. */
     MachineState paused(Instance.Owned what) {
         return what == Instance.Owned.STARTED && service != Service.INACTIVE
                 ? with(Service.PAUSED)
-                : ended(what);
+                : killed(what);
     }
 
     /** The state after killing. Only a promoted device survives. */
-    MachineState ended(Instance.Owned what) {
-        return with(List.of()).with(killed(what).service());
+    MachineState killed(Instance.Owned what) {
+        return with(List.of()).with(
+                what == Instance.Owned.PROMOTED_DEVICE && service == Service.OWNED
+                        ? service
+                        : Service.INACTIVE);
     }
 
     /** The state in which an agent finds the resource: a paused one is killed first. */
     MachineState called() {
         return service == Service.PAUSED ? with(Service.INACTIVE) : this;
-    }
-
-    /** The state after the guardian's kill. Only a promoted device survives. */
-    MachineState killed(Instance.Owned what) {
-        return what == Instance.Owned.PROMOTED_DEVICE && service == Service.OWNED
-                ? BARE.with(Service.OWNED)
-                : BARE;
     }
 
     /** The state after a successful action. */
