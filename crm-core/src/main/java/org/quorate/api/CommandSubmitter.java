@@ -7,6 +7,7 @@ import java.util.concurrent.TimeoutException;
 import org.quorate.api.ClusterControl.Answer;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
+import org.quorate.state.TermsChanges;
 
 /** Submits commands to the log and waits for their outcome. */
 final class CommandSubmitter {
@@ -17,6 +18,9 @@ final class CommandSubmitter {
     private static final Duration SLACK = Duration.ofSeconds(2);
     /** How long to wait for this node to apply a command that the DC has already answered. */
     private static final Duration CATCH_UP = Duration.ofSeconds(1);
+
+    /** How long to wait for owners to confirm the terms that a command has changed. */
+    private static final Duration CONFIRMATION = Duration.ofSeconds(10);
 
     private final ClusterControl control;
 
@@ -44,13 +48,16 @@ final class CommandSubmitter {
     }
 
     /**
-     * Returns the outcome after this node has applied the command, so the caller's next query sees it.
+     * Returns the outcome after this node has applied the command, so the caller's next query sees it. If it
+     * changes the terms of owners, as maintenance does, they have confirmed that too, or are lost.
      * Throws {@link CallRefusal} if the command was not agreed or its outcome is unknown.
      */
     Outcome said(Command command) throws InterruptedException {
         var outcome = agreed(command);
         if (outcome instanceof Outcome.Accepted(var index)) {
             new Watch(control).until(() -> control.state().position().index() >= index, CATCH_UP);
+            new Watch(control).until(() -> TermsChanges.awaited(control.state(), index).isEmpty(),
+                    CONFIRMATION);
         }
         return outcome;
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.quorate.api.EditValidation.Risks;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
@@ -12,11 +13,13 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.EditResult;
 import org.quorate.model.Printable;
+import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Outcome;
 import org.quorate.state.SameParameters;
+import org.quorate.state.TermsChanges;
 import org.quorate.state.VersionedConfiguration;
 
 /** The calls that change or validate the configuration. */
@@ -62,7 +65,8 @@ final class EditCalls {
             switch (submitting.said(command)) {
                 case Outcome.Accepted(var index) -> {
                     return Reply.ok(Reply.fields().put("version", cib.version() + 1).put("index", index)
-                            .put("warnings", ConfigurationJson.problems(judged.warnings())));
+                            .put("warnings",
+                                    ConfigurationJson.problems(withUnconfirmed(judged.warnings(), index))));
                 }
                 case Outcome.Duplicate() -> {
                     return Reply.ok(Reply.fields().put("duplicate", true).put("version", cib.version() + 1));
@@ -74,6 +78,14 @@ final class EditCalls {
                 }
             }
         }
+    }
+
+    private List<Problem> withUnconfirmed(List<Problem> warnings, long index) {
+        return Stream.concat(warnings.stream(), TermsChanges.awaited(control.state(), index).stream()
+                .map(node -> new Problem("node " + node,
+                        "has not confirmed this change, and may still stop its "
+                                + "resources as before if it loses the cluster; see crm status there")))
+                .toList();
     }
 
     /** Edits that the daemon generates itself, with their origin and commit message. */

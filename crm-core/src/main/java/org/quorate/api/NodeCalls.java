@@ -10,9 +10,11 @@ import java.util.concurrent.TimeoutException;
 import org.quorate.api.ClusterControl.Departure;
 import org.quorate.codec.Json;
 import org.quorate.membership.Incarnation;
+import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
+import org.quorate.state.FeatureLevel;
 
 /** The calls about nodes. */
 final class NodeCalls {
@@ -49,6 +51,18 @@ final class NodeCalls {
         var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
         return submitting.committed(
                 new Command.ConfirmDead(Call.key(body), node, life, origin, clock.instant()));
+    }
+
+    /** The log would refuse it too, but an older daemon cannot even read the entry. */
+    Reply graces(Call call) throws InterruptedException {
+        call.body("v", "key", "client");
+        var old = FeatureLevel.below(control.state(), FeatureLevel.GRACES);
+        if (!old.isEmpty()) {
+            throw new CallRefusal(Reply.CONFLICT, old.stream().map(node -> new Problem("node " + node,
+                    "runs a version without graces; upgrade and start it, or remove it, and try again"))
+                    .toList());
+        }
+        return submitting.committed(new Command.TurnOnGraces(clock.instant()));
     }
 
     Reply stop(Call call) throws InterruptedException {

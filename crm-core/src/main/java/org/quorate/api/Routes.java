@@ -58,6 +58,7 @@ final class Routes {
         routes.put("POST", "/v1/node/confirm-dead", nodes::confirmDead);
         routes.put("POST", "/v1/cluster/stop", nodes::stop);
         routes.put("POST", "/v1/cluster/restart", nodes::restart);
+        routes.put("POST", "/v1/cluster/graces", nodes::graces);
         routes.put("POST", "/v1/cluster/voters", voters::change);
         new HistoryCalls(control, control.history(), clock).addTo(routes);
         return routes;

@@ -60,7 +60,7 @@ final class StatusJson {
                 .putUnlessEmpty("pending", list(snapshot.open(), this::pending))
                 .putUnlessEmpty("maintenance",
                         Json.of(OptionCatalog.isOn(state.configuration(), "maintenance-mode")))
-                .putUnlessEmpty("unsafe", texts(unsafe()))
+                .put("graces", state.hasGraces()).putUnlessEmpty("unsafe", texts(unsafe()))
                 .putUnlessEmpty("notes", texts(notes()))
                 .put("nodes", list(snapshot.nodes().entrySet(), node -> node(node.getKey(), node.getValue())))
                 .put("resources", resources.all()).putUnlessEmpty("fencing", list(state.fencings(),
@@ -159,6 +159,7 @@ final class StatusJson {
         var notes = new ArrayList<String>();
         snapshot.decision().notes().forEach(note -> notes.add(control.words(note)));
         notes.addAll(control.notes());
+        notes.addAll(GraceNotes.of(snapshot.state()));
         if (isLogWaiting()) {
             notes.add("results or changes have waited " + snapshot.view().heard().logWaited().toSeconds()
                     + " s for the log, so this status may be out of date; check the disks of the voters");

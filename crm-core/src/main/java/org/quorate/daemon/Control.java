@@ -106,8 +106,21 @@ final class Control implements ClusterControl {
         touch();
     }
 
-    /** Notes that this node has released a resource during isolation. */
-    void letGo(ResourceId resource, String how) {
+    /** Notes what this node has released, paused or resumed by itself. */
+    void follow(NodeEvent event) {
+        switch (event) {
+            case NodeEvent.Isolated(var resource, var how) -> letGo(resource, how);
+            case NodeEvent.Paused(var resource, var isCertain) when isCertain ->
+                letGo(resource, "paused; it resumes if no other node has taken it");
+            case NodeEvent.Resumed(var resource, _) ->
+                quorumLoss.updateAndGet(before -> before.resumed(resource));
+            default -> {
+                // The log learns of all else.
+            }
+        }
+    }
+
+    private void letGo(ResourceId resource, String how) {
         var status = state().nodes().get(settings.node());
         var mine = status == null ? Incarnation.NONE : status.incarnation();
         quorumLoss.updateAndGet(before -> before.letGo(mine, resource, how));

@@ -126,9 +126,7 @@ final class Daemon implements AutoCloseable {
                 this::punctuality,
                 new QuorumLossRecord.Self(self.name(), self.life(), self.traits().boot())), history);
         inbox.set(event -> {
-            if (event instanceof NodeEvent.Isolated(var resource, var how)) {
-                control.letGo(resource, how);
-            }
+            control.follow(event);
             loop.offer(event);
         });
         listener.set(new Wired());

@@ -50,6 +50,12 @@ record QuorumLossRecord(Optional<Instant> lostAt, Incarnation was, Map<ResourceI
         return new QuorumLossRecord(lostAt, mine, changed);
     }
 
+    QuorumLossRecord resumed(ResourceId resource) {
+        var changed = new TreeMap<>(letGo);
+        changed.remove(resource);
+        return new QuorumLossRecord(lostAt, was, changed);
+    }
+
     /** The last agreed state, corrected by this node's local knowledge. */
     NoQuorumView of(ClusterState agreed, Self self) {
         var since = lostAt.orElseGet(() -> NoQuorumView.newest(agreed));

@@ -62,11 +62,7 @@ final class Remedies {
                     ? "wait for that, at most " + facts.get("limit")
                     : "wait for the probe on " + node);
             case STICKINESS, MOVE, BETTER_NODE -> Optional.of("crm resource move " + named);
-            case POSSIBLE_OWNER -> Optional.of(facts.getOrDefault("why", "").contains("under way")
-                    ? "wait for the start on " + node
-                    : facts.getOrDefault("why", "").contains("grace")
-                            ? "wait; or, when " + node + " is certainly off, crm node confirm-dead " + node
-                            : "crm node ready " + node);
+            case POSSIBLE_OWNER -> Optional.of(possibleOwner(facts.getOrDefault("why", ""), node));
             case NOT_RUNNING, NO_NODE, TOO_MANY, REMOVED, WATCH, CHANGED, RESTART, NODE_FREE, PROMOTION_SCORE,
                     ROLE ->
                 Optional.empty();
@@ -85,5 +81,12 @@ final class Remedies {
                 + " or, when " + node + " is certainly off, crm node confirm-dead " + node
                 + "; for the next time also: 'watchdog = auto' in quorated.conf on each node, or meta "
                 + "isolation=kill if killing its processes is enough";
+    }
+
+    private static String possibleOwner(String why, String node) {
+        if (why.contains("grace")) {
+            return "wait; or, when " + node + " is certainly off, crm node confirm-dead " + node;
+        }
+        return why.contains("under way") ? "wait for the start on " + node : "crm node ready " + node;
     }
 }

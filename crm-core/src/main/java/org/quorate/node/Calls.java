@@ -151,8 +151,8 @@ final class Calls {
     }
 
     /**
-     * A stop gets the parameters of the start, even if the configuration has changed since. So does the probe of
-     * what is held over, which would otherwise miss it, and the start that resumes a pause.
+     * A stop gets the parameters of the start, even if the configuration has changed since. So does the probe
+     * of what is held over, which would otherwise miss it, and the start that resumes a pause.
      */
     private static SortedMap<String, String> parameters(LocalState state, EffectiveAttributes effective,
             Primitive primitive, Task task) {

@@ -36,7 +36,9 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
         return Optional.ofNullable(all.get(id));
     }
 
-    /** The base is left out unless a deadline needs it, because an earlier release would kill at that time. */
+    /**
+     * The base is left out unless a deadline needs it, because an earlier release would kill at that time.
+     */
     GuardOrders orders() {
         boolean isNeeded = all.values().stream()
                 .anyMatch(hold -> hold.follows() == Hold.Follows.LEASE && hold.guard().hasDeadline());

@@ -11,8 +11,8 @@ import org.quorate.state.Graces;
 
 /**
  * Times the graces of the nodes that are away. Every member does that on its own clock, and the first report
- * counts. A member counts only while it holds a lease, and begins anew after a gap. So after a blackout a node
- * whose port wakes up last still has its whole grace.
+ * counts. A member counts only while it holds a lease, and begins anew after a gap. So after a blackout a
+ * node whose port wakes up last still has its whole grace.
  *
  * @param index the log index of the state that the timers follow; negative if they follow none
  */

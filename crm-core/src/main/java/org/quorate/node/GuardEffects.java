@@ -8,8 +8,8 @@ final class GuardEffects {
     private GuardEffects() {}
 
     /**
-     * New orders go before the other effects, so that nothing starts or resumes unguarded. They also replace what an
-     * earlier daemon left, once that is taken over.
+     * New orders go before the other effects, so that nothing starts or resumes unguarded. They also replace
+     * what an earlier daemon left, once that is taken over.
      */
     static void instruct(LocalState before, LocalState after, List<NodeEffect> effects) {
         var orders = after.holds().orders();

@@ -23,17 +23,14 @@ import org.quorate.state.PossibleOwner;
  * @param self the identity of this daemon process
  * @param phase its membership phase
  * @param cluster the newest applied state
- * @param lease the last known lease
+ * @param clocks the lease, and what is timed by it
  * @param actions the actions that this incarnation has begun
  * @param monitors the recurring monitors that run here, by ticket
  * @param outbox commands for the log
  * @param counters the last numbers used
- * @param holds what may run here, with its deadlines
- * @param graces the timers of the nodes that are away
  */
-public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseClock lease, LocalActions actions,
-        SortedMap<Long, RunningMonitor> monitors, Outbox outbox, Counters counters, Custody holds,
-        GraceTimers graces) {
+public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks clocks, LocalActions actions,
+        SortedMap<Long, RunningMonitor> monitors, Outbox outbox, Counters counters) {
 
     public LocalState {
         monitors = Frozen.of(monitors);
@@ -41,9 +38,8 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
 
     public static LocalState initial(Self self) {
         return new LocalState(self, new Phase.Joining(Incarnation.NONE, 0), ClusterState.EMPTY,
-                LeaseClock.NONE,
-                LocalActions.NONE, new TreeMap<>(), Outbox.EMPTY, new Counters(0, 0), Custody.NONE,
-                GraceTimers.NONE);
+                new Clocks(LeaseClock.NONE, Custody.NONE, GraceTimers.NONE), LocalActions.NONE,
+                new TreeMap<>(), Outbox.EMPTY, new Counters(0, 0));
     }
 
     /**
@@ -181,6 +177,27 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
         }
     }
 
+    /**
+     * What counts time on this node.
+     *
+     * @param lease the last known lease
+     * @param holds what may run here, with its deadlines
+     * @param graces the timers of the nodes that are away
+     */
+    public record Clocks(LeaseClock lease, Custody holds, GraceTimers graces) {}
+
+    public LeaseClock lease() {
+        return clocks.lease();
+    }
+
+    public Custody holds() {
+        return clocks.holds();
+    }
+
+    GraceTimers graces() {
+        return clocks.graces();
+    }
+
     /** The last submission number and ticket used. */
     public record Counters(long submit, long ticket) {}
 
@@ -196,49 +213,46 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, LeaseCloc
     LocalState withoutInheritance() {
         return new LocalState(
                 new Self(self.name(), self.life(), self.traits(), Inheritance.NOTHING, self.pausing()),
-                phase, cluster, lease, actions, monitors, outbox, counters, holds, graces);
+                phase, cluster, clocks, actions, monitors, outbox, counters);
     }
 
     LocalState withHolds(Custody changed) {
-        return new LocalState(self, phase, cluster, lease, actions, monitors, outbox, counters, changed,
-                graces);
+        return with(new Clocks(lease(), changed, graces()));
     }
 
     LocalState withGraces(GraceTimers changed) {
-        return new LocalState(self, phase, cluster, lease, actions, monitors, outbox, counters, holds,
-                changed);
-    }
-
-    LocalState withPhase(Phase changed) {
-        return new LocalState(self, changed, cluster, lease, actions, monitors, outbox, counters, holds,
-                graces);
-    }
-
-    LocalState withCluster(ClusterState changed) {
-        return new LocalState(self, phase, changed, lease, actions, monitors, outbox, counters, holds,
-                graces);
+        return with(new Clocks(lease(), holds(), changed));
     }
 
     LocalState withLease(LeaseClock changed) {
-        return new LocalState(self, phase, cluster, changed, actions, monitors, outbox, counters, holds,
-                graces);
+        return with(new Clocks(changed, holds(), graces()));
+    }
+
+    LocalState withPhase(Phase changed) {
+        return new LocalState(self, changed, cluster, clocks, actions, monitors, outbox, counters);
+    }
+
+    LocalState withCluster(ClusterState changed) {
+        return new LocalState(self, phase, changed, clocks, actions, monitors, outbox, counters);
+    }
+
+    private LocalState with(Clocks changed) {
+        return new LocalState(self, phase, cluster, changed, actions, monitors, outbox, counters);
     }
 
     LocalState withActions(LocalActions changed) {
-        return new LocalState(self, phase, cluster, lease, changed, monitors, outbox, counters, holds,
-                graces);
+        return new LocalState(self, phase, cluster, clocks, changed, monitors, outbox, counters);
     }
 
     LocalState withMonitors(SortedMap<Long, RunningMonitor> changed) {
-        return new LocalState(self, phase, cluster, lease, actions, changed, outbox, counters, holds, graces);
+        return new LocalState(self, phase, cluster, clocks, actions, changed, outbox, counters);
     }
 
     LocalState withOutbox(Outbox changed) {
-        return new LocalState(self, phase, cluster, lease, actions, monitors, changed, counters, holds,
-                graces);
+        return new LocalState(self, phase, cluster, clocks, actions, monitors, changed, counters);
     }
 
     LocalState withCounters(Counters changed) {
-        return new LocalState(self, phase, cluster, lease, actions, monitors, outbox, changed, holds, graces);
+        return new LocalState(self, phase, cluster, clocks, actions, monitors, outbox, changed);
     }
 }

@@ -11,8 +11,8 @@ import org.quorate.state.Guard;
 import org.quorate.state.TermsChanges;
 
 /**
- * Confirms changed terms to the log, after the guardian has them and the executor has found that the resources
- * would end as promised. Only then do the others rely on shorter terms (docs/design/leases.md).
+ * Confirms changed terms to the log, after the guardian has them and the executor has found that the
+ * resources would end as promised. Only then do the others rely on shorter terms (docs/design/leases.md).
  */
 final class TermsConfirmation {
 

@@ -48,8 +48,9 @@ public final class KillableAgents {
     }
 
     /**
-     * Whether the resource may be frozen. A frozen process keeps its locks and sessions, and the kernel answers
-     * on its sockets. So this holds only for listed agents, and never for one that answers probes of a balancer.
+     * Whether the resource may be frozen. A frozen process keeps its locks and sessions, and the kernel
+     * answers on its sockets. So this holds only for listed agents, and never for one that answers probes of
+     * a balancer.
      */
     public static boolean isPausable(Primitive resource) {
         return why(resource.agent()).isPresent() && !isStartedBySystemd(resource)

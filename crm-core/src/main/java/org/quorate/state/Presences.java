@@ -44,8 +44,9 @@ final class Presences {
     }
 
     /**
-     * The data positions are kept for the next incarnation, because the data on disk survives. A node that may
-     * get resources back keeps all but a request for fencing: promotion scores decide where they may stay.
+     * The data positions are kept for the next incarnation, because the data on disk survives. A node that
+     * may get resources back keeps all but a request for fencing: promotion scores decide where they may
+     * stay.
      */
     private static SortedMap<String, String> lasting(ClusterState state, Command.NodeJoined joined) {
         var lasting = new TreeMap<String, String>();
@@ -105,9 +106,9 @@ final class Presences {
     }
 
     /**
-     * The node reports that nothing runs on it but what the cluster leaves alone. It starts nothing later, because no start is adopted for a
-     * leaving node. The report covers only this incarnation. A resource that an earlier one left, and that
-     * was not probed, may still run.
+     * The node reports that nothing runs on it but what the cluster leaves alone. It starts nothing later,
+     * because no start is adopted for a leaving node. The report covers only this incarnation. A resource
+     * that an earlier one left, and that was not probed, may still run.
      */
     static Applied left(ClusterState state, Command.NodeLeft left) {
         var known = state.nodes().get(left.node());

@@ -36,8 +36,9 @@ public final class TermsChanges {
     /** Whether a command can change the terms that the state asks for. */
     static boolean areAffectedBy(Command command) {
         return switch (command) {
-            case Command.EditConfiguration _,Command.NodeJoined _,Command.NodeLost _,Command.NodeLeaving _,Command.NodeRestarting _,Command.NodeLeft _,Command.ChangeVoters _,Command.VoterAdmitted _,Command.TurnOnGraces _ ->
-                true;
+            case Command.EditConfiguration _,Command.TurnOnGraces _ -> true;
+            case Command.NodeJoined _,Command.NodeLost _,Command.NodeLeaving _,Command.NodeLeft _ -> true;
+            case Command.NodeRestarting _,Command.ChangeVoters _,Command.VoterAdmitted _ -> true;
             case Command.SetAttributes set -> set.values().containsKey(Maintenance.ATTRIBUTE);
             default -> false;
         };
@@ -99,6 +100,14 @@ public final class TermsChanges {
     public static SortedSet<NodeName> awaited(ClusterState state) {
         var nodes = new TreeSet<>(state.nodes().keySet());
         nodes.removeIf(node -> unconfirmed(state, node).isEmpty());
+        return nodes;
+    }
+
+    /** The members that have not confirmed the terms which the entry at that index changed. */
+    public static SortedSet<NodeName> awaited(ClusterState state, long index) {
+        var nodes = awaited(state);
+        nodes.removeIf(node -> state.resources().values().stream().flatMap(status -> status.owners().stream())
+                .noneMatch(owner -> owner.node().equals(node) && owner.terms().changedAt() == index));
         return nodes;
     }
 

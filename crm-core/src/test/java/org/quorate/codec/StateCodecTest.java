@@ -47,7 +47,8 @@ class StateCodecTest {
     @Test
     void refusesAFormatItDoesNotKnow() {
         assertThatThrownBy(() -> StateCodec.decode("{\"format\":3}".getBytes(UTF_8)))
-                .isInstanceOf(CodecException.class).hasMessage("format: this version reads format 1 or 2, not 3");
+                .isInstanceOf(CodecException.class)
+                .hasMessage("format: this version reads format 1 or 2, not 3");
     }
 
     @Test

@@ -207,7 +207,7 @@ class ValidationTest {
                 assertThat(option.meaning()).as(option.name()).isNotEmpty();
             }
         }
-        assertThat(OptionCatalog.PROPERTIES.options()).hasSize(49);
+        assertThat(OptionCatalog.PROPERTIES.options()).hasSize(50);
     }
 
     private static Configuration of(List<Resource> resources, List<Constraint> constraints) {

@@ -47,7 +47,9 @@ class InheritedHoldsTest {
         assertThat(node.guard("db")).isEqualTo(MINUTE);
     }
 
-    /** A takeover waits for this incarnation's lease and budget, not for the previous one's restart window. */
+    /**
+     * A takeover waits for this incarnation's lease and budget, not for the previous one's restart window.
+     */
     @Test
     void theLeaseLimitsWhatWasFoundBeforeItIsReported() {
         var node = probing(restarted(MINUTE));

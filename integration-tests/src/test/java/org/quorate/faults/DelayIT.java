@@ -71,7 +71,7 @@ class DelayIT {
                     .map(view -> view.places().get(Canary.NAME));
             return place.isPresent() && !place.get().equals(far.name());
         });
-        Hold.on(HOLD);
+        Lasting.atLeast(HOLD);
 
         new DelayLine(far).remove();
         test.mend();
@@ -86,7 +86,7 @@ class DelayIT {
 
         test.await("some node says that it has no quorum", ClusterUnderTest.RECOVERY,
                 this::someSaysWhy);
-        Hold.on(HOLD);
+        Lasting.atLeast(HOLD);
 
         endDelays();
         test.mend();
@@ -114,7 +114,7 @@ class DelayIT {
         test.await("every node sees all members", ClusterUnderTest.START, () -> test.lab().nodes().stream()
                 .allMatch(node -> test.cluster().status(node).map(View::of)
                         .filter(view -> view.isQuorate() && view.members() == 3).isPresent()));
-        Hold.on(HOLD);
+        Lasting.atLeast(HOLD);
         assertThat(test.active(Canary.NAME)).isEqualTo(before);
         assertThat(Running.silence(runs(), since)).as("the canary's silence").isEmpty();
 

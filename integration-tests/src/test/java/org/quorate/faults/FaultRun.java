@@ -73,12 +73,12 @@ final class FaultRun implements AutoCloseable {
         try (writer) {
             var procedure = CompletableFuture.runAsync(() -> begin(scenario, victims.getFirst()),
                     task -> Thread.ofVirtual().start(task));
-            Hold.on(scenario.delay());
+            Lasting.atLeast(scenario.delay());
             struck = System.nanoTime();
             for (var victim : victims) {
                 scenario.fault().strike(test, victim);
             }
-            Hold.on(scenario.hold());
+            Lasting.atLeast(scenario.hold());
             for (var victim : victims) {
                 scenario.fault().heal(test, victim);
             }

@@ -13,8 +13,8 @@ import org.quorate.state.Graces;
 import org.quorate.state.ResourceOnNode;
 
 /**
- * The resources that probably still run on a lost node that has a grace. Policy sees them as stopped, and would
- * stop what depends on them. So they are left as they are, with everything tied to them that runs well.
+ * The resources that probably still run on a lost node that has a grace. Policy sees them as stopped, and
+ * would stop what depends on them. So they are left as they are, with everything tied to them that runs well.
  *
  * @param denials why each of them is not started elsewhere
  */

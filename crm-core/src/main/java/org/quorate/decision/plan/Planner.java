@@ -178,8 +178,8 @@ public final class Planner {
     }
 
     /**
-     * Turns denied claims and premature starts into restraints. A resource that runs healthy is frozen. Any other is banned
-     * everywhere, so that a failed one still stops and its dependents do not start.
+     * Turns denied claims and premature starts into restraints. A resource that runs healthy is frozen. Any
+     * other is banned everywhere, so that a failed one still stops and its dependents do not start.
      *
      * <p>If the denial is short, its running dependents are frozen too. The exception is a failure among the
      * tied resources: the failed one stops now, after its dependents.

@@ -159,7 +159,9 @@ public final class HoldRule {
         return new Hold(guard, holding, stage, NEVER, Follows.LEASE, offsets);
     }
 
-    /** The holds behind the one deadline of an earlier release. The log knows what that daemon may have run. */
+    /**
+     * The holds behind the one deadline of an earlier release. The log knows what that daemon may have run.
+     */
     public SortedMap<ResourceId, Hold> unlisted(long deadline) {
         var holds = new TreeMap<ResourceId, Hold>();
         cluster.resources().forEach((id, status) -> status.owners().stream()

@@ -66,7 +66,9 @@ public final class IsolationTimes {
         return now + timings.stopping().toNanos();
     }
 
-    /** A node that has given up all it owned waits this long before it rejoins, so that others can take over. */
+    /**
+     * A node that has given up all it owned waits this long before it rejoins, so that others can take over.
+     */
     public Duration holdOff() {
         return timings.lease().plus(timings.isolationBudget());
     }

@@ -86,6 +86,11 @@ final class ClusterHealth {
         if (votes(status) == voters.size() / 2 + 1) {
             found.add("the loss of one more voter ends the quorum; start or add a node or an arbiter");
         }
+        if (!status.flag("graces", true)) {
+            found.add(
+                    "graces are off, so a short silence stops services; once every node is upgraded and you "
+                            + "will not go back: crm cluster turn-on-graces");
+        }
         if (status.flag("maintenance", false)) {
             found.add("the cluster is in maintenance and recovers nothing; end it: crm maintenance off");
         }

@@ -48,6 +48,7 @@ final class ClusterLevel implements Level {
                 ShellCommand
                         .of("wait", "[--timeout <time>] [--settings <file>]", Arity.of(0, 4), this::waitIdle)
                         .alias("wait_for_startup"),
+                ShellCommand.of("turn-on-graces", "", Arity.NONE, _ -> turnOnGraces()),
                 ShellCommand.of("init", "[<option> ...]", Arity.ANY,
                         words -> new ClusterBootstrap(session).init(words)),
                 ShellCommand.of("join", "-c <host> [<option> ...]", Arity.ANY,
@@ -127,6 +128,15 @@ final class ClusterLevel implements Level {
             end(there, "/v1/cluster/restart", Json::object, limit);
         });
         new DaemonStarter(session).start(settings(options));
+    }
+
+    private void turnOnGraces() {
+        if (session.isAtPrompt() && !session.clusterStatus().flag("graces", false)
+                && !session.confirms("Earlier releases cannot run this cluster afterwards. Go on?")) {
+            throw Refusal.because("nothing was done");
+        }
+        boolean wereOn = session.api().post("/v1/cluster/graces", Json.object()).flag("duplicate", false);
+        session.say(wereOn ? "graces were on already" : "graces are on");
     }
 
     private static Optional<Path> settings(CommandOptions options) {
