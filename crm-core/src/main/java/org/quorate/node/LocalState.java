@@ -194,7 +194,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
         return clocks.holds();
     }
 
-    GraceTimers graces() {
+    public GraceTimers graces() {
         return clocks.graces();
     }
 
