@@ -16,7 +16,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.Guard;
 
 /**
- * Releases what the node may no longer hold (docs/design/leases.md). The log cannot be told of such a stop.
+ * Releases what the node may no longer hold (docs/design/terms.md). The log cannot be told of such a stop.
  * So it ends the incarnation, and the next one reports all resources with its probes.
  */
 final class IsolationPhase {

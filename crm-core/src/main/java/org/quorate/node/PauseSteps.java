@@ -10,7 +10,7 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Hold.Stage;
 import org.quorate.state.Work.Task;
 
-/** Pauses resources when their grace is over, and resumes them (docs/design/leases.md). */
+/** Pauses resources when their grace is over, and resumes them (docs/design/terms.md). */
 final class PauseSteps {
 
     private PauseSteps() {}

@@ -12,7 +12,7 @@ import org.quorate.state.TermsChanges;
 
 /**
  * Confirms changed terms to the log, after the guardian has them and the executor has found that the
- * resources would end as promised. Only then do the others rely on shorter terms (docs/design/leases.md).
+ * resources would end as promised. Only then do the others rely on shorter terms (docs/design/terms.md).
  */
 final class TermsConfirmation {
 

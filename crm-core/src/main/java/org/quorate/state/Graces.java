@@ -16,7 +16,7 @@ import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Work.Run;
 
 /**
- * The graces of lost owners: when they begin and end, and what is given back (docs/design/leases.md). The
+ * The graces of lost owners: when they begin and end, and what is given back (docs/design/terms.md). The
  * state has no clock, so a member times a grace and reports it with {@link Command.SilenceNoted}.
  */
 public final class Graces {
@@ -102,7 +102,7 @@ public final class Graces {
         var after = TermsChanges.changed(state, (_, owner) -> owner.node().equals(noted.node())
                 ? owner.on(owner.terms().withSilence(longer(owner.terms().silence(), noted.silence())))
                 : owner);
-        return after.resources().equals(state.resources()) ? Applied.duplicate(state) : Applied.relevant(after);
+        return after.equals(state) ? Applied.duplicate(state) : Applied.relevant(after);
     }
 
     /** A node that has joined again gets whole graces at its next loss. */

@@ -1,7 +1,7 @@
 package org.quorate.state;
 
 /**
- * What becomes of a resource on a node that has no lease (docs/design/leases.md). A later constant leaves it
+ * What becomes of a resource on a node that has no lease (docs/design/terms.md). A later constant leaves it
  * alone for longer, or ends it more gently.
  */
 public enum Guard {

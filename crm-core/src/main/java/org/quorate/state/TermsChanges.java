@@ -14,7 +14,7 @@ import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Work.Run;
 
 /**
- * Keeps the owners' terms up to date in a cluster with graces (docs/design/leases.md). Terms grow with the
+ * Keeps the owners' terms up to date in a cluster with graces (docs/design/terms.md). Terms grow with the
  * entry that asks for it, shrink only with the owner's own entry, and stay as they are once it is lost.
  */
 public final class TermsChanges {

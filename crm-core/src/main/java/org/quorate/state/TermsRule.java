@@ -23,7 +23,7 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Presence;
 
 /**
- * Computes the terms that a state asks for (docs/design/leases.md). They become part of the state, so a
+ * Computes the terms that a state asks for (docs/design/terms.md). They become part of the state, so a
  * change of this rule or of {@link KillableAgents} needs a feature level.
  */
 final class TermsRule {

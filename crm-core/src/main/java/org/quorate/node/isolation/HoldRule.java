@@ -26,7 +26,7 @@ import org.quorate.state.Terms;
 import org.quorate.state.Work.Task;
 
 /**
- * Computes the holds of a member from its state (docs/design/leases.md). With graces they follow the terms
+ * Computes the holds of a member from its state (docs/design/terms.md). With graces they follow the terms
  * that the log has stored, never the configuration.
  */
 public final class HoldRule {
