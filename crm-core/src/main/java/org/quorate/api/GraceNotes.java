@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.quorate.model.Configuration;
 import org.quorate.model.Durations;
+import org.quorate.model.MetaAttributes;
+import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus.Isolation;
 
-/** What the status says of graces that are running, and of resources that have escaped their guardian. */
+/** What status and commit say of graces, and of resources that have escaped their guardian. */
 final class GraceNotes {
 
     private GraceNotes() {}
@@ -40,6 +43,20 @@ final class GraceNotes {
             }
         });
         return notes;
+    }
+
+    /**
+     * The graces of a configuration that have no effect, because the cluster was upgraded and has none yet.
+     */
+    static List<Problem> idle(ClusterState state, Configuration configuration) {
+        if (state.hasGraces() || Graces.areDue(state)) {
+            return List.of();
+        }
+        return configuration.primitives().stream()
+                .filter(one -> MetaAttributes.unconditional(configuration, one.id(), "grace").isPresent())
+                .map(one -> new Problem("primitive " + one.id(),
+                        "its grace has no effect until you run: crm cluster turn-on-graces"))
+                .toList();
     }
 
     private static String names(Set<ResourceId> ids) {

@@ -16,7 +16,8 @@ import org.quorate.crmsh.lab.Poller;
 
 /**
  * {@code ./verify --upgrade}: upgrades a cluster node by node as quorated(8) describes, and uses it with
- * mixed versions. It is not part of the normal build, because it needs a build of the earlier version.
+ * mixed versions. It takes one node back, if that version can read the log, and then turns graces on. It is
+ * not part of the normal build, because it needs a build of the earlier version.
  */
 class UpgradeTrial {
 
@@ -49,6 +50,18 @@ class UpgradeTrial {
                 test.crm(node, "configure", "property", "cluster-recheck-interval=" + minutes++ + "min");
                 test.crm(node, "cluster", "wait");
             }
+
+            if (System.getenv("QUORATE_WAY_BACK") != null) {
+                install(EARLIER);
+                restart(test, server);
+                install(ClusterUnderTest.HOME);
+                restart(test, server);
+            }
+            assertThat(status(test).flag("graces", true)).isFalse();
+            assertThat(test.cluster().crm(server, "cluster", "health").toString()).contains("turn-on-graces");
+            test.crm(server, "cluster", "turn-on-graces");
+            assertThat(status(test).flag("graces", false)).isTrue();
+            restart(test, server);
 
             assertThat(place(test)).isEqualTo(server.name());
             assertThat(test.webServerPid(server)).isEqualTo(pid);
