@@ -23,10 +23,12 @@ import org.quorate.state.Action;
 import org.quorate.state.Activity;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Serving;
+import org.quorate.state.TermsChanges;
 import org.quorate.transition.Readiness;
 
 /** The state, the local view and the decision, read together for one API call. */
@@ -186,7 +188,9 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
 
     boolean isSettled() {
         return view.quorum().isQuorate() && Readiness.isComplete(state.progress())
-                && decision.actionsToCome() == 0 && decision.basedOn() >= state.position().relevant();
+                && decision.actionsToCome() == 0 && decision.basedOn() >= state.position().relevant()
+                && TermsChanges.awaited(state).isEmpty()
+                && state.nodes().keySet().stream().noneMatch(node -> Graces.protects(state, node));
     }
 
     // ----- names

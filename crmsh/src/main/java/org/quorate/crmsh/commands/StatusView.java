@@ -87,10 +87,19 @@ final class StatusView {
         if (status.flag("settled", false)) {
             return paint.as(Tone.GOOD, "settled");
         }
+        if (status.maybe("transition").filter(StatusView::isComplete).isPresent()) {
+            return paint.as(Tone.WARNING, "waiting");
+        }
         return paint.as(Tone.WARNING, status.maybe("transition")
                 .map(transition -> "working (" + transition.whole("done", 0) + " of "
                         + (transition.whole("total", 0) + transition.whole("toCome", 0)) + " actions done)")
                 .orElse("working"));
+    }
+
+    private static boolean isComplete(JsonAt transition) {
+        return transition.whole("toCome", 0) == 0
+                && transition.whole("done", 0) + transition.whole("failed", 0) == transition.whole("total",
+                        0);
     }
 
     static boolean isMember(JsonAt node) {
