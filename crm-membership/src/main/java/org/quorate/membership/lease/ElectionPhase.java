@@ -24,7 +24,9 @@ final class ElectionPhase {
 
     private ElectionPhase() {}
 
-    /** Notes that a node looks for a leader. If this node follows it, Raft has not noticed its resignation. */
+    /**
+     * Notes that a node looks for a leader. If this node follows it, Raft has not noticed its resignation.
+     */
     static void sought(HeartbeatStep step, NodeName by) {
         if (step.detector.leadership() instanceof Leadership.Follows(var leader, _) && leader.equals(by)) {
             step.detector = step.detector.with(step.detector.candidacy().withLeaderSoughtAt(step.now));

@@ -3,6 +3,7 @@ package org.quorate.membership.lease;
 import java.time.Duration;
 import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
+import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
@@ -13,6 +14,9 @@ final class StallPhase {
 
     /** How long a leader's entries may wait without any being applied. Doubles with each setback. */
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(3);
+
+    /** The same for a leader's first entry, which also waits for new connections and for a replay. */
+    private static final Duration FIRST_ENTRY_LIMIT = Duration.ofSeconds(10);
 
     /** How long a member may lag and apply nothing. It then stops its resources itself, and exits. */
     static final Duration OWN_LIMIT = Duration.ofMinutes(2);
@@ -52,7 +56,8 @@ final class StallPhase {
             return;
         }
         var candidacy = step.detector.candidacy();
-        if (step.now - stall.since() >= candidacy.doubled(LEADER_LIMIT)) {
+        var limit = step.detector.leadership() instanceof Leadership.Leads ? LEADER_LIMIT : FIRST_ENTRY_LIMIT;
+        if (step.now - stall.since() >= candidacy.doubled(limit)) {
             step.effects.add(new HeartbeatEffect.Resign("its log has not advanced for "
                     + Duration.ofNanos(step.now - stall.since()).toMillis() + " ms"));
             step.detector = step.detector.with(candidacy.resigned())

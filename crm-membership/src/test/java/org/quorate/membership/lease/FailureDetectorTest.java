@@ -276,7 +276,7 @@ class FailureDetectorTest {
         assertThat(y.passesWith(2900, X, Z).did(HeartbeatEffect.Resign.class)).isEmpty();
         assertThat(y.passesWith(100, X, Z).did(HeartbeatEffect.Resign.class)).hasSize(1);
         y.forget().on(new HeartbeatEvent.LeadershipKnown(new Leadership.Elected()));
-        assertThat(y.passesWith(5900, X, Z).did(HeartbeatEffect.Resign.class)).isEmpty();
+        assertThat(y.passesWith(19_900, X, Z).did(HeartbeatEffect.Resign.class)).isEmpty();
         assertThat(y.passesWith(100, X, Z).did(HeartbeatEffect.Resign.class)).hasSize(1);
     }
 
