@@ -39,7 +39,7 @@ sub begin {
 sub record {
     my ($name) = @_;
     open(my $handle, '<', $name) or return;
-    return { file => $handle, line => '', numbers => [ 0, 0, 0 ] };
+    return { file => $handle, text => '', numbers => [ 0, 0, 0 ] };
 }
 
 # The record's numbers. While the lines differ, a write is in progress and the previous numbers stay valid.
@@ -48,9 +48,10 @@ sub numbers {
     for (1 .. TRIES) {
         sysseek($record->{file}, 0, 0);
         sysread($record->{file}, my $text, 256);
-        my ($one, $other) = split /\n/, $text // '';
+        last if ($text //= '') eq $record->{text};
+        my ($one, $other) = split /\n/, $text;
         next if !defined $other || $one ne $other;
-        @$record{qw(line numbers)} = ($one, [ map { $_ + 0 } split ' ', $one ]) if $one ne $record->{line};
+        @$record{qw(text numbers)} = ($text, [ map { $_ + 0 } split ' ', $one ]);
         last;
     }
     return @{ $record->{numbers} };

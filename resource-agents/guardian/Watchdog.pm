@@ -24,11 +24,13 @@ my ($handle, $notice, $stays_on);
 my $failures = 0;
 my $said = '';
 
+# Returns whether there is a watchdog.
 sub begin {
     ($run) = @_;
     open(my $file, '<', "$run/watchdog") or return;
     ($seconds, $device) = split ' ', <$file> // '', 2;
     chomp $device;
+    return defined $device;
 }
 
 sub is_on {
@@ -44,7 +46,6 @@ sub let_go {
 # that nothing relies on the watchdog. Times are in ms since boot.
 sub look {
     my ($reset_by, $number, $now) = @_;
-    return if !defined $device;
     my $may_feed = $reset_by == 0 || $now + ($notice // notice($seconds)) <= $reset_by;
     if (!$handle) {
         return if $reset_by == 0 && $notice;
