@@ -30,7 +30,7 @@ public interface Watchdog {
      * Sets the deadline. While armed, the machine will have been reset by then, unless a later deadline is
      * set at least {@link #notice} in advance. Call it before {@link #arm} and on every lease extension.
      *
-     * @param bootNanos the end of the lease plus the isolation budget, in time since boot including suspend
+     * @param bootNanos the earliest reset time of the holds that rely on it, on CLOCK_BOOTTIME
      */
     void resetBy(long bootNanos);
 

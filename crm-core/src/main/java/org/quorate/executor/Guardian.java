@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -158,28 +157,6 @@ public final class Guardian implements AutoCloseable {
         return orders;
     }
 
-    /** Sets the deadline, on CLOCK_BOOTTIME. The guarded resources are killed then, unless it is extended. */
-    public synchronized void until(Duration bootTime) throws IOException {
-        files.writeUnlisted(bootTime.toMillis());
-    }
-
-    /** Clears the deadline, because no at-most-one resource runs here. */
-    public synchronized void none() throws IOException {
-        files.writeUnlisted(0);
-    }
-
-    /** The deadline from an earlier run of the daemon; empty if there is none. */
-    public Optional<Duration> deadline() {
-        return inheritance instanceof Inheritance.Unlisted(var deadline)
-                ? Optional.of(Duration.ofNanos(deadline))
-                : Optional.empty();
-    }
-
-    /** Sets the resources that the guardian leaves alone: the at-least-one resources. */
-    public synchronized void exempt(SortedSet<String> resources) throws IOException {
-        GuardianNotes.write(runFolder.resolve("exempt"), List.copyOf(resources));
-    }
-
     /** Whether the guardian runs. If not, a takeover must not rely on it. */
     public boolean isRunning() {
         return process.isAlive();
@@ -190,7 +167,7 @@ public final class Guardian implements AutoCloseable {
         return process.pid();
     }
 
-    /** Leaves the guardian running. If it has no deadline, it exits after this process. */
+    /** Leaves the guardian running. If it has nothing to guard, it exits after this process. */
     @Override
     public synchronized void close() throws IOException {
         closed = true;

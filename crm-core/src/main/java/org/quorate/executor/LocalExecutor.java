@@ -173,11 +173,6 @@ public final class LocalExecutor implements AutoCloseable {
         traces.unkillables().relyOn(new Unkillables.Reliance(watchdog, needs));
     }
 
-    /** Re-evaluates which active resources need the watchdog, after a configuration change. */
-    public void reviewNeeds() throws IOException {
-        traces.unkillables().review();
-    }
-
     /**
      * Arms the watchdog for a resource that is running, and waits up to 5 s for that.
      *

@@ -107,10 +107,6 @@ final class OrderFiles implements AutoCloseable {
         write(new Line(0, 0, self.startTicks()));
     }
 
-    void writeUnlisted(long deadlineMs) throws IOException {
-        write(new Line(deadlineMs, self.pid(), self.startTicks()));
-    }
-
     void write(GuardOrders orders) throws IOException {
         var line = new Line(orders.base() == GuardOrders.NO_BASE ? 0 : Math.max(1, ms(orders.base())),
                 self.pid(), self.startTicks());

@@ -125,8 +125,8 @@ final class Unkillables {
                         .mapToLong(hold -> hold.resetAt(now.base())).min().orElse(Hold.NEVER))));
     }
 
-    /** Drops the resources that no longer need a reset, after a configuration change. */
-    synchronized void review() throws IOException {
+    /** Drops the resources that no longer need a reset. */
+    private void review() throws IOException {
         for (var resource : List.copyOf(up)) {
             if (need(resource) == NeedsReset.NEVER) {
                 remove(resource);

@@ -10,14 +10,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentResult;
+import org.quorate.agent.FakeWatchdog;
 import org.quorate.agent.Vault;
 import org.quorate.agent.Watchdog;
 import org.quorate.executor.ExecutorSettings;
@@ -45,9 +42,7 @@ class EndingsTest {
 
     private final List<NodeEvent> events = new CopyOnWriteArrayList<>();
     private final List<AgentResult> results = new CopyOnWriteArrayList<>();
-    private final AtomicReference<Watchdog.Arming> arming = new AtomicReference<>(
-            new Watchdog.Arming.Armed());
-    private final AtomicLong armings = new AtomicLong();
+    private final FakeWatchdog watchdog = new FakeWatchdog();
     private volatile GuardOrders orders = GuardOrders.NONE;
     private Path folder;
     private LocalExecutor executor;
@@ -67,7 +62,7 @@ class EndingsTest {
                 Vault.NONE, new LocalExecutor.Reports(results::add, _ -> {}, (_, _) -> {}));
         endings = new Endings(executor, () -> orders, () -> ClusterState.EMPTY, events::add);
         executor.escapes().tell(endings::escaped);
-        executor.relyOn(new ToldWatchdog(), endings::need);
+        executor.relyOn(watchdog, endings::need);
         hold(Guard.PAUSE);
         run(AgentAction.START);
     }
@@ -138,30 +133,10 @@ class EndingsTest {
     void aWatchdogHoldIsGuardedOnlyIfTheWatchdogCanBeArmed() {
         hold(Guard.WATCHDOG);
         assertThat(examine()).isEmpty();
-        assertThat(armings).hasValue(1);
+        assertThat(watchdog.isArmed).isTrue();
 
-        arming.set(new Watchdog.Arming.Refused("it is busy"));
+        watchdog.answer = new Watchdog.Arming.Refused("it is busy");
 
         assertThat(examine()).containsExactly(WEB);
-    }
-
-    private final class ToldWatchdog implements Watchdog {
-
-        @Override
-        public Optional<Duration> notice() {
-            return Optional.empty();
-        }
-
-        @Override
-        public void resetBy(long bootNanos) {}
-
-        @Override
-        public void arm(Consumer<Arming> told) {
-            armings.incrementAndGet();
-            told.accept(arming.get());
-        }
-
-        @Override
-        public void disarm() {}
     }
 }

@@ -22,6 +22,7 @@ import org.quorate.agent.FakeWatchdog;
 import org.quorate.agent.NeedsReset;
 import org.quorate.agent.Watchdog.Arming;
 import org.quorate.model.AgentName;
+import org.quorate.node.isolation.GuardOrders;
 
 class UnkillablesTest {
 
@@ -104,7 +105,7 @@ class UnkillablesTest {
         assertThat(watchdog.isArmed).isTrue();
 
         need = NeedsReset.NEVER;
-        shop.executor.reviewNeeds();
+        shop.executor.follow(GuardOrders.NONE);
 
         assertThat(watchdog.isArmed).isFalse();
         assertThat(run(START, 0).code()).isEqualTo(ExitCode.OK);

@@ -1,6 +1,7 @@
 package org.quorate.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.demo.WebVip;
 import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.NamespaceLab;
 import org.quorate.crmsh.lab.Poller;
 
 /** Tests failover of the example web-vip on three nodes, with a client that sends a request every 10 ms. */
@@ -222,6 +224,28 @@ class FailoverIT {
         test.mend();
         assertThat(test.active("vip")).isNotEqualTo(isolated);
         assertThat(survivor.isAlive()).isTrue();
+    }
+
+    @Test
+    void aBlackoutPausesTheServiceAndTheSameProcessServesAfterwards() throws IOException {
+        assumeTrue(test.lab() instanceof NamespaceLab lab && lab.hasCgroups(), "needs root and cgroup v2");
+        var server = test.active("web");
+        var pid = test.webServerPid(server);
+
+        for (var node : test.lab().nodes()) {
+            node.cutLink();
+        }
+        test.await("the address is gone", OUTAGE_LIMIT,
+                () -> !server.exec("ip", "-o", "address").text().contains(service.address()));
+        for (var node : test.lab().nodes()) {
+            node.healLink();
+        }
+
+        var healed = System.nanoTime();
+        test.await("the client is served", OUTAGE_LIMIT, () -> poller.firstGoodSince(healed).isPresent());
+        test.awaitSettled();
+        assertThat(test.active("web")).isEqualTo(server);
+        assertThat(test.webServerPid(server)).isEqualTo(pid);
     }
 
     /**

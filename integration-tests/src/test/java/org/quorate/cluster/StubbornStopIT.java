@@ -54,17 +54,18 @@ class StubbornStopIT {
     void isKilledBeforeAnotherNodeRunsItAndTheOperatorIsTold() throws IOException {
         test.crm(test.another(), "-w", "configure", "primitive", "stubborn", "ocf:quorate:anything", "params",
                 "binfile=/usr/bin/perl", "cmdline_options=" + SCRIPT, "logfile=" + SAID, "op", "stop",
-                "timeout=60s");
+                "timeout=60s", "meta", "on-lease-loss=stop");
         var isolated = test.active("stubborn");
 
         isolated.cutLink();
 
         test.await("it runs elsewhere", ClusterUnderTest.RECOVERY, () -> !elsewhere(isolated).isEmpty());
         assertThat(ran(isolated)).isNotEmpty().last(LONG).isLessThan(elsewhere(isolated).getFirst());
+        test.awaitLog(isolated, "WARN .*stubborn was killed, as its stop");
+        test.awaitLog(isolated, "isolated resource=stubborn");
         // The agent that still waits for the service may be among the killed processes.
         assertThat(test.crm(isolated, "resource", "why", "stubborn").text()).contains("has no quorum",
                 "killed, as its stop had not succeeded after").containsPattern(": [1-9] processes ended");
-        test.awaitLog(isolated, "WARN .*without quorum stubborn was killed, as its stop");
 
         isolated.healLink();
         test.mend();

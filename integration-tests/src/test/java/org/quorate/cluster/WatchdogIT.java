@@ -19,7 +19,6 @@ import org.quorate.crmsh.lab.LabNode;
  */
 class WatchdogIT {
 
-    private static final Duration DETECTION = Duration.ofSeconds(8);
     private static final Duration TAKEOVER = Duration.ofSeconds(60);
 
     private ClusterUnderTest test;
@@ -32,12 +31,11 @@ class WatchdogIT {
             var folder = node.seenFromHere(test.cluster().folder(node));
             Files.writeString(folder.resolve("quorated.conf"), "watchdog = " + device(node) + " 1s\n",
                     StandardOpenOption.APPEND);
-            // Simulate a daemon that was restarted after the option was set.
-            Files.writeString(folder.resolve("data/failure-detection"), DETECTION.toSeconds() + "s");
         }
         test.mend();
         var first = test.lab().nodes().getFirst();
-        test.crm(first, "configure", "property", "failure-detection=" + DETECTION.toSeconds() + "s");
+        test.crm(first, "configure", "property",
+                "failure-detection=" + ClusterUnderTest.DETECTION.toSeconds() + "s");
         test.crm(first, "configure", "primitive", "link", "ocf:heartbeat:symlink", "params",
                 "link=/run/the-link", "target=/");
         test.awaitSettled();
@@ -82,12 +80,16 @@ class WatchdogIT {
     }
 
     @Test
-    void theWatchdogIsDisarmedAfterACleanStop() throws IOException {
+    void theWatchdogIsDisarmedInMaintenanceAndAfterACleanStop() throws IOException {
         var has = test.active("link");
+        test.crm(has, "resource", "maintenance", "link", "on");
+        test.await("it is off", TAKEOVER, () -> eaten(has).endsWith("V"));
+        test.crm(has, "resource", "maintenance", "link", "off");
+        test.await("it is on", TAKEOVER, () -> eaten(has).endsWith("."));
 
         test.crm(has, "resource", "stop", "link");
         test.awaitSettled();
 
-        test.await("it is off", TAKEOVER, () -> eaten(has).endsWith("V"));
+        test.await("it is off again", TAKEOVER, () -> eaten(has).endsWith("V"));
     }
 }
