@@ -111,7 +111,7 @@ final class Daemon implements AutoCloseable {
         executor.relyOn(watchdog, endings::need);
         executor.escapes().tell(endings::escaped);
         effects = new Effects(settings.node(), replicated,
-                new Effects.Parts(membership, executor, guardian, watchdog,
+                new Effects.Parts(membership, executor, guardian,
                         new Isolator(executor, membership.clock(), toLoop), endings,
                         new JoinGate(settings.node(), () -> places.voters(replicated.current()), membership),
                         toLoop));

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -15,7 +16,6 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.FenceOutcome;
-import org.quorate.agent.Watchdog;
 import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
@@ -24,6 +24,7 @@ import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.RecentWorst;
 import org.quorate.model.ResourceId;
+import org.quorate.node.Leaving;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.GuardOrders;
@@ -58,7 +59,7 @@ final class Effects {
     private final RecentWorst guardUsed;
 
     /** The components that perform the effects. */
-    record Parts(Membership membership, LocalExecutor executor, Guardian guardian, Watchdog watchdog,
+    record Parts(Membership membership, LocalExecutor executor, Guardian guardian,
             Isolator isolator, Endings endings,
             JoinGate admission, Inbox inbox) {}
 
@@ -82,19 +83,19 @@ final class Effects {
         return ended;
     }
 
-    /** Ends the daemon as failed, after a short time to release its resources. */
+    /** Ends the daemon as failed. Its resources get as long to stop as in a shutdown. */
     void fail(String why) {
+        failWithin(Leaving.limit(replicated.current().configuration()), why);
+    }
+
+    private void failWithin(Duration limit, String why) {
         failure.compareAndSet("", why);
-        endSoon(why);
+        ended.completeOnTimeout(why, limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** The reason why the daemon failed; empty after a requested shutdown. */
     String failure() {
         return failure.get();
-    }
-
-    private void endSoon(String why) {
-        ended.completeOnTimeout(why, 5, java.util.concurrent.TimeUnit.SECONDS);
     }
 
     void perform(NodeEffect effect) {
@@ -161,9 +162,11 @@ final class Effects {
         }
     }
 
+    /** A daemon that has failed may have no guardian, or one with outdated orders. */
     private boolean isTooLateFor(AgentCall call) {
         long now = parts.membership().clock().nanos();
-        return parts.guardian().orders().isTooLateFor(new ResourceId(call.resource()), now);
+        return !failure().isEmpty()
+                || parts.guardian().orders().isTooLateFor(new ResourceId(call.resource()), now);
     }
 
     private void instruct(GuardOrders changed) {
@@ -177,7 +180,8 @@ final class Effects {
             parts.endings().follow(changed);
             parts.executor().follow(changed);
         } catch (IOException e) {
-            fail("the guardian's orders cannot be written: " + e.getMessage());
+            // The guardian keeps the previous orders, which cover all that has begun.
+            failWithin(Duration.ZERO, "the guardian's orders cannot be written: " + e.getMessage());
         }
     }
 

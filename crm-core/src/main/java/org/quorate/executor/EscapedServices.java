@@ -13,8 +13,8 @@ import org.quorate.executor.ProcessTable.Stat;
 import org.quorate.rules.KillableAgents;
 
 /**
- * Finds services that run although none of their processes is tracked, as after a restart by hand. Killing would
- * not end them. Thread-safe.
+ * Finds services that run although none of their processes is tracked, as after a restart by hand. Killing
+ * would not end them. Thread-safe.
  */
 public final class EscapedServices {
 

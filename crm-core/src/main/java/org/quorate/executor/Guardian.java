@@ -61,9 +61,9 @@ public final class Guardian implements AutoCloseable {
     }
 
     /**
-     * Starts the guardian for this process and waits until it is ready. An earlier daemon's orders stay in force
-     * until this daemon gives its own. At their deadlines the resources are paused or killed, but this process
-     * is not. Deadlines that have already passed are enforced first.
+     * Starts the guardian for this process and waits until it is ready. An earlier daemon's orders stay in
+     * force until this daemon gives its own. At their deadlines the resources are paused or killed, but this
+     * process is not. Deadlines that have already passed are enforced first.
      *
      * @param script the guardian, {@code lib/guardian/quorate-guardian} of the distribution
      * @throws IOException if it cannot be started; this node then has no guardian
@@ -79,7 +79,7 @@ public final class Guardian implements AutoCloseable {
                 || listed.holds().keySet().stream()
                         .anyMatch(resource -> listed.isTooLateFor(resource, now))) {
             LOG.warn(
-                    "an earlier run of the daemon missed a deadline: the resources that were due are paused or "
+                    "an earlier run of the daemon missed a deadline: what was due is paused or "
                             + "killed");
             giveUp(command(settings, script, "now"));
         }

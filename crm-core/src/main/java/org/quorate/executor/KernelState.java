@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The routes, rules and virtual servers that killable agents put into the kernel. They outlive all processes, so
- * the commands that remove them are recorded for the guardian. Thread-safe, if each resource runs one agent at a
- * time.
+ * The routes, rules and virtual servers that killable agents put into the kernel. They outlive all processes,
+ * so the commands that remove them are recorded for the guardian. Thread-safe, if each resource runs one
+ * agent at a time.
  *
  * @param notes has a file for each such resource: a command per line, with tabs between its words
  */

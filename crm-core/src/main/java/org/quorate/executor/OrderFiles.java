@@ -19,8 +19,8 @@ import org.quorate.state.Guard;
 /**
  * The guardian's orders in the run folder. {@code Orders.pm} describes the files. Not thread-safe.
  *
- * <p>Earlier releases read and write only {@code deadline}. So the holds count only while that file has the start
- * ticks of their writer.
+ * <p>Earlier releases read and write only {@code deadline}. So the holds count only while that file has the
+ * start ticks of their writer.
  */
 final class OrderFiles implements AutoCloseable {
 
@@ -88,7 +88,7 @@ final class OrderFiles implements AutoCloseable {
             }
             Files.delete(file);
         }
-        // No daemon of an earlier release writes this line, so later holds cannot mistake one of theirs for it.
+        // No earlier release writes this line, so later holds cannot mistake one of theirs for it.
         write(new Line(written.baseMs(), 0, self.startTicks()));
     }
 

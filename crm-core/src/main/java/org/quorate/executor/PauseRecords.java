@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.quorate.model.ResourceId;
 
 /**
- * An empty file for each resource, from before it is frozen until it is resumed or killed. The guardian writes
- * and removes them too, so nothing is cached.
+ * An empty file for each resource, from before it is frozen until it is resumed or killed. The guardian
+ * writes and removes them too, so nothing is cached.
  */
 record PauseRecords(Path folder) {
 

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses, resumes and kills resources without their agents (docs/design/executor.md). Every agent call passes
- * through here, so that none runs in a frozen control group. The public methods return at once, take effect in
- * the order of their calls, and answer on another thread. Thread-safe.
+ * Pauses, resumes and kills resources without their agents (docs/design/isolation.md). Every agent call
+ * passes through here, so that none runs in a frozen control group. The public methods return at once, take
+ * effect in the order of their calls, and answer on another thread. Thread-safe.
  */
 public final class Pauses {
 
@@ -214,8 +214,8 @@ public final class Pauses {
     }
 
     /**
-     * False if the guardian paused it just as this daemon gave its first orders. Nobody would resume it, so its
-     * monitor must fail.
+     * False if the guardian paused it just as this daemon gave its first orders. Nobody would resume it, so
+     * its monitor must fail.
      */
     private boolean isKnownAsPaused(String resource) {
         var hold = orders.holds().get(new ResourceId(resource));

@@ -21,8 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the addresses that resources add, by comparing the node's addresses before and after a start. A new
- * address belongs to the resource if a parameter names it, or if the resource has {@code isolation=kill}. They are recorded for the guardian and can be removed without the agents. Thread-safe, if each
- * resource runs one agent at a time.
+ * address belongs to the resource if a parameter names it, or if the resource has {@code isolation=kill}.
+ * They are recorded for the guardian and can be removed without the agents. Thread-safe, if each resource
+ * runs one agent at a time.
  */
 final class ResourceAddresses {
 

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds and kills the processes of resources, for isolation when a stop did not finish
- * (docs/design/executor.md). A process belongs to a resource by control group, environment mark or pid file.
+ * (docs/design/isolation.md). A process belongs to a resource by control group, environment mark or pid file.
  * So do its descendants and the members of a session that it leads.
  */
 public final class ResourceProcesses {

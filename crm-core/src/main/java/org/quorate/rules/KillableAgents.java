@@ -12,7 +12,7 @@ import org.quorate.model.Resource.Primitive;
  *
  * <p>Any other agent may leave something that only fencing ends: a mounted file system, a device promoted to
  * primary, or a lock on another machine. Or its processes may escape the guardian's tracking
- * (docs/design/executor.md).
+ * (docs/design/isolation.md).
  */
 public final class KillableAgents {
 

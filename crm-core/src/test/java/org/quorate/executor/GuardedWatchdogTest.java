@@ -108,18 +108,19 @@ class GuardedWatchdogTest {
     @Test
     void theEarliestHoldThatIsUpDecidesWhenItStarves() throws IOException {
         var says = shop.settings.folders().run().resolve("watchdog-says");
-        var db = Holds.of(Guard.WATCHDOG, Duration.ofSeconds(12));
-        var holds = Map.of("db", db, "down", Holds.of(Guard.WATCHDOG, Duration.ofHours(-1)));
+        var db = SampleHolds.of(Guard.WATCHDOG, Duration.ofSeconds(12));
+        var holds = Map.of("db", db, "down", SampleHolds.of(Guard.WATCHDOG, Duration.ofHours(-1)));
         shop.executor.relyOn(watchdog, _ -> NeedsReset.STARTED);
-        shop.executor.follow(Holds.orders(Duration.ofMinutes(1), holds));
+        shop.executor.follow(SampleHolds.orders(Duration.ofMinutes(1), holds));
         shop.service("db");
         assertThat(says).content().startsWith("armed");
 
-        shop.executor.follow(Holds.orders(Duration.ofSeconds(-10), holds));
+        shop.executor.follow(SampleHolds.orders(Duration.ofSeconds(-10), holds));
         await().until(() -> Files.readString(says).equals("starving\n"));
 
-        shop.executor.follow(Holds.orders(Duration.ofSeconds(-10), Map.of("db", new Hold(Guard.UNMANAGED,
-                db.holding(), db.stage(), db.cap(), db.follows(), Hold.Offsets.NONE))));
+        shop.executor
+                .follow(SampleHolds.orders(Duration.ofSeconds(-10), Map.of("db", new Hold(Guard.UNMANAGED,
+                        db.holding(), db.stage(), db.cap(), db.follows(), Hold.Offsets.NONE))));
         await().until(() -> Files.readString(says).startsWith("armed"));
     }
 

@@ -86,14 +86,14 @@ class GuardianHoldsTest {
     @Test
     void killsTheDaemonAndWhatIsDueThenGuardsTheRest() throws IOException {
         long unheld = shop.service("edge");
-        var holds = Map.of("web", Holds.of(Guard.STOP, ZERO), "db", Holds.of(Guard.STOP, LONG));
+        var holds = Map.of("web", SampleHolds.of(Guard.STOP, ZERO), "db", SampleHolds.of(Guard.STOP, LONG));
 
-        files.write(Holds.orders(ZERO, holds));
+        files.write(SampleHolds.orders(ZERO, holds));
 
         awaitLog("gave up resources");
         assertThat(List.of(daemon.pid(), web)).noneMatch(ExecutorFixture::isAlive);
         assertThat(List.of(db, guardian.pid())).allMatch(ExecutorFixture::isAlive);
-        files.write(Holds.orders(LONG.negated(), holds));
+        files.write(SampleHolds.orders(LONG.negated(), holds));
         awaitDeath(db);
         awaitDeath(guardian.pid());
         assertThat(isAlive(unheld)).isTrue();
@@ -101,9 +101,10 @@ class GuardianHoldsTest {
 
     @Test
     void aHeldOverResourceIsDueAtItsCapWhateverTheBase() throws IOException {
-        var capped = Holds.of(Guard.STOP, ZERO).anchored(Posix.bootTime().toNanos(), Hold.Follows.LEASE);
+        var capped = SampleHolds.of(Guard.STOP, ZERO).anchored(Posix.bootTime().toNanos(),
+                Hold.Follows.LEASE);
 
-        files.write(Holds.orders(LONG, Map.of("web", capped, "db", Holds.of(Guard.STOP, ZERO))));
+        files.write(SampleHolds.orders(LONG, Map.of("web", capped, "db", SampleHolds.of(Guard.STOP, ZERO))));
 
         awaitLog("gave up resources");
         assertThat(isAlive(web)).isFalse();
@@ -113,11 +114,11 @@ class GuardianHoldsTest {
     /** The daemon stalls between its two writes. The passed base belongs to the time of the pause. */
     @Test
     void newHoldsAreNotJudgedByTheOldBase() throws IOException {
-        var hold = Holds.of(Guard.PAUSE, ZERO);
-        files.write(Holds.orders(PAST, Map.of("web", hold.in(Hold.Stage.PAUSED))));
+        var hold = SampleHolds.of(Guard.PAUSE, ZERO);
+        files.write(SampleHolds.orders(PAST, Map.of("web", hold.in(Hold.Stage.PAUSED))));
         endGuardian();
         var before = Files.readString(run.resolve("deadline"));
-        var resuming = Holds.orders(LONG, Map.of("web", hold.in(Hold.Stage.RESUMING)));
+        var resuming = SampleHolds.orders(LONG, Map.of("web", hold.in(Hold.Stage.RESUMING)));
         files.write(resuming);
         Files.writeString(run.resolve("deadline"), before);
 
@@ -132,8 +133,8 @@ class GuardianHoldsTest {
 
     @Test
     void aBaseThatReturnsToItsEarlierValueCounts() throws IOException {
-        var first = Holds.orders(PAST, Map.of());
-        var later = Holds.orders(LONG, Map.of("web", Holds.of(Guard.STOP, ZERO)));
+        var first = SampleHolds.orders(PAST, Map.of());
+        var later = SampleHolds.orders(LONG, Map.of("web", SampleHolds.of(Guard.STOP, ZERO)));
         files.write(first);
         files.write(later);
 
@@ -147,8 +148,8 @@ class GuardianHoldsTest {
         needsFreezer();
         shop.leaveGroup(db);
 
-        files.write(Holds.orders(ZERO,
-                Map.of("web", Holds.of(Guard.PAUSE, ZERO), "db", Holds.of(Guard.PAUSE, ZERO))));
+        files.write(SampleHolds.orders(ZERO,
+                Map.of("web", SampleHolds.of(Guard.PAUSE, ZERO), "db", SampleHolds.of(Guard.PAUSE, ZERO))));
 
         awaitLog("gave up resources");
         assertThat(isAlive(db)).isFalse();
@@ -165,7 +166,7 @@ class GuardianHoldsTest {
                 AgentAction.START, Map.of()));
         long agent = shop.pidIn("agent");
 
-        files.write(Holds.orders(ZERO, Map.of("web", Holds.of(Guard.PAUSE, ZERO))));
+        files.write(SampleHolds.orders(ZERO, Map.of("web", SampleHolds.of(Guard.PAUSE, ZERO))));
 
         awaitDeath(web);
         awaitDeath(agent);
@@ -174,8 +175,8 @@ class GuardianHoldsTest {
     @Test
     void theInheritanceSurvivesASecondCrashAndPassedDeadlinesAreEnforcedFirst() throws IOException {
         endGuardian();
-        var orders = Holds.orders(PAST,
-                Map.of("web", Holds.of(Guard.STOP, ZERO), "db", Holds.of(Guard.WATCHDOG, LONG)));
+        var orders = SampleHolds.orders(PAST,
+                Map.of("web", SampleHolds.of(Guard.STOP, ZERO), "db", SampleHolds.of(Guard.WATCHDOG, LONG)));
         files.write(orders);
 
         assertThat(restart()).isEqualTo(new Inheritance.Listed(orders, Set.of()));
@@ -194,8 +195,8 @@ class GuardianHoldsTest {
         assertThat(guardianInRunFolder()).isEqualTo(guardian.pid());
         endGuardian();
         daemon.destroyForcibly();
-        files.write(Holds.orders(ZERO,
-                Map.of("web", Holds.of(Guard.STOP, ZERO), "db", Holds.of(Guard.STOP, LONG))));
+        files.write(SampleHolds.orders(ZERO,
+                Map.of("web", SampleHolds.of(Guard.STOP, ZERO), "db", SampleHolds.of(Guard.STOP, LONG))));
 
         long revived = guardianInRunFolder();
 
@@ -215,7 +216,7 @@ class GuardianHoldsTest {
 
     @Test
     void afterADowngradeEverythingDiesAtTheDeadline() throws IOException {
-        files.write(Holds.orders(LONG, Map.of("web", Holds.of(Guard.PAUSE, LONG))));
+        files.write(SampleHolds.orders(LONG, Map.of("web", SampleHolds.of(Guard.PAUSE, LONG))));
 
         downgrade(ZERO);
 
@@ -225,7 +226,7 @@ class GuardianHoldsTest {
 
     @Test
     void holdsFromBeforeADowngradeAreNotInherited() throws IOException {
-        files.write(Holds.orders(LONG, Map.of("web", Holds.of(Guard.PAUSE, LONG))));
+        files.write(SampleHolds.orders(LONG, Map.of("web", SampleHolds.of(Guard.PAUSE, LONG))));
         downgrade(LONG);
 
         assertThat(restart()).isInstanceOf(Inheritance.Unlisted.class).isEqualTo(restart());

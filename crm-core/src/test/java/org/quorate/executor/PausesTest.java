@@ -120,7 +120,8 @@ class PausesTest {
         pause();
         shop.startNextLife();
         shop.executor.follow(
-                Holds.orders(Duration.ofHours(1), Map.of("web", Holds.of(Guard.PAUSE, Duration.ZERO))));
+                SampleHolds.orders(Duration.ofHours(1),
+                        Map.of("web", SampleHolds.of(Guard.PAUSE, Duration.ZERO))));
 
         shop.executor.monitors().repeat(99, call(AgentAction.MONITOR, "exit 7"), Duration.ofMillis(100));
 

@@ -82,7 +82,7 @@ final class Calm implements AutoCloseable {
     }
 
     private static Path pauses(LabNode node) {
-        return node.disk().resolve(Pauses.FILE);
+        return node.disk().resolve(ObservedPauses.FILE);
     }
 
     Outcome hold(Duration length) throws IOException {
@@ -103,9 +103,9 @@ final class Calm implements AutoCloseable {
     }
 
     private Outcome hold(Duration length, Poller poller, StallWatch stalls) throws IOException {
-        var pauses = new TreeMap<String, Pauses>();
+        var pauses = new TreeMap<String, ObservedPauses>();
         for (var node : test.lab().nodes()) {
-            pauses.put(node.name(), Pauses.from(node.seenFromHere(pauses(node))));
+            pauses.put(node.name(), ObservedPauses.from(node.seenFromHere(pauses(node))));
         }
         long begun = System.nanoTime();
         lookedAt = begun;
@@ -189,23 +189,24 @@ final class Calm implements AutoCloseable {
         return String.join("; ", parts);
     }
 
-    private List<String> table(Map<String, Pauses> pauses) throws IOException {
+    private List<String> table(Map<String, ObservedPauses> pauses) throws IOException {
         var lines = new ArrayList<String>();
         lines.add("| node | priority | heartbeat gap | heartbeat late | loop late | lease left | guard left"
                 + " | GC pause | longest pause, of it reaching | leases ended | leader changes |");
         lines.add("|" + "---|".repeat(11));
         for (var node : worst.entrySet()) {
             var all = pauses.get(node.getKey());
-            var list = all == null ? List.<Pauses.Pause>of() : all.list();
+            var list = all == null ? List.<ObservedPauses.Pause>of() : all.list();
             var sample = node.getValue();
             lines.add(String.format(Locale.ROOT,
                     "| %s | %s | %d ms | %d ms | %d ms | %d ms | %s | %.1f ms | %.1f, %.1f ms | %d | %d |",
                     node.getKey(), sample.priority(), sample.gap(), sample.heartbeatLate(), sample.loopLate(),
                     sample.leaseLeft(), sample.guardLeft() == 0 ? "" : sample.guardLeft() + " ms",
-                    list.stream().filter(Pauses.Pause::isForGarbage).mapToDouble(Pauses.Pause::totalMillis)
+                    list.stream().filter(ObservedPauses.Pause::isForGarbage)
+                            .mapToDouble(ObservedPauses.Pause::totalMillis)
                             .max().orElse(0),
-                    list.stream().mapToDouble(Pauses.Pause::totalMillis).max().orElse(0),
-                    list.stream().mapToDouble(Pauses.Pause::reachingMillis).max().orElse(0),
+                    list.stream().mapToDouble(ObservedPauses.Pause::totalMillis).max().orElse(0),
+                    list.stream().mapToDouble(ObservedPauses.Pause::reachingMillis).max().orElse(0),
                     sample.leasesEnded(), sample.leaderChanges()));
         }
         return lines;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Reads the safepoint pauses of a daemon's JVM (-Xlog:safepoint). */
-final class Pauses {
+final class ObservedPauses {
 
     static final String FILE = "pauses.log";
     private static final Pattern LINE = Pattern
@@ -25,14 +25,14 @@ final class Pauses {
     private final Path file;
     private final long from;
 
-    private Pauses(Path file, long from) {
+    private ObservedPauses(Path file, long from) {
         this.file = file;
         this.from = from;
     }
 
     /** Covers only pauses from now on. */
-    static Pauses from(Path file) throws IOException {
-        return new Pauses(file, Files.size(file));
+    static ObservedPauses from(Path file) throws IOException {
+        return new ObservedPauses(file, Files.size(file));
     }
 
     List<Pause> list() throws IOException {

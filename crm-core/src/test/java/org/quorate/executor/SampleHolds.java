@@ -9,9 +9,9 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.state.Guard;
 
 /** Builds the guardian's orders for tests. */
-final class Holds {
+final class SampleHolds {
 
-    private Holds() {}
+    private SampleHolds() {}
 
     /** A running resource that follows the lease, with all its deadlines this long after the base. */
     static Hold of(Guard guard, Duration after) {
