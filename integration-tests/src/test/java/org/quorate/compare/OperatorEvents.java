@@ -122,6 +122,7 @@ final class OperatorEvents {
     static ComparedEvent allDaemonsKilled() {
         return new ComparedEvent("all its cluster processes are killed", NEVER_TWICE, scene -> {
             NodeScript.run(scene.serving(), "kill -KILL \"$@\"", NodeScript.daemons(scene.serving()));
+            scene.cluster().stack().afterDeath(scene.serving());
             watchForTwo(scene, EventScene.RESTART_DELAY, "ip -o address show to " + ComparedService.ADDRESS);
         });
     }

@@ -85,6 +85,11 @@ final class PacemakerStack implements Stack {
     }
 
     @Override
+    public void afterDeath(LabNode node) {
+        // The units of Corosync and Pacemaker run nothing then.
+    }
+
+    @Override
     public Output crm(LabNode node, String... words) throws IOException {
         var command = new ArrayList<>(List.of("env", "HOME=/run/home", "/usr/sbin/crm"));
         command.addAll(List.of(words));

@@ -1,6 +1,7 @@
 package org.quorate.compare;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.cluster.ClusterUnderTest;
@@ -13,6 +14,8 @@ import org.quorate.crmsh.lab.Output;
 
 /** This checkout's distribution, as {@code quorated setup} configures it. */
 final class QuorateStack implements Stack {
+
+    private static final Duration DYING = Duration.ofSeconds(10);
 
     private final LabCluster cluster;
 
@@ -29,6 +32,17 @@ final class QuorateStack implements Stack {
     @Override
     public void killDaemon(LabNode node) throws IOException {
         cluster.daemon(node).signal("KILL");
+        afterDeath(node);
+    }
+
+    @Override
+    public void afterDeath(LabNode node) throws IOException {
+        if (cluster.daemon(node).waitFor(DYING).isEmpty()) {
+            throw new IOException("the daemon of " + node.name() + " still runs");
+        }
+        NodeScript.run(node, "\"$1\" guard --settings \"$2\"",
+                cluster.home().resolve("bin/quorated").toString(),
+                cluster.folder(node).resolve("quorated.conf").toString());
     }
 
     @Override

@@ -51,6 +51,9 @@ public sealed interface Stack permits QuorateStack, PacemakerStack {
     /** Sends SIGKILL to the daemon that keeps the node in the cluster: quorated or corosync. */
     void killDaemon(LabNode node) throws IOException;
 
+    /** Does what the product's systemd unit does as soon as its daemon has died. */
+    void afterDeath(LabNode node) throws IOException;
+
     /** Runs the product's {@code crm}, for at most a minute. */
     Output crm(LabNode node, String... words) throws IOException;
 
