@@ -1,12 +1,14 @@
 package org.quorate.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +29,16 @@ class AddressIsolationTest {
                 "10.9.0.24/24", "10.9.0.27/24", "10.9.0.29/24");
         assertThat(folder.resolve("routes")).content().contains("10.97.0.1").doesNotContain("10.98.0.1",
                 "10.99.0.0");
+    }
+
+    @Test
+    void aPauseRemovesTheAddressAndTheResumeRestoresIt(@TempDir Path folder) throws Exception {
+        Namespace.runProgram(folder, PauseProgram.class, folder.toString());
+
+        var seen = Files.readAllLines(folder.resolve("seen"));
+        assumeFalse(seen.isEmpty(), "needs a writable cgroup v2");
+        assertThat(seen).containsExactly("start: there", "pause: gone", "resume: there", "guardian: gone",
+                "resume: there");
     }
 
     private static List<String> addresses(Path file) throws IOException {
