@@ -25,7 +25,7 @@ import org.quorate.crmsh.lab.BundledScript;
 public final class MysqlDrbd implements Service {
 
     public static final String ADDRESS = "10.77.0.100";
-    /** The shortest failure detection that allows a watchdog timeout of one second. */
+    /** Far above the default, because these machines stand still whenever their host is busy. */
     public static final Duration DETECTION = Duration.ofSeconds(7);
 
     private static final String FOLDER = "config-examples/mysql-drbd";
