@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -25,6 +26,9 @@ import org.quorate.crmsh.lab.Poller;
 
 /** The example's machines under one product, with a power switch and a client that keeps inserting rows. */
 final class DatabaseRig implements AutoCloseable {
+
+    /** What MariaDB logs at each start. */
+    static final String STARTED = "ready for connections";
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
     /** Each look at a machine takes time from it. */
@@ -66,24 +70,19 @@ final class DatabaseRig implements AutoCloseable {
             stack.setProperty(property.getKey(), property.getValue());
         }
         var node = lab.nodes().getFirst();
-        stack.load(Files.readString(node.seenFromHere(example.writeTo(node))));
+        stack.load(Files.readString(node.seenFromHere(example.writeTo(node))).replace(" datadir=",
+                " log=" + node.disk().resolve(SERVER_LOG) + " datadir="));
         mend();
+        if (countInServerLogs(STARTED) == 0) {
+            throw new IOException("MariaDB does not write " + SERVER_LOG + ", which shows a crash recovery");
+        }
     }
 
     private void prepare(LabNode node) throws IOException {
         example.prepare(node);
         PowerSwitch.install(node);
-        if (node instanceof MachineNode) {
-            var output = node.exec("sh", "-c", """
-                    set -e
-                    printf '[mariadbd]\\nlog_error=%s\\n' "$1" >/etc/mysql/mariadb.conf.d/99-log.cnf
-                    touch "$1"
-                    chmod 666 "$1"
-                    """, "sh", node.disk().resolve(SERVER_LOG).toString());
-            if (!output.succeeded()) {
-                throw new IOException("no log for MariaDB on " + node.name() + ": " + output.text());
-            }
-        }
+        Files.writeString(node.seenFromHere(node.disk().resolve(SERVER_LOG)), "", StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
     }
 
     Lab lab() {
@@ -103,7 +102,7 @@ final class DatabaseRig implements AutoCloseable {
     }
 
     LabProcess daemon(LabNode node) {
-        return java.util.Objects.requireNonNull(daemons.get(node));
+        return Objects.requireNonNull(daemons.get(node));
     }
 
     List<MachineNode> machines() {

@@ -21,7 +21,8 @@ final class MachineEventRun {
     private static final Duration AFTERMATH = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final String CRASH_RECOVERY = "Starting crash recovery";
-    private static final String STARTED = "ready for connections";
+    /** The exit status of a daemon whose machine was reset. */
+    private static final int KILLED = 137;
 
     private final DatabaseRig rig;
     private final long begun = System.nanoTime();
@@ -37,7 +38,7 @@ final class MachineEventRun {
         rig.takeFoundOff();
         rig.power().forget();
         long recoveries = rig.countInServerLogs(CRASH_RECOVERY);
-        long starts = rig.countInServerLogs(STARTED);
+        long starts = rig.countInServerLogs(DatabaseRig.STARTED);
         var run = new MachineEventRun(rig);
         switch (event) {
             case BLACKOUT -> run.blackout();
@@ -47,7 +48,8 @@ final class MachineEventRun {
         }
         return new MachineOutcome(ClusterUnderTest.silence(rig.writer(), run.begun),
                 MysqlDrbd.missingUpTo(rig.lab(), rig.writer().good()).size(), run.ended(),
-                rig.countInServerLogs(CRASH_RECOVERY) - recoveries, rig.countInServerLogs(STARTED) - starts,
+                rig.countInServerLogs(CRASH_RECOVERY) - recoveries,
+                rig.countInServerLogs(DatabaseRig.STARTED) - starts,
                 run.steps());
     }
 
@@ -81,8 +83,12 @@ final class MachineEventRun {
         }
         rig.await("all nodes are off", POLL, () -> {
             for (var node : rig.lab().nodes()) {
-                if (node.isAlive() && !rig.daemon(node).isAlive()) {
-                    turnOff(node);
+                var exit = rig.daemon(node).waitFor(Duration.ZERO);
+                if (node.isAlive() && exit.isPresent()) {
+                    if (exit.getAsInt() != KILLED) {
+                        turnedOff.add(node.name());
+                    }
+                    node.kill9();
                 }
             }
             return rig.lab().nodes().stream().noneMatch(LabNode::isAlive);
@@ -90,16 +96,12 @@ final class MachineEventRun {
         rig.mend();
     }
 
-    private void turnOff(LabNode node) throws IOException {
-        turnedOff.add(node.name());
-        node.kill9();
-    }
-
     private void losePower() throws IOException {
         var lost = rig.serving();
         var other = rig.machines().stream().filter(each -> !each.equals(lost)).findFirst().orElseThrow();
         int known = other.kernelLog().size();
-        turnOff(lost);
+        turnedOff.add(lost.name());
+        lost.kill9();
         rig.await("the other machine serves", POLL, () -> {
             if (!reached.containsKey("declared lost") && rig.stack().hasLost(lost)) {
                 reached.put("declared lost", System.nanoTime());

@@ -4,6 +4,7 @@ set -e
 sed -i 's|PATH=[^ ]*/lib/helpers:[^ ]* ||' /etc/drbd.d/mysql.res
 ln -sfn "$1/lib/ocf/resource.d/quorate" /usr/lib/ocf/resource.d/quorate
 ln -sf "$1/lib/helpers/announce-address" /usr/sbin/announce-address
+export HA_SBIN_DIR=/usr/sbin
 # On the lab's disk all new files belong to root, so Pacemaker's user gets a file system of its own.
 if [ ! -d /var/lib/pacemaker/lost+found ]; then
     [ -e /run/disk/pacemaker.img ] || mkfs.ext4 -q -d /var/lib/pacemaker /run/disk/pacemaker.img 32M
