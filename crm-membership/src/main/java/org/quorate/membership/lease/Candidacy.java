@@ -7,14 +7,17 @@ import java.time.Duration;
  * the time that the next one gets, so that a slow election or a long transfer can finish.
  *
  * @param setbacks how often this voter has stood or resigned since its log last advanced
- * @param stoodAt when it last stood without a leader, or {@link Majority#NONE}
+ * @param stoodAt when it last stood, or {@link Majority#NONE}
  * @param leaderSoughtAt when its leader last asked for a leader itself, or {@link Majority#NONE}
  */
 record Candidacy(int setbacks, long stoodAt, long leaderSoughtAt) {
 
     static final Candidacy NONE = new Candidacy(0, Majority.NONE, Majority.NONE);
 
-    private static final Duration FIRST_RETRY = Duration.ofMillis(600);
+    /** How long the others leave a candidate alone, before any doubling. */
+    static final Duration TURN = Duration.ofMillis(600);
+    /** The pause after a failed turn, in which the next candidates begin theirs. */
+    private static final Duration REST = Duration.ofMillis(750);
     private static final int MOST_DOUBLINGS = 4;
 
     Candidacy stood(long now) {
@@ -33,9 +36,14 @@ record Candidacy(int setbacks, long stoodAt, long leaderSoughtAt) {
         return new Candidacy(setbacks, stoodAt, at);
     }
 
-    /** The earliest time for the next candidacy, or {@link Majority#NONE}. */
+    /** When this voter's turn as a candidate ends; far in the past if it has not stood. */
+    long turnEndsAt() {
+        return stoodAt + doubled(TURN) / 2;
+    }
+
+    /** The earliest time for the next candidacy. */
     long retryAt() {
-        return stoodAt == Majority.NONE ? Majority.NONE : stoodAt + doubled(FIRST_RETRY) / 2;
+        return turnEndsAt() + REST.toNanos();
     }
 
     /** A limit in nanoseconds, doubled for each setback. */

@@ -142,6 +142,7 @@ final class DetectionPhase {
         }
         if (step.standings().voters().contains(step.self)) {
             step.effects.add(effect);
+            step.detector = step.detector.with(step.detector.candidacy().stood(step.now));
         }
         askAfresh(step, inquiry.about());
     }

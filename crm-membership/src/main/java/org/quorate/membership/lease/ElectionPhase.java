@@ -16,8 +16,8 @@ final class ElectionPhase {
     /** How long an election that is already under way is left alone. */
     private static final Duration PATIENCE = Duration.ofMillis(250);
     private static final Duration ASK_EVERY = Duration.ofMillis(100);
-    /** How long the question of a former leader counts as proof that it has resigned. */
-    private static final Duration RESIGNED_FOR = ASK_EVERY.multipliedBy(3);
+    /** How long a repeated message counts: that a leader has resigned, or that a candidate has its turn. */
+    private static final Duration CURRENT_FOR = ASK_EVERY.multipliedBy(3);
     /** The time for the remaining answers to arrive, so that all candidates compute the same ranks. */
     private static final Duration GATHERING = Duration.ofMillis(50);
     private static final Duration PER_RANK = Duration.ofMillis(250);
@@ -34,7 +34,17 @@ final class ElectionPhase {
     }
 
     static boolean hasLeaderResigned(HeartbeatStep step) {
-        return step.now < step.detector.candidacy().leaderSoughtAt() + RESIGNED_FOR.toNanos();
+        return step.now < step.detector.candidacy().leaderSoughtAt() + CURRENT_FOR.toNanos();
+    }
+
+    /** Whether the others should wait for this node's election. On a busy machine that takes a while. */
+    static boolean hasTurn(HeartbeatStep step) {
+        var candidacy = step.detector.candidacy();
+        return switch (step.detector.leadership()) {
+            case Leadership.Elected() -> step.now < step.detector.since() + candidacy.doubled(Candidacy.TURN);
+            case Leadership.NoLeader _,Leadership.Follows _ -> step.now < candidacy.turnEndsAt();
+            case Leadership.Leads _ -> false;
+        };
     }
 
     /** Runs while no leader is known. */
@@ -53,6 +63,7 @@ final class ElectionPhase {
         var fresh = step.timings().failureDetection();
         step.wakeBy(inquiry.nextAskAt());
         if (step.logEnd.equals(LogEnd.EMPTY) || !step.standings().voters().contains(step.self)
+                || inquiry.awaitsCandidate(CURRENT_FOR, step.now)
                 || !inquiry.isLeaderless(step.standings(), fresh, step.now)) {
             step.detector = step.detector.with(inquiry.established(Majority.NONE));
             return;

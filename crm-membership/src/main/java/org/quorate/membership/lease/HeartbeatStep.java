@@ -129,8 +129,10 @@ final class HeartbeatStep {
         if (seeksLeader) {
             ElectionPhase.sought(this, asker);
         }
-        send(asker, new Message.SilenceTell(ask.inquiry(), book.silentFor(ask.about(), now),
-                seeksLeader && hasLeader() ? LogEnd.EMPTY : logEnd));
+        send(asker, seeksLeader && ElectionPhase.hasTurn(this)
+                ? new Message.SilenceTell(ask.inquiry(), Message.SilenceTell.STANDING, LogEnd.EMPTY)
+                : new Message.SilenceTell(ask.inquiry(), book.silentFor(ask.about(), now),
+                        seeksLeader && hasLeader() ? LogEnd.EMPTY : logEnd));
     }
 
     private boolean hasLeader() {

@@ -45,7 +45,11 @@ public sealed interface Message {
     record SilenceAsk(long inquiry, Owner about) implements Message {}
 
     /** {@code logEnd} is the end of the voter's log. It ranks the candidates for an election. */
-    record SilenceTell(long inquiry, long silentNanos, LogEnd logEnd) implements Reply {}
+    record SilenceTell(long inquiry, long silentNanos, LogEnd logEnd) implements Reply {
+
+        /** In place of the silence, to a node that looks for a leader: this voter stands, so wait. */
+        static final long STANDING = -1;
+    }
 
     /** Asks when the voter last answered "member" to these owners, and whether it has applied their loss. */
     record TakeoverAsk(long question, List<Owner> owners) implements Message {

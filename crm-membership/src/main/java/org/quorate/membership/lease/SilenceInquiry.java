@@ -92,6 +92,12 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
                         .majority();
     }
 
+    /** Whether a voter has said within that time that its own election is under way. */
+    boolean awaitsCandidate(Duration within, long now) {
+        return tells.values().stream().anyMatch(told -> told.silentNanos() == Message.SilenceTell.STANDING
+                && now - told.receivedAt() <= within.toNanos());
+    }
+
     private boolean saidLeaderless(NodeName voter, Duration failureDetection, long now) {
         var told = tells.get(voter);
         return told != null && !told.logEnd().equals(LogEnd.EMPTY)

@@ -43,7 +43,7 @@ class ElectionTest {
 
     @Test
     void theBestCandidateStandsSoonAndThenLessAndLessOften() {
-        assertThat(standsWithin(5000, END, Z)).containsExactly(300L, 900L, 2100L, 4500L);
+        assertThat(standsWithin(5000, END, Z)).containsExactly(300L, 1650L, 3600L);
     }
 
     @Test
@@ -63,6 +63,26 @@ class ElectionTest {
         assertThat(standsWithin(30_000, END)).isEmpty();
 
         assertThat(standsWithin(150, END, Z)).hasSize(1);
+    }
+
+    @Test
+    void aCandidateTellsTheOthersToWaitDuringItsTurn() {
+        standsWithin(300, END, Z);
+
+        y.passes(500).hears(X, X_SEEKS).passes(100).hears(X, X_SEEKS);
+
+        assertThat(y.sent(X, Message.SilenceTell.class))
+                .extracting(tell -> tell.silentNanos() == Message.SilenceTell.STANDING)
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void aMajorityWaitsForACandidateUntilThatFallsSilent() {
+        var ask = y.passes(250).sent(X, Message.SilenceAsk.class).getLast();
+        y.hears(X, new Message.SilenceTell(ask.inquiry(), Message.SilenceTell.STANDING, LogEnd.EMPTY));
+
+        assertThat(standsWithin(300, END, Z)).isEmpty();
+        assertThat(standsWithin(200, END, Z)).hasSize(1);
     }
 
     @Test
