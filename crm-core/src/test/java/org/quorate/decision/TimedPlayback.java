@@ -37,7 +37,7 @@ final class TimedPlayback {
         world = given.world();
     }
 
-    /** Ends all graces and runs until the cluster is idle. Returns the actions, without probes and monitors. */
+    /** Ends all graces and runs until the cluster is idle. Returns the actions, without monitors. */
     List<String> settle() {
         state.nodes().forEach((name, node) -> {
             if (!node.isMember()) {
