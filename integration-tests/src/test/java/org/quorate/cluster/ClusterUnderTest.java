@@ -303,10 +303,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** The pid of the example's web server, in its node's namespace. */
     public String webServerPid(LabNode node) throws IOException {
-        var output = node.exec("sh", "-c",
-                "read -r pid <\"$(find /run -name quorate-anything-web.pid)\" && echo \"$pid\"");
-        assertThat(output.exit()).as(output.text()).isZero();
-        return output.text().strip();
+        return WebVip.serverPid(node);
     }
 
     @Override

@@ -46,7 +46,7 @@ class DemoIT {
 
         assertThat(demo.waitFor(WHOLE_STORY.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
-        assertThat(said()).contains("took over", "stays on", "what happened");
+        assertThat(said()).contains("took over", "stays on", "what happened", "the same process");
         assertThat(demo.exitValue()).isZero();
         assertNothingIsLeft();
     }
@@ -62,7 +62,7 @@ class DemoIT {
 
         assertThat(demo.waitFor(WHOLE_STORY.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
-        assertThat(said()).contains("took over", "what happened");
+        assertThat(said()).contains("took over", "what happened", "gets a grace", "the same process");
         assertThat(demo.exitValue()).isZero();
         assertNothingIsLeft();
     }
@@ -107,7 +107,7 @@ class DemoIT {
         assertThat(demo.waitFor(WHOLE_STORY.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
         assertThat(said()).contains("this machine allows no namespaces", "max_user_namespaces", "took over",
-                "stays on", "moved to");
+                "stays on", "moved to", "Loopback has no switch");
         assertThat(demo.exitValue()).isZero();
         assertNothingIsLeft();
     }

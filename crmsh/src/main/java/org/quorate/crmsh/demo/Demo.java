@@ -24,8 +24,8 @@ public final class Demo {
 
             Starts three nodes on this machine, each in its own network namespace, and loads
             config-examples/web-vip. It shows what a client sees when the active node dies, when
-            it returns, and during a planned move. Then it opens the crm prompt of the running
-            cluster. Quitting removes everything. It needs no root.
+            it returns, during a planned move and in a blackout. Then it opens the crm prompt of
+            the running cluster. Quitting removes everything. It needs no root.
 
             With mysql: a database on two machines with a kernel and a replicated disk (DRBD)
             each, and an arbiter (config-examples/mysql-drbd). The machine that serves loses its

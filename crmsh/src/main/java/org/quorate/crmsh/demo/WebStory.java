@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.NamespaceLab;
 import org.quorate.crmsh.lab.Poller;
 
 /** The steps of the web demo. A step that times out throws an IOException that names the condition. */
@@ -13,8 +14,8 @@ final class WebStory {
 
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(20);
-    /** How long to watch the client after an event that should not affect it. */
-    private static final Duration CALM = Duration.ofSeconds(1);
+    /** Twice the default failure detection, so every lease ends. */
+    private static final int BLACKOUT_MS = 1000;
 
     /** A line of the summary. */
     record Finding(String what, Duration silence, String remark) {}
@@ -36,6 +37,13 @@ final class WebStory {
         failover();
         comeBack();
         plannedMove();
+        Stage.pause(pauseMs);
+        part("A blackout: the switch drops every packet for a second");
+        if (stage.lab() instanceof NamespaceLab lab) {
+            blackout(lab);
+        } else {
+            display.say("Loopback has no switch, so this cannot be shown here.");
+        }
     }
 
     private void part(String title) {
@@ -109,8 +117,6 @@ final class WebStory {
         stage.cluster().startDaemon(node);
         stage.await(node.name() + " is a member again", START_LIMIT,
                 () -> stage.view().isMember(node.name()) && stage.view().isSettled());
-        var calm = System.nanoTime() + CALM.toNanos();
-        stage.await("a calm second has passed", CALM.multipliedBy(2), () -> System.nanoTime() > calm);
         if (!stage.active().equals(server)) {
             throw new IOException("the service moved from " + server.name() + " without a reason");
         }
@@ -129,6 +135,29 @@ final class WebStory {
         stage.crm("node", "online", node.name());
         stage.await("the cluster is settled", RECOVERY_LIMIT,
                 () -> stage.view().isSettled() && !stage.view().standby().contains(node.name()));
+    }
+
+    private void blackout(NamespaceLab lab) throws IOException {
+        if (!lab.hasCgroups()) {
+            display.event("lab", "no cgroups here to pause the service, so it gets a grace");
+            stage.crm("resource", "meta", "web", "set", "grace", "5s");
+            stage.await("the cluster is settled", RECOVERY_LIMIT, () -> stage.view().isSettled());
+        }
+        var node = stage.active();
+        var process = WebVip.serverPid(node);
+        var begun = System.nanoTime();
+        display.event("switch", "drops every packet");
+        lab.beginBlackout();
+        Stage.pause(BLACKOUT_MS);
+        lab.endBlackout();
+        var ended = System.nanoTime();
+        display.event("switch", "works again");
+        stage.await("the service answers", RECOVERY_LIMIT,
+                () -> stage.poller().firstGoodSince(ended).isPresent());
+        stage.await("the cluster is settled", RECOVERY_LIMIT,
+                () -> stage.view().isQuorate() && stage.view().isSettled());
+        var isSame = stage.active().equals(node) && WebVip.serverPid(node).equals(process);
+        record("a blackout of " + BLACKOUT_MS + " ms", begun, isSame ? "the same process" : "a new process");
     }
 
     List<String> summary() {

@@ -36,6 +36,16 @@ public record WebVip(String address, int port, String configuration) implements 
                 .replace("ready_port=80", "ready_port=" + LOOPBACK_PORT);
     }
 
+    /** The pid of the web server, in its node's namespace. */
+    public static String serverPid(LabNode node) throws IOException {
+        var output = node.exec("sh", "-c",
+                "read -r pid <\"$(find /run -name quorate-anything-web.pid)\" && echo \"$pid\"");
+        if (!output.succeeded()) {
+            throw new IOException("no web server runs on " + node.name() + ": " + output.text().strip());
+        }
+        return output.text().strip();
+    }
+
     @Override
     public String server() {
         return "web";
