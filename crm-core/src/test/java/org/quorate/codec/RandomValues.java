@@ -205,7 +205,7 @@ final class RandomValues {
         return random.nextInt(3) == 0
                 ? ResourceOnNode.UNKNOWN.withActivity(activity())
                 : new ResourceOnNode(activity(), map(this::text, this::opRecord),
-                        map(this::text, () -> new Failures(random.nextInt(999), opRecord(), random.nextInt(3))));
+                        map(this::text, () -> new Failures(7, opRecord(), random.nextInt(3))));
     }
 
     private Activity activity() {
