@@ -52,8 +52,8 @@ final class QuorumForecast {
         return left == 0 || left > later / 2
                 ? Optional.empty()
                 : Optional.of(words.apply(left)
-                        + ", which is not a quorum: services stop everywhere (no-quorum-policy, quorum-grace), "
-                        + "and nothing can be changed until more voters are online");
+                        + ", which is not a quorum: services stop everywhere (no-quorum-policy, "
+                        + "quorum-grace), and nothing can be changed until more voters are online");
     }
 
     /** Prints the warning. At the prompt it also asks for confirmation; a script continues. */
