@@ -107,10 +107,22 @@ public final class EffectiveAttributes {
         return OperationTimes.configured(attributesOf(primitive, key));
     }
 
-    /** The time from the start of an operation to its forced kill. The default is 20 s. */
+    /**
+     * The time from the start of an operation to its forced kill. The default is 20 s. A probe without a
+     * timeout of its own has that of the most frequent monitor, as in Pacemaker.
+     */
     public Duration timeout(Primitive primitive, String key) {
-        return Optional.ofNullable(attributesOf(primitive, key).get("timeout")).flatMap(Durations::parse)
+        var timed = key.equals("monitor_0") ? probeLike(primitive).orElse(key) : key;
+        return Optional.ofNullable(attributesOf(primitive, timed).get("timeout")).flatMap(Durations::parse)
                 .filter(d -> d.isPositive()).orElse(Operation.DEFAULT_TIMEOUT);
+    }
+
+    private static Optional<String> probeLike(Primitive primitive) {
+        return primitive.operations().stream()
+                .filter(operation -> operation.name().equals("monitor") && operation.isEnabled())
+                .filter(operation -> !operation.interval().isZero()
+                        || operation.attributes().containsKey("timeout"))
+                .min(Comparator.comparing(Operation::interval)).map(Operation::key);
     }
 
     /** Adds the sets whose rules match, the highest score last. */

@@ -44,6 +44,19 @@ class NotificationsOnceTest {
     }
 
     @Test
+    void aNotificationThatEndsWhileTheDcDecidesIsNotSentAgain() {
+        var first = story.state().progress().transition();
+        var second = Scheduler.schedule(story.state(), Story.NOON).transition();
+        first.actions().stream().filter(action -> action.work() instanceof Work.Run run
+                && run.task() != Work.Task.MONITOR).forEach(action -> story.apply(Story.result(action, 0)));
+
+        story.apply(new Command.AdoptTransition(second, Story.NOON));
+
+        assertThat(notifications(story.state().progress().transition(), "post")).hasSize(2)
+                .allMatch(story.state().progress()::hasEnded);
+    }
+
+    @Test
     void allInstancesAreNotifiedOfAPromotionThatIsNoLongerWanted() {
         story.apply(story.edit(new ConfigurationEdit.SetMeta(r("c"), "target-role", "Unpromoted")));
 

@@ -151,15 +151,16 @@ class PromotedRecoveryTest {
     }
 
     @Test
-    void aFailedPromotionIsDemotedOnceAndStopped() {
+    void aFailedPromotionGetsItsPostNotificationAndIsDemotedOnceAndStopped() {
         running(3);
         runUntil(run -> run.task() == Task.PROMOTE);
         story.apply(Story.result(Readiness.inFlight(story.state()).getFirst(), 1));
 
         runUntil(_ -> false);
 
-        assertThat(toldOn("n1")).filteredOn(word -> !word.contains("-")).containsExactly("demote", "stop",
-                "start", "promote");
+        assertThat(toldOn("n1")).containsExactly("pre-promote", "post-promote", "pre-demote", "demote",
+                "post-demote", "pre-stop", "stop", "start", "post-start", "pre-promote", "promote",
+                "post-promote");
     }
 
     @Test

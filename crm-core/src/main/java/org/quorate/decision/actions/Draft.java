@@ -27,7 +27,7 @@ public final class Draft {
         return new Draft(NOT_NUMBERED, work, reason);
     }
 
-    /** An action in flight, which keeps its id. */
+    /** An action of the adopted transition, usually in flight, which keeps its id. */
     public static Draft carried(Action action) {
         return new Draft(action.id(), action.work(), action.reason());
     }

@@ -64,7 +64,8 @@ public final class Recovery {
 
     /**
      * Stops the source of a migration, unless the plan does. Only a migration leaves an inactive possible
-     * owner of a resource that runs elsewhere.
+     * owner of a resource that runs elsewhere. The target of a failed migrate_to may hold half a service, so
+     * it is stopped even if the plan starts the resource there.
      */
     public static List<Draft> leftovers(Situation situation, List<Draft> drafts) {
         var left = new ArrayList<Draft>();
@@ -77,12 +78,22 @@ public final class Recovery {
             history.status().owners().stream().filter(owner -> !owner.isLost())
                     .filter(owner -> isManaged(situation, owner.node()) && !history.isActiveOn(owner.node()))
                     .filter(owner -> drafts.stream().noneMatch(draft -> draft.work() instanceof Work.Run run
-                            && run.resource().equals(resource.id()) && run.node().equals(owner.node())))
+                            && run.resource().equals(resource.id()) && run.node().equals(owner.node())
+                            && (run.task() == Work.Task.STOP || !hasFailedToLeave(situation, history))))
                     .flatMap(owner -> stop(situation, resource.id(), owner.node(),
                             Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", owner.node().value())).stream())
                     .forEach(left::add);
         }
         return left;
+    }
+
+    /** Whether a migrate_to has failed, and no stop has begun since. */
+    private static boolean hasFailedToLeave(Situation situation, History history) {
+        return history.on().values().stream().anyMatch(
+                observed -> observed.activity() instanceof Activity.Failing(_, var key)
+                        && key.equals("migrate_to_0"))
+                && situation.inFlight().stream().filter(Recovery::isStop)
+                        .noneMatch(stop -> stop.work().subject().equals(Optional.of(history.resource())));
     }
 
     private static boolean isManaged(Situation situation, NodeName node) {

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.decision.actions.Draft;
 import org.quorate.decision.situation.Situation;
 import org.quorate.model.ResourceId;
+import org.quorate.state.Action;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
@@ -30,7 +32,7 @@ final class Announcements {
 
     private final Situation situation;
     /** The actions of the adopted transition that have lists and have not ended, by their shape. */
-    private final Map<Work, Run> open = new HashMap<>();
+    private final Map<Work, Action> open = new HashMap<>();
     private final Set<ResourceId> continued = new HashSet<>();
     private final Map<Occasion, Boolean> hasBegun = new HashMap<>();
 
@@ -58,13 +60,14 @@ final class Announcements {
         for (var action : progress.transition().actions()) {
             if (action.work() instanceof Run run && hasLists(run.told())) {
                 if (!progress.hasEnded(action)) {
-                    open.put(Steps.shape(run), run);
+                    open.put(Steps.shape(run), action);
                 } else if (!progress.hasSucceeded(action.id())) {
                     broken.add(top(run));
                 }
             }
         }
-        var adopted = open.values().stream().collect(Collectors.groupingBy(this::top));
+        var adopted = open.values().stream().map(action -> (Run) action.work())
+                .collect(Collectors.groupingBy(this::top));
         planned.stream().collect(Collectors.groupingBy(this::top)).forEach((top, runs) -> {
             if (!broken.contains(top)
                     && outline(runs).equals(outline(adopted.getOrDefault(top, List.of())))) {
@@ -85,14 +88,37 @@ final class Announcements {
                 || (continued.contains(top(run)) && !open.containsKey(Steps.shape(run))));
     }
 
+    /** Whether the run is a post-notification of an action that has not begun. It cannot be in flight. */
+    boolean followsNewAction(Run run) {
+        return run.task() == Task.NOTIFY && !isBefore(run) && !hasBegun.getOrDefault(occasion(run), true);
+    }
+
     /** The run with the lists that it had in the adopted transition, if they still hold. */
     Run asAnnounced(Run run) {
-        var keeps = hasLists(run.told()) && (continued.contains(top(run))
-                || (run.task() == Task.NOTIFY && hasBegun.getOrDefault(occasion(run), false)));
-        return keeps
+        var before = hasLists(run.told()) ? open.get(Steps.shape(run)) : null;
+        if (before == null) {
+            return run;
+        }
+        var keeps = continued.contains(top(run))
+                || (run.task() == Task.NOTIFY && hasBegun.getOrDefault(occasion(run), false));
+        return keeps && before.work() instanceof Run announced
                 ? new Run(run.node(), run.incarnation(), run.resource(), run.task(), run.interval(),
-                        run.role(), run.timeout(), open.getOrDefault(Steps.shape(run), run).told())
+                        run.role(), run.timeout(), announced.told())
                 : run;
+    }
+
+    /**
+     * A notification that waits only for adopted actions keeps its id. It may begin and end before the new
+     * transition is adopted, and under a new id it would then be sent again.
+     */
+    Draft adopted(Draft draft, Set<Draft> firsts) {
+        var before = !draft.isCarried() && draft.work() instanceof Run run && run.task() == Task.NOTIFY
+                ? open.get(Steps.shape(run))
+                : null;
+        return before != null && before.work().equals(draft.work()) && firsts.stream()
+                .allMatch(first -> first.isCarried() && first.id().compareTo(before.id()) < 0)
+                        ? Draft.carried(before)
+                        : draft;
     }
 
     static boolean hasLists(Map<String, String> told) {

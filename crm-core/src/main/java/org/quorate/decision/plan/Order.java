@@ -54,11 +54,11 @@ final class Order {
         return order.edges;
     }
 
-    /** An action in flight keeps the prerequisites that have not ended. */
+    /** A carried action keeps the prerequisites that have not ended. */
     private void addCarried() {
         var byId = new HashMap<ActionId, Draft>();
         all.stream().filter(Draft::isCarried).forEach(draft -> byId.put(draft.id(), draft));
-        for (var action : situation.inFlight()) {
+        for (var action : situation.state().progress().transition().actions()) {
             var then = byId.get(action.id());
             for (var prerequisite : action.after()) {
                 var first = byId.get(prerequisite);

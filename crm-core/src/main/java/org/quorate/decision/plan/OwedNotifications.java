@@ -14,9 +14,11 @@ import org.quorate.state.Work.Run;
 /**
  * Keeps the post-notifications of actions in flight. A plan that counts such an action as done has no
  * notification for it. The instances still need one: a replica that misses a promotion never follows it.
+ * The same holds for an action that has failed. As in Pacemaker, the agents may undo there what they did in
+ * the pre-notification.
  *
  * @param drafts the notifications of the adopted transition that wait for such an action
- * @param edges these order each one after that action, and before the next change of its instance
+ * @param edges these order each one after that action, and before what its clone is told next
  */
 record OwedNotifications(List<Draft> drafts, List<Edge> edges) {
 
@@ -25,11 +27,17 @@ record OwedNotifications(List<Draft> drafts, List<Edge> edges) {
 
     static OwedNotifications of(Situation situation, List<Draft> planned, Steps steps) {
         var owed = new OwedNotifications(new ArrayList<>(), new ArrayList<>());
-        var unplanned = planned.stream()
+        var progress = situation.state().progress();
+        var unplanned = new ArrayList<>(planned.stream()
                 .filter(draft -> draft.isCarried() && Steps.changes(draft.work()) && !steps.has(draft))
+                .toList());
+        progress.transition().actions().stream()
+                .filter(action -> progress.hasEnded(action) && !progress.hasSucceeded(action.id())
+                        && Steps.changes(action.work()))
+                .map(Draft::carried).forEach(unplanned::add);
+        var running = planned.stream().filter(draft -> steps.has(draft) && Steps.changes(draft.work()))
                 .toList();
         var covered = new HashSet<Notice>();
-        var progress = situation.state().progress();
         for (var action : progress.transition().actions()) {
             if (action.work() instanceof Run told && told.task() == Work.Task.NOTIFY
                     && "post".equals(told.told().get("notify_type")) && !progress.hasEnded(action)) {
@@ -39,12 +47,18 @@ record OwedNotifications(List<Draft> drafts, List<Edge> edges) {
                 var notices = causes.stream().filter(cause -> namesNodeOf(told, cause))
                         .map(cause -> new Notice(told.resource(), told.node(), cause)).toList();
                 if (!situation.inFlight().contains(action) && listens(situation, told)
-                        && covered.addAll(notices)) {
-                    owed.add(Draft.fresh(told, action.reason()), told, causes, planned);
+                        && !isPlanned(situation, told, running, causes) && covered.addAll(notices)) {
+                    owed.add(Draft.fresh(told, action.reason()), causes, next(situation, told, planned));
                 }
             }
         }
         return owed;
+    }
+
+    /** If only failed actions are left out of the plan, its notification for the running ones serves both. */
+    private static boolean isPlanned(Situation situation, Run told, List<Draft> running, List<Draft> causes) {
+        return causes.stream().allMatch(cause -> situation.state().progress().ending(cause.id()).isPresent())
+                && running.stream().anyMatch(draft -> isAbout(situation, told, draft));
     }
 
     private static boolean isAbout(Situation situation, Run told, Draft draft) {
@@ -66,12 +80,17 @@ record OwedNotifications(List<Draft> drafts, List<Edge> edges) {
                         .isPresent();
     }
 
-    private void add(Draft draft, Run told, List<Draft> causes, List<Draft> planned) {
+    /** The new actions and pre-notifications of that clone. */
+    private static List<Draft> next(Situation situation, Run told, List<Draft> planned) {
+        var top = situation.configuration().topOf(told.resource());
+        return planned.stream().filter(draft -> !draft.isCarried() && draft.work() instanceof Run run
+                && (Steps.changes(run) || Announcements.isBefore(run))
+                && situation.configuration().topOf(run.resource()).equals(top)).toList();
+    }
+
+    private void add(Draft draft, List<Draft> causes, List<Draft> next) {
         drafts.add(draft);
         causes.forEach(cause -> edges.add(new Edge(cause, draft, Edge.Strength.CONSTRAINT)));
-        planned.stream()
-                .filter(other -> !other.isCarried() && other.work() instanceof Run run && Steps.changes(run)
-                        && run.resource().equals(told.resource()) && run.node().equals(told.node()))
-                .forEach(next -> edges.add(new Edge(draft, next, Edge.Strength.CONSTRAINT)));
+        next.forEach(then -> edges.add(new Edge(draft, then, Edge.Strength.CONSTRAINT)));
     }
 }

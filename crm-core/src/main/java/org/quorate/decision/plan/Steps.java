@@ -76,7 +76,7 @@ final class Steps {
             for (var id : step.after()) {
                 firsts.addAll(behind.getOrDefault(id, new LinkedHashSet<>()));
             }
-            var draft = steps.draft(step, announced);
+            var draft = steps.draft(step, announced).map(one -> announced.adopted(one, firsts));
             if (draft.isEmpty()) {
                 behind.put(step.id(), firsts);
                 continue;
@@ -85,6 +85,9 @@ final class Steps {
             steps.drafts.put(step.id(), draft.get());
             if (draft.get().isCarried()) {
                 steps.carried.add(draft.get().id());
+                if (!steps.isInFlight(draft.get())) {
+                    steps.addBehind(firsts, draft.get());
+                }
                 if (firsts.stream().anyMatch(steps.changing::contains)) {
                     steps.early.add(draft.get().id());
                 }
@@ -96,6 +99,11 @@ final class Steps {
             }
         }
         return steps;
+    }
+
+    private boolean isInFlight(Draft carried) {
+        var action = inFlight.get(shape(carried.work()));
+        return action != null && action.id().equals(carried.id());
     }
 
     private Announcements announcements(Plan plan) {
@@ -153,7 +161,7 @@ final class Steps {
     private Optional<Draft> draft(Plan.Step step, Announcements announced) {
         return work(step).flatMap(work -> {
             var action = inFlight.get(shape(work));
-            if (action != null) {
+            if (action != null && !(work instanceof Run run && announced.followsNewAction(run))) {
                 return Optional.of(Draft.carried(action));
             }
             if (work instanceof Run run && announced.isRepeated(run)) {
