@@ -1,0 +1,78 @@
+package org.quorate.conversations;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/**
+ * What Quorate must tell its agents: what Pacemaker was recorded to tell them, but for the differences in
+ * docs/differences.md.
+ *
+ * @param pacemaker the transcript of every story
+ * @param quorate the transcripts of the stories that differ
+ */
+record Expectations(SequencedMap<String, String> pacemaker, SequencedMap<String, String> quorate) {
+
+    /** The variables that are not compared, named as in a transcript. */
+    static final List<String> DIFFERENT_VARIABLES = List.of("crm_feature_set", "meta_on_node_uuid",
+            "meta_name", "meta_record_pending", "meta_stop_reason", "meta_allow_migrate", "meta_interleave",
+            "meta_migration_threshold", "meta_promotable", "meta_resource_stickiness", "meta_target_role");
+
+    private static final Path FOLDER = Path
+            .of("../integration-tests/src/test/resources/org/quorate/conversations");
+    private static final String HEAD = "# Recorded by: JAVA_TOOL_OPTIONS=-Dgolden.update"
+            + " ./verify --compare conversations\n";
+
+    static Expectations read() throws IOException {
+        return new Expectations(read("pacemaker.txt"), read("quorate.txt"));
+    }
+
+    /** The expectations under which these two runs pass. */
+    static Expectations of(SequencedMap<String, String> pacemaker, SequencedMap<String, String> quorate) {
+        var different = new LinkedHashMap<>(quorate);
+        different.entrySet().removeIf(story -> areSame(story.getValue(),
+                pacemaker.getOrDefault(story.getKey(), "")));
+        return new Expectations(pacemaker, different);
+    }
+
+    void write() throws IOException {
+        write("pacemaker.txt", pacemaker);
+        write("quorate.txt", quorate);
+    }
+
+    String ofQuorate(String story) {
+        return quorate.getOrDefault(story, ofPacemaker(story));
+    }
+
+    String ofPacemaker(String story) {
+        return pacemaker.getOrDefault(story, "(not recorded)");
+    }
+
+    static boolean areSame(String one, String other) {
+        return compared(one).equals(compared(other));
+    }
+
+    static String compared(String transcript) {
+        return transcript.replaceAll(" (" + String.join("|", DIFFERENT_VARIABLES) + ")=\\S*", "");
+    }
+
+    private static SequencedMap<String, String> read(String name) throws IOException {
+        var stories = new LinkedHashMap<String, String>();
+        var sections = List.of(Files.readString(FOLDER.resolve(name)).split("\n== ", -1));
+        for (var section : sections.subList(1, sections.size())) {
+            var parts = section.split("\n", 2);
+            stories.put(parts[0], parts[1]);
+        }
+        return stories;
+    }
+
+    private static void write(String name, Map<String, String> stories) throws IOException {
+        var text = new StringBuilder(HEAD);
+        stories.forEach((story, transcript) -> text.append("\n== " + story + "\n" + transcript));
+        Files.writeString(FOLDER.resolve(name), text);
+    }
+}
