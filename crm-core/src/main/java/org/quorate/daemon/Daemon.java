@@ -113,7 +113,7 @@ final class Daemon implements AutoCloseable {
         effects = new Effects(settings.node(), replicated,
                 new Effects.Parts(membership, executor, guardian,
                         new Isolator(executor, membership.clock(), toLoop), endings,
-                        new JoinGate(settings.node(), () -> places.voters(replicated.current()), membership),
+                        joinGate(),
                         toLoop));
         sink.set(effects);
         var self = self();
@@ -182,6 +182,11 @@ final class Daemon implements AutoCloseable {
         lock.channel().truncate(0);
         lock.channel().write(StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
         return lock;
+    }
+
+    private JoinGate joinGate() {
+        return new JoinGate(settings.node(), () -> places.voters(replicated.current()),
+                () -> Owners.timings(replicated.current().configuration()).failureDetection(), membership);
     }
 
     private LocalState.Self self() {

@@ -21,6 +21,7 @@ final class JoinGate {
 
     private final NodeName self;
     private final Supplier<? extends Set<NodeName>> newestVoters;
+    private final Supplier<Duration> detection;
     private final Membership membership;
     private long nextSayAt = Long.MIN_VALUE;
 
@@ -29,9 +30,11 @@ final class JoinGate {
         READY, NOT_READY
     }
 
-    JoinGate(NodeName self, Supplier<? extends Set<NodeName>> voters, Membership membership) {
+    JoinGate(NodeName self, Supplier<? extends Set<NodeName>> voters, Supplier<Duration> detection,
+            Membership membership) {
         this.self = self;
         this.newestVoters = voters;
+        this.detection = detection;
         this.membership = membership;
     }
 
@@ -58,7 +61,7 @@ final class JoinGate {
     }
 
     private boolean isReady() {
-        return JoinConditions.isAllowed(self, newestVoters.get(), membership.view());
+        return JoinConditions.isAllowed(self, newestVoters.get(), membership.view(), detection.get());
     }
 
     private boolean isHeard() {

@@ -29,10 +29,12 @@ public final class JoinConditions {
 
     /**
      * The local voter counts once it has applied an entry from this daemon process, and thus all earlier
-     * ones.
+     * ones. A majority must have answered within {@code detection}. Otherwise the node would be lost again at
+     * once, and each join would begin its graces anew and put off the takeover.
      */
-    public static boolean isAllowed(NodeName self, Set<NodeName> voters, MembershipView view) {
-        return view.counts() && isHeard(self, voters, view);
+    public static boolean isAllowed(NodeName self, Set<NodeName> voters, MembershipView view,
+            Duration detection) {
+        return view.counts() && isHeard(self, voters, view) && view.contactAge().compareTo(detection) < 0;
     }
 
     /**

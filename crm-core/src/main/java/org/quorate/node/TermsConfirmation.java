@@ -40,13 +40,21 @@ final class TermsConfirmation {
         step.add(new NodeEffect.Examine(index, open));
     }
 
-    /** A resource that is starting or stopping may have no process, and that is no fault. */
+    /**
+     * A resource that is starting or stopping may have no process, and that is no fault. But one that may run
+     * while no deadline covers it, as in maintenance, may have been restarted by hand.
+     */
     private static boolean needsProof(NodeStep step, ResourceId id) {
         boolean isAtRest = step.cluster().resource(id).on(step.self()).activity() instanceof Activity.Active
                 && HoldUpdates.begun(step).values().stream()
                         .noneMatch(run -> run.resource().equals(id) && !run.isRecurring());
+        var status = step.cluster().resource(id);
+        var activity = status.on(step.self()).activity();
+        boolean isUncovered = activity.mayRun() && !isAtRest && status.owners().stream()
+                .anyMatch(owner -> owner.is(step.self(), step.mine()) && owner.requiresFencing());
         return step.holds().of(id).filter(hold -> !hold.isHeldOver())
-                .filter(hold -> hold.guard() == Guard.WATCHDOG || (hold.guard().hasDeadline() && isAtRest))
+                .filter(hold -> hold.guard() == Guard.WATCHDOG
+                        || (hold.guard().hasDeadline() && (isAtRest || isUncovered)))
                 .isPresent();
     }
 

@@ -37,6 +37,7 @@ public final class HoldRule {
     private final Set<ResourceId> unpausable;
     private final IsolationTimes times;
     private final Set<ResourceId> migrating;
+    private final Set<ResourceId> stopping;
 
     /** The {@code unpausable} resources are stopped although their terms allow a pause. */
     public HoldRule(HeldResources held, NodeStatus.Traits traits, Set<ResourceId> unpausable) {
@@ -45,6 +46,7 @@ public final class HoldRule {
         this.unpausable = unpausable;
         cluster = held.cluster();
         times = new IsolationTimes(cluster.configuration());
+        stopping = held.pending(Task.STOP);
         migrating = held.pending(Task.MIGRATE_TO);
         migrating.addAll(held.pending(Task.MIGRATE_FROM));
     }
@@ -144,8 +146,19 @@ public final class HoldRule {
             return hold(terms.guard() == Guard.WATCHDOG ? Guard.WATCHDOG : Guard.STOP, holding, stage,
                     times.strict(offsets.reset()));
         }
-        return hold(terms.guard() == Guard.PAUSE && unpausable.contains(id) ? Guard.STOP : terms.guard(),
+        return hold(terms.guard() == Guard.PAUSE && !mayBeResumed(id) ? Guard.STOP : terms.guard(),
                 holding, stage, offsets);
+    }
+
+    /**
+     * A resume runs the start of an address, and asks no other owner. So nothing is paused that has failed,
+     * is being stopped, or may be on another node too.
+     */
+    private boolean mayBeResumed(ResourceId id) {
+        var activity = cluster.resource(id).on(held.node()).activity();
+        return !unpausable.contains(id) && !stopping.contains(id) && !(activity instanceof Activity.Failing)
+                && !(activity instanceof Activity.StopFailed)
+                && !OtherOwner.isAnyElsewhere(cluster, id, held.node());
     }
 
     /** The hold of a cluster without graces. */
