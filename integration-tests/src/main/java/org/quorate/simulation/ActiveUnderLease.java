@@ -5,9 +5,9 @@ import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 
 /**
- * No at-most-one resource stays active or promoted beyond its machine's lease, budget, drift margin and grace.
- * It meets two limits: the wait that the log has stored for the others, and the longest grace that was ever
- * configured. Resources that need fencing are exempt, and so is one that is arriving by live migration.
+ * No at-most-one resource stays active or promoted beyond its machine's lease, budget, drift margin and
+ * grace. It meets two limits: the wait that the log has stored for the others, and the longest grace that was
+ * ever configured. Resources that need fencing are exempt, and so is one that is arriving by live migration.
  */
 final class ActiveUnderLease implements Invariant {
 

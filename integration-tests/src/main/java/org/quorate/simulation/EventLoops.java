@@ -112,7 +112,7 @@ final class EventLoops {
         }
     }
 
-    /** Processes all queued events as one batch. */
+    /** SimulatedProcesses all queued events as one batch. */
     private void drainAll() {
         draining = false;
         gathering = true;
@@ -168,7 +168,7 @@ final class EventLoops {
                         .run(() -> performer.perform(machine.world().seams().wanted(daemon, effect)));
             }
         }
-        daemon.life().run(() -> events.forEach(machine.promises()::after));
+        daemon.life().run(() -> machine.promises().after(events, step.state().mine()));
     }
 
     private boolean isStart(NodeEffect effect) {

@@ -63,7 +63,10 @@ final class Excuses {
         if (call.action() == AgentAction.START || world.isClaim(call)) {
             var service = new Service(machine, new ResourceId(call.resource()));
             broken.remove(service);
-            givenAway.remove(service);
+            var known = world.log().newest().nodes().get(machine.name());
+            if (known != null && known.isMember()) {
+                givenAway.remove(service);
+            }
         }
     }
 
@@ -75,7 +78,8 @@ final class Excuses {
                 : machine.services().isPromoted(resource)
                         ? ExitCode.PROMOTED
                         : machine.services().isActive(resource) ? ExitCode.OK : ExitCode.NOT_RUNNING;
-        if (outcome.code() != expected || (call.action() != AgentAction.MONITOR && machine.behaviour().hasLied())) {
+        if (outcome.code() != expected
+                || (call.action() != AgentAction.MONITOR && machine.behaviour().hasLied())) {
             broke(machine, resource);
         }
     }

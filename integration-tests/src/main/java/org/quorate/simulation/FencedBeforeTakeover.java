@@ -34,7 +34,8 @@ final class FencedBeforeTakeover implements Invariant {
         }
         for (var holder : known) {
             require(holder.equals(machine.name())
-                    || machine.world().power().isEndedByWaiting(resource, holder) || machine.world().graces().hasWatchdog(holder),
+                    || machine.world().power().isEndedByWaiting(resource, holder)
+                    || machine.world().graces().hasWatchdog(holder),
                     () -> call.action().word() + " " + resource + " on " + machine + ", and " + holder
                             + " ran it and has neither stopped it nor been powered off");
         }

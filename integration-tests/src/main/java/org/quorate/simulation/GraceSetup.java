@@ -41,7 +41,8 @@ record GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedSet<Node
     }
 
     static ConfigurationEdit defaultGrace(long millis) {
-        return new ConfigurationEdit.SetValues(Section.RSC_DEFAULTS, NvSet.of(Map.of("grace", millis + "ms")));
+        return new ConfigurationEdit.SetValues(Section.RSC_DEFAULTS,
+                NvSet.of(Map.of("grace", millis + "ms")));
     }
 
     static ConfigurationEdit quorumGrace(long millis) {

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.quorate.dc.DcState;
 
 /**
- * Once no fault is at work and all voters run, there is a DC within 2 s. All services run 2 s later, unless an
- * agent, a fence device or the operator stands in the way. A takeover that has begun may add its wait.
+ * Once no fault is at work and all voters run, there is a DC within 2 s. All services run 2 s later, unless
+ * an agent, a fence device or the operator stands in the way. A takeover that has begun may add its wait.
  */
 final class HealsInTime implements Invariant {
 
@@ -44,11 +44,13 @@ final class HealsInTime implements Invariant {
                     () -> "there is no DC, and nothing was in the way since " + healed / 1e9);
         }
         if (now > healed + SERVICES_WITHIN + world.longestGrace().ofAnyResource()
-                && !world.operator().hasHeldBack() && OBSTACLES.stream().allMatch(obstacle -> world.happenings().of(obstacle) == 0)) {
+                && !world.operator().hasHeldBack()
+                && OBSTACLES.stream().allMatch(obstacle -> world.happenings().of(obstacle) == 0)) {
             try {
                 new EverythingRuns().requireServices(world);
             } catch (Violation late) {
-                require(false, () -> "nothing was in the way since " + healed / 1e9 + ": " + late.getMessage());
+                require(false,
+                        () -> "nothing was in the way since " + healed / 1e9 + ": " + late.getMessage());
             }
         }
     }

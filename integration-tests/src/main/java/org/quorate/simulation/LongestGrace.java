@@ -13,6 +13,7 @@ final class LongestGrace {
     private final World world;
     private long configured;
     private long planned;
+    private boolean wasUnmanaged;
 
     LongestGrace(World world) {
         this.world = world;
@@ -35,7 +36,7 @@ final class LongestGrace {
                 world.machines().forEach(machine -> configured = Math.max(configured,
                         Promise.grace(state.configuration(), resource, machine)));
                 if (Promise.isUnmanaged(state.configuration(), resource)) {
-                    planned = Promise.FOR_EVER;
+                    wasUnmanaged = true;
                 }
             }
         }
@@ -48,6 +49,11 @@ final class LongestGrace {
 
     /** Like {@link #ofAnyResource}, and what restarts, shutdowns and maintenance have added. */
     long withPlannedWork() {
+        return wasUnmanaged ? Promise.FOR_EVER : ofAnyResource() + planned;
+    }
+
+    /** The longest that one change of voters may wait for terms, or for a restart that never ends. */
+    long ofAVoterChange() {
         return ofAnyResource() + planned;
     }
 }

@@ -24,7 +24,7 @@ final class Machine {
     private final Disk disk;
     private final Services services;
     private final AgentBehaviour behaviour;
-    private final Processes processes;
+    private final SimulatedProcesses processes;
     private final SimulatedGuardian guardian;
     private final Promises promises = new Promises(this);
     private final LongestLease longestLease = new LongestLease();
@@ -48,7 +48,7 @@ final class Machine {
         this.disk = new Disk(world.peersAtSetUp());
         this.services = new Services(world::claim);
         this.behaviour = new AgentBehaviour(dice, world.happenings());
-        this.processes = new Processes(this);
+        this.processes = new SimulatedProcesses(this);
         this.guardian = new SimulatedGuardian(this);
     }
 
@@ -80,7 +80,7 @@ final class Machine {
         return behaviour;
     }
 
-    Processes processes() {
+    SimulatedProcesses processes() {
         return processes;
     }
 

@@ -32,6 +32,8 @@ record Promise(long grace, long runs, long lives, long stops) {
     static final long DEFAULT_GRACE = 5_000_000_000L;
 
     private static final long STOP_BEFORE_RESET = 5_000_000_000L;
+    /** Without a deadline a new daemon does not know the last lease, and counts from its own start. */
+    private static final long LEASE_AND_BUDGET = 1_000_000_000L;
     private static final long DEFAULT_QUORUM_GRACE = 60_000_000_000L;
 
     /** The promise for a resource that the machine may own. */
@@ -54,11 +56,13 @@ record Promise(long grace, long runs, long lives, long stops) {
         boolean isKillable = family.stream().noneMatch(world.power()::isUnkillable);
         if (!world.power().isGuarded(machine.name())
                 || (!isKillable && !world.graces().hasWatchdog(machine.name()))) {
-            return new Promise(grace, quorumGrace, quorumGrace, FOR_EVER);
+            long runs = Math.max(0, quorumGrace - LEASE_AND_BUDGET);
+            return new Promise(grace, runs, runs, FOR_EVER);
         }
         long runs = isQuorumGivenUp(state, world) ? Math.max(grace, quorumGrace) : grace;
         boolean isPaused = isKillable
-                && family.stream().allMatch(member -> isPaused(configuration, member, machine));
+                && family.stream().allMatch(member -> isPaused(configuration, member, machine)
+                        && isSettled(state, member, machine));
         return new Promise(grace, runs, isPaused ? Math.max(runs, quorumGrace) : runs,
                 isKillable ? runs : runs + STOP_BEFORE_RESET);
     }
@@ -98,6 +102,16 @@ record Promise(long grace, long runs, long lives, long stops) {
         return machine.world().graces().canPause(machine.name()) && !machine.world().hasRoles(resource)
                 && meta(configuration, resource, "allow-migrate").isEmpty()
                 && meta(configuration, resource, "on-lease-loss").filter("stop"::equals).isEmpty();
+    }
+
+    /** Whether the resource has no other possible owner, and is not about to be stopped. */
+    private static boolean isSettled(ClusterState state, ResourceId resource, Machine machine) {
+        return state.resource(resource).owners().stream()
+                .allMatch(owner -> owner.node().equals(machine.name()))
+                && state.progress().transition().actions().stream()
+                        .noneMatch(action -> action.work() instanceof Work.Run run
+                                && run.task() == Work.Task.STOP
+                                && run.resource().equals(resource) && !state.progress().hasEnded(action));
     }
 
     private static boolean isMigrating(ClusterState state) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.quorate.membership.Incarnation;
 import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
@@ -13,8 +14,9 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.PossibleOwner;
 
 /**
- * The {@link Promise} of each resource on one machine, and the end of the lease that it counts from. A promise
- * gets weaker with any state that the node applies. It gets stronger only once the node has confirmed its terms.
+ * The {@link Promise} of each resource on one machine, and the end of the lease that it counts from. A
+ * promise gets weaker with any state that the node applies. It gets stronger only once the node has confirmed
+ * its terms.
  */
 final class Promises {
 
@@ -37,6 +39,8 @@ final class Promises {
     private ClusterState applied = ClusterState.EMPTY;
     private NodeEvent.@Nullable LeaseHeld lease;
     private long leaseEnd;
+    /** The incarnation under which the node acts. The lease of one that it has given up covers nothing. */
+    private Incarnation incarnation = Incarnation.NONE;
 
     Promises(Machine machine) {
         this.machine = machine;
@@ -47,6 +51,10 @@ final class Promises {
         switch (event) {
             case NodeEvent.Applied(var state) -> {
                 applied = state;
+                var status = state.nodes().get(machine.name());
+                if (status != null && !status.isMember() && status.incarnation().equals(incarnation)) {
+                    endLeaseBy(machine.world().agenda().now());
+                }
                 review((known, _, promise) -> known.promise = known.promise.orWeaker(promise));
             }
             case NodeEvent.LeaseHeld held -> endLeaseBy(machine.clock().worldAt(held.untilBootNanos()));
@@ -58,7 +66,18 @@ final class Promises {
     }
 
     /** Takes note of what strengthens a promise, after the node's reaction has taken effect. */
-    void after(NodeEvent event) {
+    void after(List<NodeEvent> events, Incarnation now) {
+        if (!now.equals(incarnation)) {
+            if (!incarnation.equals(Incarnation.NONE)) {
+                endLeaseBy(machine.world().agenda().now());
+            }
+            incarnation = now;
+            review(this::renew);
+        }
+        events.forEach(this::after);
+    }
+
+    private void after(NodeEvent event) {
         if (event instanceof NodeEvent.LeaseHeld held) {
             boolean isNew = lease == null || !lease.mine().equals(held.mine());
             lease = held;
@@ -76,6 +95,7 @@ final class Promises {
     /** The daemon has ended. After a planned restart's exit, its resources have the window on top. */
     void daemonEnded(Duration window) {
         lease = null;
+        incarnation = Incarnation.NONE;
         for (var known : kept.values()) {
             known.leaseEnd += known.isRenewed ? window.toNanos() : 0;
             known.isRenewed = false;
@@ -111,7 +131,7 @@ final class Promises {
     }
 
     private void renew(Kept known, List<PossibleOwner> owners, Promise promise) {
-        var held = lease;
+        var held = lease != null && lease.mine().equals(incarnation) ? lease : null;
         var mine = owners.stream()
                 .filter(owner -> held != null && owner.incarnation().equals(held.mine()) && !owner.isLost())
                 .findFirst();

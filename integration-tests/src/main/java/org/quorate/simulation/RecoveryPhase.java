@@ -78,7 +78,7 @@ final class RecoveryPhase {
         if (stayingMember().isPresent() && (all || now >= calm + PATIENCE)) {
             watchedUntil = scenario.seed() % LONGER_ONE_IN == 0 ? calm + WATCHED_LONGER : now + WATCHED;
             restoreResources();
-        } else if (now < calm + scenario.rest().toNanos()) {
+        } else {
             if (now >= calm + PATIENCE && now >= nextCleanup) {
                 // Every node may be stuck leaving behind a failed stop, which only a cleanup ends.
                 nextCleanup = now + PATIENCE;

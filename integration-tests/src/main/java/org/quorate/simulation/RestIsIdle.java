@@ -14,6 +14,10 @@ final class RestIsIdle implements Invariant {
                 () -> "the transition has not ended: " + state.progress());
         require(TermsChanges.awaited(state).isEmpty(),
                 () -> TermsChanges.awaited(state) + " have not confirmed their terms");
+        state.resources().forEach((resource, status) -> status.owners().forEach(owner -> require(
+                owner.isLost() || owner.terms().newest().stream()
+                        .allMatch(terms -> terms.takeoverWait().equals(owner.takeoverWait())),
+                () -> "the terms of " + resource + " have not shrunk: " + owner)));
         var now = leader(world).clock().wall();
         var decision = Scheduler.schedule(state, now);
         require(!decision.isNeeded(state), () -> "the next transition is " + decision.transition());

@@ -38,7 +38,8 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     static Scenario draw(long seed, ClusterShape shape, long drift) {
-        return new GraceDraw(Dice.of(~seed * 53 + shape.machines().size()), withDefaultGraces(seed, shape, drift))
+        return new GraceDraw(Dice.of(~seed * 53 + shape.machines().size()),
+                withDefaultGraces(seed, shape, drift))
                 .draw();
     }
 

@@ -9,7 +9,11 @@ final class ScenarioRunner {
     /** The fault-free time at the start, in nanoseconds. */
     static final long BOOT = 3_000_000_000L;
     /** More events than this in one run indicate a livelock. */
-    private static final long MOST_STEPS = 90_000;
+    private static final long MOST_STEPS = 60_000;
+    /** A long run may have one more event for each of these. */
+    private static final long NANOS_PER_STEP = 500_000;
+    /** Each change of voters waits for the longest terms, and the recovery begins after the last. */
+    private static final int MOST_VOTER_CHANGES = 6;
 
     /** How often recovery is checked, so that a run can end early. */
     private static final long NEXT_LOOK = 500_000_000L;
@@ -83,11 +87,16 @@ final class ScenarioRunner {
         long calm = calmFrom(scenario);
         var recovery = new RecoveryPhase(world, scenario);
         agenda.at(calm, recovery::begin);
-        long end = calm + scenario.rest().toNanos();
+        long rest = scenario.rest().toNanos();
+        long end = calm + rest;
         for (long look = calm + NEXT_LOOK; look < end; look += NEXT_LOOK) {
             playUntil(world, look);
             if (recovery.mayBeOver(look) && world.isAtRest()) {
                 return;
+            }
+            if (!world.voterAdmin().isIdle() || !world.log().newest().voters().haveSettled()) {
+                end = Math.min(look, calm + MOST_VOTER_CHANGES * world.longestGrace().ofAVoterChange())
+                        + rest;
             }
         }
         playUntil(world, end);
@@ -97,8 +106,8 @@ final class ScenarioRunner {
     private static void playUntil(World world, long end) {
         while (world.agenda().step(end)) {
             world.afterStep();
-            if (world.agenda().steps() > MOST_STEPS) {
-                throw new Violation("ThereIsAnEnd", MOST_STEPS + " events");
+            if (world.agenda().steps() > MOST_STEPS + world.agenda().now() / NANOS_PER_STEP) {
+                throw new Violation("ThereIsAnEnd", world.agenda().steps() + " events");
             }
         }
     }

@@ -25,7 +25,7 @@ final class ScriptedTroubles {
         CUT_OFF_FROM_THE_LOG, STOPS_HANG, STOPPED_BETWEEN_DECISION_AND_ACT, BUSY_LEADER_CUT, //
         RESULTS_LATE, RESULT_OF_A_FORMER_LIFE, STOPPED_AT_EVERY_START, //
         LOST_AND_CUT, LOST_AND_RESTARTED, //
-        LEFT_BEHIND_BY_TWO_LISTS, CUT_OFF_WITH_THE_OLD_LIST, TIMES_SHORTENED, FENCED_LATE;
+        LEFT_BEHIND_BY_TWO_LISTS, CUT_OFF_WITH_THE_OLD_LIST, TIMES_SHORTENED, FENCED_LATE, LOST_AND_STALLED;
 
         /** The fencing set-up that the story needs. */
         FencingSetup power() {
@@ -89,6 +89,7 @@ final class ScriptedTroubles {
             case STOPPED_AT_EVERY_START -> stoppedAtEveryStart(at);
             case LOST_AND_CUT -> lostWithAYoungLease(at, Reaction.CUT);
             case LOST_AND_RESTARTED -> lostWithAYoungLease(at, Reaction.RESTART_DAEMON);
+            case LOST_AND_STALLED -> lostWithAYoungLease(at, Reaction.STOP_DAEMON);
             case LEFT_BEHIND_BY_TWO_LISTS -> leftBehind(at);
             case CUT_OFF_WITH_THE_OLD_LIST -> cutOffWithTheOldList(at);
             case TIMES_SHORTENED -> timesShortened(at);
@@ -108,7 +109,9 @@ final class ScriptedTroubles {
         return new Strike(at, length, target, reaction);
     }
 
-    /** The DC gives up on an owner whose log has stalled since then. A run is too short for the real limit. */
+    /**
+     * The DC gives up on an owner whose log has stalled since then. A run is too short for the real limit.
+     */
     private Strike stalled(long since) {
         return strike(since + STALL_LIMIT, 0, Target.ACTIVE, Reaction.LOST_WITH_A_LEASE);
     }
@@ -172,7 +175,7 @@ final class ScriptedTroubles {
 
     /**
      * The owner sends heartbeats but applies nothing, so it is declared lost with a fresh lease. It is then
-     * cut off, or its daemon restarts. Its stop operations hang.
+     * cut off, or its daemon restarts or stalls. Its stop operations hang.
      */
     private List<Trouble> lostWithAYoungLease(long at, Reaction then) {
         long length = dice.millis(7000, 8000);

@@ -36,7 +36,8 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
                 case "--seeds" -> seeds = number(arguments[i], value);
                 case "--from" -> from = number(arguments[i], value);
                 case "--threads" -> threads = (int) number(arguments[i], value);
-                case "--migrating" -> migrating = (int) Math.min(number(arguments[i], value), Integer.MAX_VALUE);
+                case "--migrating" ->
+                    migrating = (int) Math.min(number(arguments[i], value), Integer.MAX_VALUE);
                 case "--nodes" -> shapes.add(ClusterShape.of(value).orElseThrow(
                         () -> new IllegalArgumentException(
                                 "--nodes is one of 3, 5, 7 and 2+1, not '" + value + "'")));

@@ -122,7 +122,8 @@ enum SimulatedCib {
     /** The resources that must run together with this one, and itself. */
     List<ResourceId> family(ResourceId resource) {
         return switch (this) {
-            case ORDERED, MIGRATING, WITH_PROMOTED -> services().contains(resource) ? services() : List.of(resource);
+            case ORDERED, MIGRATING, WITH_PROMOTED ->
+                services().contains(resource) ? services() : List.of(resource);
             case GROUP -> services().indexOf(resource) > 0 ? services().subList(1, 3) : List.of(resource);
             case ONE, WITH_SHARED_ADDRESS, PROMOTABLE, INSTANCES -> List.of(resource);
         };

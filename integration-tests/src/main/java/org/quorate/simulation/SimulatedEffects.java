@@ -117,7 +117,8 @@ final class SimulatedEffects {
     /** Mirrors the daemon's {@code JoinGate}. */
     private void submitWhenAllowed(NodeEffect.Submit submit, long until) {
         var view = daemon.heartbeats().state().view(machine.clock().boot());
-        if (JoinConditions.isAllowed(machine.name(), daemon.standings().voters(), view)) {
+        if (JoinConditions.isAllowed(machine.name(), daemon.standings().voters(), view,
+                daemon.standings().timings().failureDetection())) {
             submit(submit);
         } else if (machine.clock().boot() < until) {
             daemon.life().in(LOOK_EVERY, () -> submitWhenAllowed(submit, until));

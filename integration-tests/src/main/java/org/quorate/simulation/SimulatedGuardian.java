@@ -10,8 +10,8 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Inheritance;
 
 /**
- * Simulates the guardian. It polls its orders. When the deadline of a hold passes, it kills the daemon, pauses
- * or kills that resource, and goes on.
+ * Simulates the guardian. It polls its orders. When the deadline of a hold passes, it kills the daemon,
+ * pauses or kills that resource, and goes on.
  */
 final class SimulatedGuardian {
 

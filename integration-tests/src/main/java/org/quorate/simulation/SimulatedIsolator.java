@@ -62,9 +62,9 @@ final class SimulatedIsolator {
         if (SimulatedCib.hasAddress(resource)) {
             executor.run(key, start, Purpose.ORDERED,
                     (outcome, _) -> {
-                machine.world().excuses().ended(machine, start, outcome);
-                done.accept(outcome.code() == ExitCode.OK);
-            });
+                        machine.world().excuses().ended(machine, start, outcome);
+                        done.accept(outcome.code() == ExitCode.OK);
+                    });
         } else {
             soon(() -> done.accept(true));
         }
@@ -79,7 +79,8 @@ final class SimulatedIsolator {
 
     void examine(long basedOn, Set<ResourceId> resources) {
         soon(() -> daemon.offer(new NodeEvent.Examined(basedOn,
-                resources.stream().filter(this::isUnguarded).collect(Collectors.toCollection(TreeSet::new)))));
+                resources.stream().filter(this::isUnguarded)
+                        .collect(Collectors.toCollection(TreeSet::new)))));
     }
 
     private boolean isUnguarded(ResourceId resource) {

@@ -36,6 +36,7 @@ final class ThawedOnlyIfUnclaimed implements Invariant {
     @Override
     public void thaws(Machine machine, ResourceId resource) {
         require(!outdated.getOrDefault(resource, Set.of()).contains(machine.name()),
-                () -> resource + " wakes on " + machine + ", and another node has run it since it was frozen");
+                () -> resource + " wakes on " + machine
+                        + ", and another node has run it since it was frozen");
     }
 }

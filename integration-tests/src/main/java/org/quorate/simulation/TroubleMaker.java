@@ -28,13 +28,13 @@ final class TroubleMaker {
     }
 
     private final World world;
-    private final Targets targets;
+    private final FaultTargets targets;
     private final long end;
     private final List<Waiting> waiting = new ArrayList<>();
 
     TroubleMaker(World world, long end) {
         this.world = world;
-        this.targets = new Targets(world);
+        this.targets = new FaultTargets(world);
         this.end = end;
     }
 

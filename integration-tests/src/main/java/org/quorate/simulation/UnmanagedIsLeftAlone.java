@@ -6,7 +6,9 @@ import org.quorate.model.OptionCatalog;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Work;
 
-/** Nothing that is unmanaged or in maintenance is paused, stopped, killed or started, nor is its node reset. */
+/**
+ * Nothing that is unmanaged or in maintenance is paused, stopped, killed or started, nor is its node reset.
+ */
 final class UnmanagedIsLeftAlone implements Invariant {
 
     private static final Set<Work.Task> CHANGES = EnumSet.of(Work.Task.START, Work.Task.STOP,

@@ -14,12 +14,12 @@ class ClocksTest {
     private static final long FIVE_PERCENT = 5 * Scenario.DRIFT_BOUND;
     private static final int SEEDS = 60;
 
-    /** The owner is lost with a fresh lease, its daemon restarts, and its agents hang. */
+    /** The owner is lost with a fresh lease, and its daemon stalls. Only the guardian acts. */
     private static List<Violation> broken(long drift) {
         return LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> Scenario.directed(seed,
                         seed % 2 == 0 ? ClusterShape.THREE : ClusterShape.TWO_AND_ARBITER,
-                        Story.LOST_AND_RESTARTED, drift))
+                        Story.LOST_AND_STALLED, drift))
                 .map(scenario -> ScenarioRunner.run(scenario, Trace.Reader.NOBODY).violation())
                 .flatMap(Optional::stream).toList();
     }

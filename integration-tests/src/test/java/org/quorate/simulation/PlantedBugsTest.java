@@ -150,6 +150,7 @@ class PlantedBugsTest {
                         PlantedInClaims.FencingEndsLaterClaims::new, 40),
                         (LongFunction<Scenario>) seed -> Scenario
                                 .directed(seed, shape(seed), Story.FENCED_LATE)
+                                .with(GraceSetup.DEFAULT.with(GraceSetup.defaultGrace(0)))
                                 .with(SimulatedCib.PROMOTABLE)));
     }
 
@@ -191,12 +192,12 @@ class PlantedBugsTest {
     static Stream<Arguments> storiedBugs() {
         return Stream.of(
                 Arguments.of(new Planted("no budget", PlantedInMembership.NoBudget::new, 40),
-                        Story.LOST_AND_CUT),
+                        Story.LOST_AND_STALLED),
                 Arguments.of(new Planted("no age", PlantedInMembership.NoAge::new, 40), Story.LOST_AND_CUT),
                 Arguments.of(new Planted("same incarnation returns",
                         PlantedInMembership.SameIncarnationReturns::new, 40), Story.CUT_OFF_FROM_THE_LOG),
                 Arguments.of(new Planted("reattached without the log",
-                        PlantedInMembership.ReattachedWithoutTheLog::new, 40), Story.LOST_AND_RESTARTED),
+                        PlantedInTerms.ReattachedWithoutTheLog::new, 40), Story.LOST_AND_RESTARTED),
                 Arguments.of(new Planted("daemon spared", PlantedInMembership.DaemonSpared::new, 40),
                         Story.STOPPED_AT_EVERY_START),
                 Arguments.of(new Planted("late result matched", PlantedInState.LateResultMatched::new, 40),

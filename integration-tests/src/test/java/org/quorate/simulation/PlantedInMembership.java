@@ -14,18 +14,13 @@ import org.quorate.membership.NodeStanding;
 import org.quorate.membership.Standing;
 import org.quorate.membership.Standings;
 import org.quorate.membership.TakeoverQuestion;
-import org.quorate.membership.Timings;
 import org.quorate.membership.lease.HeartbeatCore;
 import org.quorate.membership.lease.HeartbeatEffect;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
 import org.quorate.membership.lease.Step;
-import org.quorate.model.ResourceId;
-import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
-import org.quorate.node.isolation.GuardOrders;
-import org.quorate.node.isolation.Hold;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -226,50 +221,6 @@ final class PlantedInMembership {
         @Override
         public boolean guardianSparesTheDaemon() {
             return true;
-        }
-    }
-
-    /**
-     * A restarted daemon extends the deadlines of resources that the log has not given back. They keep
-     * running, while the takeover waits only for the old incarnation.
-     */
-    static final class ReattachedWithoutTheLog extends Seams {
-
-        private static final long GUARDING = Timings.DEFAULT.guarding().toNanos();
-
-        @Override
-        public MembershipEvent told(Site by, MembershipEvent event) {
-            if (event instanceof MembershipEvent.LeaseHeld(var _, var until, var _)) {
-                by.instruct(renewed(by.orders(), until + GUARDING));
-            }
-            return event;
-        }
-
-        @Override
-        public NodeEffect wanted(Site by, NodeEffect effect) {
-            return switch (effect) {
-                case NodeEffect.Instruct(var orders) ->
-                    new NodeEffect.Instruct(renewed(orders, by.boot() + GUARDING));
-                case NodeEffect.Pause(var resource) when isHeldOver(by, resource) ->
-                    new NodeEffect.Say("runs on");
-                case NodeEffect.Isolate isolate when isolate.resources().stream()
-                        .anyMatch(id -> isHeldOver(by, id)) ->
-                    new NodeEffect.Say("runs on");
-                default -> effect;
-            };
-        }
-
-        private static boolean isHeldOver(Site by, ResourceId resource) {
-            var hold = by.orders().holds().get(resource);
-            return by.lifeNumber() > 1 && hold != null && hold.isHeldOver();
-        }
-
-        private static GuardOrders renewed(GuardOrders orders, long anchor) {
-            var holds = new TreeMap<>(orders.holds());
-            holds.replaceAll((_, hold) -> hold.isHeldOver()
-                    ? hold.anchored(Math.max(hold.cap(), anchor), hold.follows())
-                    : hold);
-            return new GuardOrders(orders.base(), holds);
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class SeedsSimulationTest {
         var scenario = Scenario.withFixedVoters(seed, ClusterShape.of(shape).orElseThrow(),
                 Scenario.DRIFT_BOUND);
 
-        assertThat(ScenarioRunner.run(scenario, Trace.Reader.NOBODY).broken()).as("seed %d", seed).isEmpty();
+        staysMended(scenario);
     }
 
     /** Seeds that found a bug, in scenarios with voter changes and snapshots. */
@@ -92,10 +93,8 @@ class SeedsSimulationTest {
             // log stalled.
             "6500369, 3"})
     void whatASeedWithOtherVotersOnceFoundStaysMended(long seed, String shape) {
-        var result = ScenarioRunner.run(Scenario.withoutFencing(seed, ClusterShape.of(shape).orElseThrow(),
-                Scenario.DRIFT_BOUND), Trace.Reader.NOBODY);
-
-        assertThat(result.broken()).as("seed %d", seed).isEmpty();
+        staysMended(Scenario.withoutFencing(seed, ClusterShape.of(shape).orElseThrow(),
+                Scenario.DRIFT_BOUND));
     }
 
     /** Seeds that found a bug, in scenarios with fencing. */
@@ -140,10 +139,8 @@ class SeedsSimulationTest {
             // Simulator bug: every retry of a command was typed on a machine that was off.
             "30000035, 5"})
     void whatASeedWithFencingOnceFoundStaysMended(long seed, String shape) {
-        var result = ScenarioRunner.run(Scenario.withoutMigration(seed, ClusterShape.of(shape).orElseThrow(),
-                Scenario.DRIFT_BOUND), Trace.Reader.NOBODY);
-
-        assertThat(result.broken()).as("seed %d", seed).isEmpty();
+        staysMended(Scenario.withoutMigration(seed, ClusterShape.of(shape).orElseThrow(),
+                Scenario.DRIFT_BOUND));
     }
 
     /** Seeds that found a bug, in scenarios with live migration and slow decisions. */
@@ -174,11 +171,31 @@ class SeedsSimulationTest {
             // restarted by every decision.
             "934005946, 3"})
     void whatASeedOfAnyScenarioOnceFoundStaysMended(long seed, String shape) {
-        var result = ScenarioRunner.run(
-                Scenario.withDefaultGraces(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND),
-                Trace.Reader.NOBODY);
+        staysMended(
+                Scenario.withDefaultGraces(seed, ClusterShape.of(shape).orElseThrow(), Scenario.DRIFT_BOUND));
+    }
 
-        assertThat(result.broken()).as("seed %d", seed).isEmpty();
+    /** Seeds that found a bug, in scenarios with graces and pauses. */
+    @Listed("fixed seed")
+    @ParameterizedTest(name = "{0} on {1} nodes")
+    @CsvSource({
+            // An address whose probe and stop had failed was paused. The resume started it beside its owner.
+            "107, 2+1",
+            // A service was restarted by hand in maintenance, and its monitor failed. When the maintenance
+            // ended, its node confirmed short terms without looking for its processes.
+            "317, 2+1"})
+    void whatASeedWithGracesOnceFoundStaysMended(long seed, String shape) {
+        var scenario = Scenario.draw(seed, ClusterShape.of(shape).orElseThrow());
+
+        assertThat(ScenarioRunner.run(scenario, Trace.Reader.NOBODY).violation()).isEmpty();
+    }
+
+    /** These seeds were found without graces. They must also pass with them. */
+    private static void staysMended(Scenario scenario) {
+        for (var graces : List.of(GraceSetup.OFF, GraceSetup.DEFAULT)) {
+            assertThat(ScenarioRunner.run(scenario.with(graces), Trace.Reader.NOBODY).violation())
+                    .as("%s", graces.release()).isEmpty();
+        }
     }
 
     @Test

@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import org.quorate.model.ResourceId;
 
 /** What the daemon and the guardian can do to a resource without its agent: kill, pause and thaw it. */
-final class Processes {
+final class SimulatedProcesses {
 
     /** How often the kernel does not confirm a freeze in time. */
     private static final int UNCERTAIN_PERCENT = 5;
@@ -12,7 +12,7 @@ final class Processes {
     private final World world;
     private final Services services;
 
-    Processes(Machine machine) {
+    SimulatedProcesses(Machine machine) {
         this.machine = machine;
         this.world = machine.world();
         this.services = machine.services();
@@ -47,7 +47,7 @@ final class Processes {
         }
     }
 
-    /** @return whether the pause is certain; otherwise the resource was killed */
+    /** Returns whether the pause is certain. Otherwise the resource was killed. */
     boolean pause(ResourceId resource) {
         if (services.isPaused(resource)) {
             return true;

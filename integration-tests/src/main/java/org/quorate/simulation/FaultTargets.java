@@ -3,11 +3,11 @@ package org.quorate.simulation;
 import java.util.Optional;
 
 /** Finds the machine that has a role when a fault begins. */
-final class Targets {
+final class FaultTargets {
 
     private final World world;
 
-    Targets(World world) {
+    FaultTargets(World world) {
         this.world = world;
     }
 

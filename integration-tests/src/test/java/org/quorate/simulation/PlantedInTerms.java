@@ -1,0 +1,253 @@
+package org.quorate.simulation;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.quorate.agent.ExitCode;
+import org.quorate.membership.MembershipEvent;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.Timings;
+import org.quorate.model.Durations;
+import org.quorate.model.MetaAttributes;
+import org.quorate.model.ResourceId;
+import org.quorate.node.NodeEffect;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.Hold;
+import org.quorate.state.ActionId;
+import org.quorate.state.Applied;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.Guard;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.OpRecord;
+import org.quorate.state.OwnerTerms;
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.Terms;
+
+/** Planted bugs in the rules for terms and pauses (docs/design/leases.md). Each comment describes the bug. */
+final class PlantedInTerms {
+
+    private PlantedInTerms() {}
+
+    static ClusterState changed(ClusterState state, UnaryOperator<PossibleOwner> change) {
+        var resources = new TreeMap<>(state.resources());
+        resources.replaceAll((_, status) -> status.withOwners(status.owners().stream().map(change).toList()));
+        return state.withResources(resources);
+    }
+
+    static Applied changed(Applied applied, UnaryOperator<PossibleOwner> change) {
+        return new Applied(changed(applied.state(), change), applied.outcome(), applied.weight());
+    }
+
+    static PossibleOwner on(PossibleOwner owner, OwnerTerms terms, long lostAt) {
+        return new PossibleOwner(owner.node(), owner.incarnation(), owner.grantedBy(), owner.grantedAt(),
+                terms,
+                lostAt, owner.isolation(), owner.promotion());
+    }
+
+    /** Changes the terms that an owner obeys, and leaves the others' side as it is. */
+    static PossibleOwner obeying(PossibleOwner owner, UnaryOperator<Terms> change) {
+        var old = owner.terms();
+        return on(owner, new OwnerTerms(old.takeoverWait(), old.grace(), old.wasUnbound(),
+                old.newest().map(change), old.changedAt(), old.silence(), old.isForfeited()), owner.lostAt());
+    }
+
+    static GuardOrders changed(GuardOrders orders, UnaryOperator<Hold> change) {
+        var holds = new TreeMap<>(orders.holds());
+        holds.replaceAll((_, hold) -> change.apply(hold));
+        return new GuardOrders(orders.base(), holds);
+    }
+
+    static Hold with(Hold hold, Hold.Offsets offsets) {
+        return new Hold(hold.guard(), hold.holding(), hold.stage(), hold.cap(), hold.follows(), offsets);
+    }
+
+    /** A lost owner takes a longer grace from the configuration. The claimer has read the shorter one. */
+    static final class ObeysTheConfiguration extends Seams {
+
+        @Override
+        public MembershipEvent told(Site by, MembershipEvent event) {
+            return event instanceof MembershipEvent.DeclaredLost
+                    ? new MembershipEvent.Notice("the configuration counts")
+                    : event;
+        }
+
+        @Override
+        public ClusterState shown(Site by, ClusterState state) {
+            var known = state.nodes().get(by.name());
+            var grace = MetaAttributes.unconditional(state.configuration(), SimulatedCib.DB, "grace")
+                    .flatMap(Durations::parse).orElse(Duration.ZERO);
+            if (known == null || known.presence() != NodeStatus.Presence.LOST) {
+                return state;
+            }
+            return changed(state.with(by.name(),
+                    known.withPresence(NodeStatus.Presence.MEMBER, known.since(), known.changedAt())),
+                    owner -> owner.node().equals(by.name())
+                            ? obeying(on(owner, owner.terms(), 0),
+                                    old -> new Terms(old.guard(), grace, old.stopTime(), old.takeoverWait()))
+                            : owner);
+        }
+    }
+
+    /** The entry that shortens a grace also shortens the takeover, although the owner may not have it. */
+    static final class TermsShrinkAtOnce extends Seams {
+
+        @Override
+        public Applied apply(ClusterState before, long index, Command command) {
+            return changed(super.apply(before, index, command), owner -> owner.terms().newest()
+                    .filter(_ -> command instanceof Command.EditConfiguration && !owner.isLost())
+                    .map(terms -> on(owner, new OwnerTerms(terms.takeoverWait(), terms.grace(), false,
+                            Optional.of(terms), 0, Duration.ZERO, false), 0))
+                    .orElse(owner));
+        }
+    }
+
+    /** An owner confirms shorter terms a second before its guardian has them. */
+    static final class ConfirmedBeforeTheGuardian extends Seams {
+
+        private static final long LATE = 1_000_000_000L;
+
+        private final Map<NodeName, Long> unchangedAt = new HashMap<>();
+
+        @Override
+        public NodeEffect wanted(Site by, NodeEffect effect) {
+            var old = by.orders().holds().get(SimulatedCib.DB);
+            if (!(effect instanceof NodeEffect.Instruct(var orders)) || old == null) {
+                return effect;
+            }
+            if (orders.holds().values().stream()
+                    .allMatch(hold -> hold.offsets().guardian() >= old.offsets().guardian())) {
+                unchangedAt.put(by.name(), by.boot());
+                return effect;
+            }
+            return by.boot() > unchangedAt.getOrDefault(by.name(), 0L) + LATE
+                    ? effect
+                    : new NodeEffect.Instruct(changed(orders, hold -> with(hold, old.offsets())));
+        }
+    }
+
+    /** A confirmation also counts for terms that changed after the state that it names. */
+    static final class OutdatedConfirmationCounts extends Seams {
+
+        @Override
+        public Applied apply(ClusterState before, long index, Command command) {
+            return super.apply(before, index, command instanceof Command.TermsTaken taken
+                    ? new Command.TermsTaken(taken.node(), taken.incarnation(), index, taken.unguarded(),
+                            taken.at())
+                    : command);
+        }
+    }
+
+    /** A confirmation keeps the longest wait. After one maintenance nothing is taken over any more. */
+    static final class TermsNeverShrink extends Seams {
+
+        @Override
+        public Applied apply(ClusterState before, long index, Command command) {
+            var applied = super.apply(before, index, command);
+            var longest = before.resource(SimulatedCib.DB).owners().stream().map(PossibleOwner::takeoverWait)
+                    .max(Duration::compareTo);
+            return command instanceof Command.TermsTaken && longest.isPresent()
+                    ? changed(applied,
+                            owner -> on(owner, new OwnerTerms(longest.get(), owner.terms().grace(), false,
+                                    owner.terms().newest(), 0, Duration.ZERO, false), owner.lostAt()))
+                    : applied;
+        }
+    }
+
+    /**
+     * A restarted daemon extends the deadlines of resources that the log has not given back. They keep
+     * running, while the takeover waits only for the old incarnation.
+     */
+    static final class ReattachedWithoutTheLog extends Seams {
+
+        private static final long GUARDING = Timings.DEFAULT.guarding().toNanos();
+
+        @Override
+        public MembershipEvent told(Site by, MembershipEvent event) {
+            if (event instanceof MembershipEvent.LeaseHeld(var _, var until, var _)) {
+                by.instruct(renewed(by.orders(), until + GUARDING));
+            }
+            return event;
+        }
+
+        @Override
+        public NodeEffect wanted(Site by, NodeEffect effect) {
+            return switch (effect) {
+                case NodeEffect.Instruct(var orders) ->
+                    new NodeEffect.Instruct(renewed(orders, by.boot() + GUARDING));
+                case NodeEffect.Pause(var resource) when isHeldOver(by, resource) ->
+                    new NodeEffect.Say("runs on");
+                case NodeEffect.Isolate isolate when isolate.resources().stream()
+                        .anyMatch(id -> isHeldOver(by, id)) ->
+                    new NodeEffect.Say("runs on");
+                default -> effect;
+            };
+        }
+
+        private static boolean isHeldOver(Site by, ResourceId resource) {
+            var hold = by.orders().holds().get(resource);
+            return by.lifeNumber() > 1 && hold != null && hold.isHeldOver();
+        }
+
+        private static GuardOrders renewed(GuardOrders orders, long anchor) {
+            var holds = new TreeMap<>(orders.holds());
+            holds.replaceAll((_, hold) -> hold.isHeldOver()
+                    ? hold.anchored(Math.max(hold.cap(), anchor), hold.follows())
+                    : hold);
+            return new GuardOrders(orders.base(), holds);
+        }
+    }
+
+    /** The log gives a resource back if nobody owns it now, although another node has run it meanwhile. */
+    static final class GivenBackIfFree extends Seams {
+
+        @Override
+        public Applied apply(ClusterState before, long index, Command command) {
+            var applied = super.apply(before, index, command);
+            var status = applied.state().resource(SimulatedCib.DB);
+            var lost = applied.state().nodes().entrySet().stream()
+                    .filter(node -> node.getValue().presence() == NodeStatus.Presence.LOST).findFirst();
+            if (lost.isEmpty() || !status.owners().isEmpty()) {
+                return applied;
+            }
+            var known = lost.get().getValue();
+            var wait = Timings.DEFAULT.takeoverWait();
+            var terms = new OwnerTerms(wait, Duration.ZERO, false,
+                    Optional.of(new Terms(Guard.PAUSE, Duration.ZERO, Duration.ZERO, wait)), 0, Duration.ZERO,
+                    false);
+            var owner = new PossibleOwner(lost.get().getKey(), known.incarnation(), new ActionId(1, 1), 1,
+                    terms,
+                    known.changedAt(), NodeStatus.Isolation.GUARDIAN, Optional.empty());
+            return new Applied(applied.state().with(SimulatedCib.DB, status.withOwners(List.of(owner))),
+                    applied.outcome(), applied.weight());
+        }
+    }
+
+    /** A paused resource is probed. The agent misses its address, and reports it stopped. */
+    static final class PausedIsProbed extends Seams {
+
+        @Override
+        public Applied apply(ClusterState before, long index, Command command) {
+            return super.apply(before, index, switch (command) {
+                case Command.ActionResult result -> probed(result);
+                case Command.ActionResults(var results, var at) ->
+                    new Command.ActionResults(results.stream().map(PausedIsProbed::probed).toList(), at);
+                default -> command;
+            });
+        }
+
+        private static Command.ActionResult probed(Command.ActionResult told) {
+            var result = told.result();
+            return result.status() != OpRecord.Status.PAUSED
+                    ? told
+                    : new Command.ActionResult(told.action(), told.node(), told.incarnation(),
+                            new OpRecord(result.action(), ExitCode.NOT_RUNNING.number(), OpRecord.Status.DONE,
+                                    result.at(), result.took(), "", result.digest()),
+                            told.at());
+        }
+    }
+}
