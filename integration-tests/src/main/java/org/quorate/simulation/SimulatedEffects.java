@@ -92,7 +92,8 @@ final class SimulatedEffects {
             case NodeEffect.Kill(var resource) -> isolator.kill(resource);
             case NodeEffect.Examine(var basedOn, var resources) -> isolator.examine(basedOn, resources);
             case NodeEffect.Exit(var why) -> machine.exit(why);
-            case NodeEffect.WakeAt _,NodeEffect.Say _ ->
+            case NodeEffect.Say(var line) -> machine.world().trace().add(machine, () -> line);
+            case NodeEffect.WakeAt _ ->
                 throw new IllegalStateException("done by the loop");
         }
     }

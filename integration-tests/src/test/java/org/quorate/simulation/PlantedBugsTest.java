@@ -29,8 +29,10 @@ class PlantedBugsTest {
     /** A removed rule, and the number of seeds within which it must be detected. */
     record Planted(String bug, Supplier<Seams> seams, int seeds) {
 
+        /** A crash shows only that the bug was planted badly. */
         boolean isFoundBy(Scenario scenario) {
-            return ScenarioRunner.run(scenario, seams.get(), Trace.Reader.NOBODY).violation().isPresent();
+            var broken = ScenarioRunner.run(scenario, seams.get(), Trace.Reader.NOBODY).broken();
+            return !broken.isEmpty() && !broken.equals("NothingCrashes");
         }
 
         @Override
