@@ -84,7 +84,11 @@ final class Remedies {
     }
 
     private static String possibleOwner(String why, String node) {
-        if (why.contains("grace")) {
+        if (why.contains("left alone")) {
+            return "end the maintenance; or, when " + node + " is certainly off, crm node confirm-dead "
+                    + node;
+        }
+        if (why.contains("has a grace")) {
             return "wait; or, when " + node + " is certainly off, crm node confirm-dead " + node;
         }
         return why.contains("under way") ? "wait for the start on " + node : "crm node ready " + node;

@@ -1,9 +1,12 @@
 package org.quorate.state;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
 import org.quorate.model.OptionCatalog;
+import org.quorate.model.ResourceId;
 import org.quorate.rules.BooleanWords;
+import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.ResourceOptions;
 import org.quorate.rules.ResourceOptions.Control;
 
@@ -19,6 +22,24 @@ public final class Maintenance {
     public static boolean leavesAlone(ClusterState state, ResourceOptions options, NodeName node) {
         return options.control() != Control.MANAGED
                 || OptionCatalog.isOn(state.configuration(), "maintenance-mode") || isOn(state, node);
+    }
+
+    /**
+     * The resource that keeps a lost owner's terms unlimited: this one or one that must run with it, which is
+     * still left alone. Fencing its node would end that too.
+     */
+    public static Optional<ResourceId> shielding(ClusterState state, EffectiveAttributes attributes,
+            ResourceId id, PossibleOwner owner) {
+        if (!state.hasGraces()) {
+            return Optional.empty();
+        }
+        var family = owner.terms().newest().filter(terms -> terms.guard() == Guard.UNMANAGED).isPresent()
+                ? new Families(state.configuration()).of(id)
+                : List.of(id);
+        return family.stream().filter(member -> state.configuration().primitive(member)
+                .filter(primitive -> leavesAlone(state, attributes.options(primitive), owner.node()))
+                .isPresent())
+                .findFirst();
     }
 
     private static boolean isOn(ClusterState state, NodeName node) {

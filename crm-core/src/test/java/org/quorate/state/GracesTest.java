@@ -224,6 +224,30 @@ class GracesTest {
         assertThat(planned()).doesNotContain("fence n1");
     }
 
+    @Test
+    void noNodeIsFencedForWhatMustRunWithAnUnmanagedResource() {
+        story.configure(primitive("db", "is-managed", "false"), primitive("ip"), group("all", "ip", "db"),
+                device("fence_ipmilan"));
+        settleOnN1("ip", "db");
+        story.apply(lost("n1", 1));
+        story.apply(new Command.SilenceNoted(n("n1"), story.node("n1").changedAt(), Graces.DEFAULT, NOON));
+        assertThat(planned()).doesNotContain("fence n1");
+
+        story.configure(primitive("db"));
+
+        assertThat(planned()).contains("fence n1");
+    }
+
+    @Test
+    void aDependentRunsOnUntilTheProbeOfAnUnmanagedResourceIsIn() {
+        story.configure(primitive("db", "is-managed", "false"), primitive("web"), group("all", "db", "web"));
+        settleOnN1("db", "web");
+
+        story.apply(new Command.Forget("again", Command.What.REFRESH, List.of(r("db")), List.of(), NOON));
+
+        assertThat(planned()).contains("monitor db").doesNotContain("stop web");
+    }
+
     private void settleOnN1(String... running) {
         for (var primitive : story.state().configuration().primitives()) {
             for (var node : List.of("n1", "n2", "n3")) {

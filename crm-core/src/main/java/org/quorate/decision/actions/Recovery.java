@@ -72,7 +72,8 @@ public final class Recovery {
         for (var resource : situation.resources().values()) {
             var history = resource.history();
             if (history.activeNodes().isEmpty() || !Claims.isExclusive(situation.state(), resource.id())
-                    || resource.options().control() != Control.MANAGED) {
+                    || resource.options().control() != Control.MANAGED
+                    || situation.options().membership().maintenance()) {
                 continue;
             }
             history.status().owners().stream().filter(owner -> !owner.isLost())

@@ -114,8 +114,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         var state = situation.state();
         for (var owner : resource.history().status().owners()) {
             if (isOnLostNode(situation, owner) && !isSpared(situation, resource, owner)
-                    && !(state.hasGraces()
-                            && Maintenance.leavesAlone(state, resource.options(), owner.node()))) {
+                    && Maintenance.shielding(state, situation.attributes(), resource.id(), owner).isEmpty()) {
                 needs.putIfAbsent(owner.node(), Reason.of(Reason.Kind.NODE_LOST, "node", owner.node().value(),
                         "resource", resource.id().value()));
             }

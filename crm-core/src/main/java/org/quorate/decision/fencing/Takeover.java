@@ -13,6 +13,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Graces;
+import org.quorate.state.Maintenance;
 import org.quorate.state.OtherOwner;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Reason;
@@ -122,6 +123,14 @@ public sealed interface Takeover {
             return;
         }
         if (FencePlan.isSpared(situation, resource, owner)) {
+            return;
+        }
+        var shield = Maintenance.shielding(situation.state(), situation.attributes(), resource.id(), owner);
+        if (!isHarmless && shield.isPresent() && plan.verdict(owner.node()).isEmpty()) {
+            answers.reasons()
+                    .add(Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", owner.node().value(), "resource",
+                            resource.id().value(), "why",
+                            "it is not fenced while " + shield.get() + " is left alone there"));
             return;
         }
         var verdict = plan.verdict(owner.node())

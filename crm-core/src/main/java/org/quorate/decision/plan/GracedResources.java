@@ -1,15 +1,19 @@
 package org.quorate.decision.plan;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.decision.fencing.Takeover;
 import org.quorate.decision.plan.Planner.Denied;
+import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
+import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Graces;
+import org.quorate.state.Maintenance;
 import org.quorate.state.ResourceOnNode;
 
 /**
@@ -20,7 +24,7 @@ import org.quorate.state.ResourceOnNode;
  */
 record GracedResources(SortedSet<ResourceId> frozen, List<Denied> denials) {
 
-    static GracedResources of(ClusterState state, LinkedResources ties) {
+    static GracedResources of(ClusterState state, LinkedResources ties, Instant now) {
         var graced = new GracedResources(new TreeSet<>(), new ArrayList<>());
         var seen = new TreeSet<ResourceId>();
         state.resources().forEach((id, status) -> status.owners().stream()
@@ -31,8 +35,28 @@ record GracedResources(SortedSet<ResourceId> frozen, List<Denied> denials) {
                         graced.frozen.addAll(ties.of(id).stream().filter(tied -> runs(state, tied)).toList());
                     }
                 }));
+        var attributes = new EffectiveAttributes(state.configuration(), now);
+        state.resources().forEach((id, status) -> {
+            if (status.owners().stream().anyMatch(owner -> isAwaited(state, attributes, id, owner.node()))
+                    && seen.add(ties.representative(id))) {
+                graced.frozen.addAll(ties.of(id).stream().filter(tied -> runs(state, tied)).toList());
+            }
+        });
         graced.frozen.removeIf(id -> hasFailed(state, id));
         return graced;
+    }
+
+    /**
+     * An unmanaged resource probably runs until its probe is in. A managed one has a start that waits for it.
+     */
+    private static boolean isAwaited(ClusterState state, EffectiveAttributes attributes, ResourceId id,
+            NodeName node) {
+        var status = state.nodes().get(node);
+        return state.resource(id).on(node).activity() instanceof Activity.Unknown && status != null
+                && status.isMember() && state.configuration().primitive(id)
+                        .filter(primitive -> Maintenance.leavesAlone(state, attributes.options(primitive),
+                                node))
+                        .isPresent();
     }
 
     private static boolean runs(ClusterState state, ResourceId id) {

@@ -117,7 +117,7 @@ public final class Planner {
     }
 
     private Planned plan() {
-        var graced = GracedResources.of(state, ties);
+        var graced = GracedResources.of(state, ties, now);
         restraints = restraints.freezing(graced.frozen());
         var denied = new ArrayList<>(graced.denials());
         var freshest = new FreshestReplica(this::look, restraints);
