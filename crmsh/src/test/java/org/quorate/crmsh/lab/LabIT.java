@@ -89,7 +89,8 @@ class LabIT {
         try (var lab = NamespaceLab.open(LabPlan.of("n1"), isolation)) {
             var pid = lab.node("n1").exec("sh", "-c", "setsid sleep 0 >/dev/null & echo $!").text().strip();
 
-            await().atMost(SOON).until(() -> !lab.node("n1").exec("kill", "-0", pid).succeeded());
+            // The builtin kill of the parent shell would look outside the node's PID namespace.
+            await().atMost(SOON).until(() -> !lab.node("n1").exec("sh", "-c", "kill -0 " + pid).succeeded());
         }
     }
 
