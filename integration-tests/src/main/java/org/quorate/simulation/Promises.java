@@ -11,6 +11,7 @@ import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.ClusterState;
+import org.quorate.state.OtherOwner;
 import org.quorate.state.PossibleOwner;
 
 /**
@@ -28,10 +29,15 @@ final class Promises {
     /** What is known of one resource. */
     private static final class Kept {
 
+        final ResourceId resource;
         Promise promise = Promise.NONE;
         long leaseEnd;
         /** Whether the lease of the current incarnation covers it. */
         boolean isRenewed;
+
+        Kept(ResourceId resource) {
+            this.resource = resource;
+        }
     }
 
     private final Machine machine;
@@ -117,7 +123,7 @@ final class Promises {
         for (var resource : machine.world().cib().services()) {
             var owners = applied.resource(resource).owners().stream()
                     .filter(owner -> owner.node().equals(machine.name())).toList();
-            review.of(kept.computeIfAbsent(resource, _ -> new Kept()), owners,
+            review.of(kept.computeIfAbsent(resource, Kept::new), owners,
                     owners.isEmpty() ? withoutOwner(resource) : Promise.of(applied, resource, machine));
         }
     }
@@ -135,7 +141,7 @@ final class Promises {
         var mine = owners.stream()
                 .filter(owner -> held != null && owner.incarnation().equals(held.mine()) && !owner.isLost())
                 .findFirst();
-        known.isRenewed = held != null && (mine.isPresent() || owners.isEmpty());
+        known.isRenewed = held != null && (owners.isEmpty() || (mine.isPresent() && (known.isRenewed || isSoleOwner(known.resource))));
         if (known.isRenewed) {
             known.leaseEnd = leaseEnd;
             if (leaseEnd > machine.world().agenda().now()
@@ -143,6 +149,11 @@ final class Promises {
                 known.promise = promise;
             }
         }
+    }
+
+    /** What is held over is not given back while another node may own it. */
+    private boolean isSoleOwner(ResourceId resource) {
+        return !OtherOwner.isAnyElsewhere(applied, resource, machine.name());
     }
 
     Promise of(ResourceId resource) {
