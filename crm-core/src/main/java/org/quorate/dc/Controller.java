@@ -94,11 +94,11 @@ public final class Controller {
 
     /**
      * Whether the node's daemon is in a planned restart. A silent node is reported repeatedly, so one report
-     * can be ignored.
+     * can be ignored. A wall clock that was set back does not prolong that.
      */
     private static boolean isExpectedBack(NodeStatus node, Instant now) {
         return node.presence() == NodeStatus.Presence.RESTARTING
-                && now.isBefore(node.since().plus(Command.NodeRestarting.WINDOW));
+                && Duration.between(node.since(), now).abs().compareTo(Command.NodeRestarting.WINDOW) < 0;
     }
 
     private static Step nodeSilent(DcState state, DcEvent.NodeSilent silent, Instant now) {

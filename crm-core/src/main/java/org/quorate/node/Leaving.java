@@ -78,6 +78,13 @@ public final class Leaving {
             step.offer(new Command.NodeLeaving(step.self(), mine, step.now.wall()));
             return;
         }
+        if (known.presence() == Presence.RESTARTING) {
+            // The log lets only a plain member leave, so the node becomes one again.
+            IsolationPhase.lost(step, "it is to leave after it has announced a restart");
+            step.noteChange();
+            advance(step);
+            return;
+        }
         if (known.presence() != Presence.LEAVING) {
             return;
         }
@@ -157,7 +164,7 @@ public final class Leaving {
 
     private static boolean isIdle(HeldResources held) {
         var progress = held.cluster().progress();
-        return held.here().stream().allMatch(held::isLeftAlone)
+        return Stream.concat(held.here().stream(), held.arriving()).allMatch(held::isLeftAlone)
                 && progress.transition().actions().stream().noneMatch(action -> !progress.hasEnded(action)
                         && ActionStarter.isFor(action.work(), held.node(), held.incarnation()));
     }

@@ -60,10 +60,18 @@ public final class Owners {
         var node = state.nodes().get(run.node());
         return status.withOwners(status.owners().stream()
                 .map(owner -> node != null && owner.is(run.node(), run.incarnation())
-                        && owner.isolation() == Isolation.ARRIVING && owner.grantedBy().compareTo(by) <= 0
-                                ? owner.isolatedBy(isolationOf(state, node))
+                        && owner.grantedBy().compareTo(by) <= 0
+                                ? covered(state, owner, isolationOf(state, node))
                                 : owner)
                 .toList());
+    }
+
+    /** That an earlier instance escaped the guardian says nothing of this one, so it is examined anew. */
+    private static PossibleOwner covered(ClusterState state, PossibleOwner owner, Isolation usual) {
+        if (state.hasGraces() && owner.isolation() == Isolation.NONE && usual != Isolation.NONE) {
+            return owner.isolatedBy(usual).on(OwnerTerms.waiting(PossibleOwner.FOR_EVER));
+        }
+        return owner.isArriving() ? owner.isolatedBy(usual) : owner;
     }
 
     /** Adds an owner, or renews the grant of the same incarnation; never shortens its wait. */
@@ -246,10 +254,13 @@ public final class Owners {
 
     /** Removes the ownerships of an incarnation that has left, except of what it has left running. */
     static ClusterState left(ClusterState state, NodeName node, Incarnation incarnation) {
-        return everywhere(state, status -> state.hasGraces() && status.on(node).activity().mayRun()
-                ? status
-                : status.withOwners(
-                        status.owners().stream().filter(owner -> !owner.is(node, incarnation)).toList()));
+        return everywhere(state, status -> state.hasGraces() && (status.on(node).activity().mayRun()
+                || status.owners().stream()
+                        .anyMatch(owner -> owner.is(node, incarnation) && owner.isArriving()))
+                                ? status
+                                : status.withOwners(
+                                        status.owners().stream().filter(owner -> !owner.is(node, incarnation))
+                                                .toList()));
     }
 
     /** Removes all incarnations of a node that is known to be off. */

@@ -48,6 +48,11 @@ public record PossibleOwner(NodeName node, Incarnation incarnation, ActionId gra
         return terms.takeoverWait();
     }
 
+    /** Whether a live migration may have brought the resource, and no agent has seen it there yet. */
+    public boolean isArriving() {
+        return isolation == NodeStatus.Isolation.ARRIVING;
+    }
+
     /** Whether a takeover needs fencing, because no wait is long enough. */
     public boolean requiresFencing() {
         return terms.isEndless();

@@ -65,18 +65,20 @@ public final class Recovery {
     /**
      * Stops the source of a migration, unless the plan does. Only a migration leaves an inactive possible
      * owner of a resource that runs elsewhere. The target of a failed migrate_to may hold half a service, so
-     * it is stopped even if the plan starts the resource there.
+     * it is stopped even if the plan starts the resource there. So is a target whose migrate_from was
+     * dropped, even if the resource starts nowhere.
      */
     public static List<Draft> leftovers(Situation situation, List<Draft> drafts) {
         var left = new ArrayList<Draft>();
         for (var resource : situation.resources().values()) {
             var history = resource.history();
-            if (history.activeNodes().isEmpty() || !Claims.isExclusive(situation.state(), resource.id())
+            if (!Claims.isExclusive(situation.state(), resource.id())
                     || resource.options().control() != Control.MANAGED
                     || situation.options().membership().maintenance()) {
                 continue;
             }
             history.status().owners().stream().filter(owner -> !owner.isLost())
+                    .filter(owner -> !history.activeNodes().isEmpty() || owner.isArriving())
                     .filter(owner -> isManaged(situation, owner.node()) && !history.isActiveOn(owner.node()))
                     .filter(owner -> drafts.stream().noneMatch(draft -> draft.work() instanceof Work.Run run
                             && run.resource().equals(resource.id()) && run.node().equals(owner.node())

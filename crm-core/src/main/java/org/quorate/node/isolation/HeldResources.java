@@ -1,9 +1,11 @@
 package org.quorate.node.isolation;
 
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Claim;
@@ -35,6 +37,14 @@ public record HeldResources(ClusterState cluster, NodeName node, Incarnation inc
         });
         held.addAll(pending(Task.MIGRATE_FROM));
         return Collections.unmodifiableSortedSet(held);
+    }
+
+    /** The resources that a live migration may have brought, even if its migrate_from was dropped. */
+    public Stream<ResourceId> arriving() {
+        return cluster.resources().entrySet().stream()
+                .filter(entry -> entry.getValue().owners().stream()
+                        .anyMatch(owner -> owner.is(node, incarnation) && owner.isArriving()))
+                .map(Map.Entry::getKey);
     }
 
     /** The resources with an unfinished action of that task for this incarnation. */
