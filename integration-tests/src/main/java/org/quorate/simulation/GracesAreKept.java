@@ -67,8 +67,14 @@ final class GracesAreKept implements Invariant {
                 .forEach(resource -> requireGraceOver(target, resource, "fencing"));
     }
 
+    /** An unmanaged resource has no end of its grace, unless a managed one needs its node to be fenced. */
     private void requireGraceOver(Machine owner, ResourceId resource, String what) {
-        requireAway(owner, owner.promises().of(resource).grace(), what);
+        var promise = owner.promises().of(resource);
+        var configuration = owner.world().log().newest().configuration();
+        boolean mayBeManaged = promise.equals(Promise.UNTOUCHED) && !owner.world().cib().services().stream()
+                .allMatch(any -> owner.world().cib().family(any).stream()
+                        .anyMatch(member -> Promise.isUnmanaged(configuration, member)));
+        requireAway(owner, mayBeManaged ? 0 : promise.grace(), what);
     }
 
     private void requireAway(Machine machine, long grace, String what) {

@@ -11,6 +11,9 @@ import org.quorate.dc.DcState;
  */
 final class HealsInTime implements Invariant {
 
+    /** Elections that fail although heartbeats pass are repeated less and less often, up to this. */
+    static final long BACKING_OFF = 4_800_000_000L;
+
     private static final long DC_WITHIN = 2_000_000_000L;
     private static final long SERVICES_WITHIN = 4_000_000_000L;
     /** How long a healthy cluster may lack a DC while its leadership moves. */

@@ -13,7 +13,7 @@ import org.quorate.state.ActionId;
 /**
  * Mandatory orders hold. The first resource is running or promoted when the second starts, on the same
  * machine if they are colocated. The second stops before the first. A service that crashed is not a
- * violation.
+ * violation, nor is an unmanaged one, which counts as running where its probe failed.
  */
 final class OrderHolds implements Invariant {
 
@@ -55,9 +55,10 @@ final class OrderHolds implements Invariant {
         boolean holds = machine.world().machines().stream().filter(m -> !together || m == machine)
                 .anyMatch(m -> (isOfPromotion ? m.services().isPromoted(first) : m.services().isActive(first))
                         || m.services().hasDied(first) || m.behaviour().hasLied());
-        require(holds, () -> then + " is started on " + machine + " though " + first
-                + (isOfPromotion ? " is not promoted " : " does not run ")
-                + (together ? "there" : "anywhere"));
+        require(holds || Promise.isUnmanaged(machine.world().log().newest().configuration(), first),
+                () -> then + " is started on " + machine + " though " + first
+                        + (isOfPromotion ? " is not promoted " : " does not run ")
+                        + (together ? "there" : "anywhere"));
     }
 
     private void requireGone(Machine machine, ResourceId first, List<ResourceId> thens) {

@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Incarnation;
+import org.quorate.membership.Timings;
 import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.ClusterState;
 import org.quorate.state.OtherOwner;
+import org.quorate.state.Owners;
 import org.quorate.state.PossibleOwner;
 
 /**
@@ -45,6 +47,7 @@ final class Promises {
     private ClusterState applied = ClusterState.EMPTY;
     private NodeEvent.@Nullable LeaseHeld lease;
     private long leaseEnd;
+    private long allowedLease = Timings.DEFAULT.lease().toNanos();
     /** The incarnation under which the node acts. The lease of one that it has given up covers nothing. */
     private Incarnation incarnation = Incarnation.NONE;
 
@@ -57,13 +60,17 @@ final class Promises {
         switch (event) {
             case NodeEvent.Applied(var state) -> {
                 applied = state;
+                allowedLease = Owners.timings(state.configuration()).lease().toNanos();
+                if (lease != null) {
+                    endLeaseBy(endOf(lease));
+                }
                 var status = state.nodes().get(machine.name());
                 if (status != null && !status.isMember() && status.incarnation().equals(incarnation)) {
                     endLeaseBy(machine.world().agenda().now());
                 }
                 review((known, _, promise) -> known.promise = known.promise.orWeaker(promise));
             }
-            case NodeEvent.LeaseHeld held -> endLeaseBy(machine.clock().worldAt(held.untilBootNanos()));
+            case NodeEvent.LeaseHeld held -> endLeaseBy(endOf(held));
             case NodeEvent.LeaseEnded _,NodeEvent.DeclaredLost _ ->
                 endLeaseBy(machine.world().agenda().now());
             default -> {
@@ -87,7 +94,7 @@ final class Promises {
         if (event instanceof NodeEvent.LeaseHeld held) {
             boolean isNew = lease == null || !lease.mine().equals(held.mine());
             lease = held;
-            leaseEnd = machine.clock().worldAt(held.untilBootNanos());
+            leaseEnd = endOf(held);
             if (isNew) {
                 review(this::renew);
             }
@@ -106,6 +113,12 @@ final class Promises {
             known.leaseEnd += known.isRenewed ? window.toNanos() : 0;
             known.isRenewed = false;
         }
+    }
+
+    /** A lease is no longer than the applied configuration allows. */
+    private long endOf(NodeEvent.LeaseHeld held) {
+        long shorter = held.lease().toNanos() - allowedLease;
+        return machine.clock().worldAt(held.untilBootNanos() - Math.max(0, shorter));
     }
 
     private void endLeaseBy(long end) {
@@ -141,7 +154,8 @@ final class Promises {
         var mine = owners.stream()
                 .filter(owner -> held != null && owner.incarnation().equals(held.mine()) && !owner.isLost())
                 .findFirst();
-        known.isRenewed = held != null && (owners.isEmpty() || (mine.isPresent() && (known.isRenewed || isSoleOwner(known.resource))));
+        known.isRenewed = held != null && (owners.isEmpty()
+                || (mine.isPresent() && (known.isRenewed || isSoleOwner(known.resource))));
         if (known.isRenewed) {
             known.leaseEnd = leaseEnd;
             if (leaseEnd > machine.world().agenda().now()

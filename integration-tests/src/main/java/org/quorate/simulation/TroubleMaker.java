@@ -109,7 +109,7 @@ final class TroubleMaker {
     private void stall(Disk disk, long length) {
         world.happened(FaultEffect.DISK_STALLED);
         disk.stalledUntil = Math.max(disk.stalledUntil, world.agenda().now() + within(length));
-        world.disturbedUntil(disk.stalledUntil);
+        world.disturbedUntil(disk.stalledUntil + HealsInTime.BACKING_OFF);
     }
 
     private void lateResults(SimulatedDaemon living, long length) {
@@ -271,6 +271,9 @@ final class TroubleMaker {
     }
 
     private void cut(List<Kind> kinds, List<Way> ways, long length) {
+        if (!kinds.contains(Kind.DATAGRAM)) {
+            world.disturbedUntil(world.agenda().now() + within(length) + HealsInTime.BACKING_OFF);
+        }
         kinds.forEach(kind -> ways.forEach(way -> world.network().cut(kind, way)));
         later(length, () -> kinds.forEach(kind -> ways.forEach(way -> world.network().mend(kind, way))));
     }

@@ -183,9 +183,28 @@ class SeedsSimulationTest {
             "107, 2+1",
             // A service was restarted by hand in maintenance, and its monitor failed. When the maintenance
             // ended, its node confirmed short terms without looking for its processes.
-            "317, 2+1"})
+            "317, 2+1",
+            // A daemon never returned from a restart. The DC's wall clock was set back, so it waited on.
+            "1281, 2+1"})
     void whatASeedWithGracesOnceFoundStaysMended(long seed, String shape) {
         var scenario = Scenario.draw(seed, ClusterShape.of(shape).orElseThrow());
+
+        assertThat(ScenarioRunner.run(scenario, Trace.Reader.NOBODY).violation()).isEmpty();
+    }
+
+    /** Seeds that found a bug, with {@code --migrating 1}. */
+    @Listed("fixed seed")
+    @ParameterizedTest(name = "{0} on {1} nodes")
+    @CsvSource({
+            // All nodes shut down during a live migration. Nobody stopped the service on the target, which
+            // left and was no possible owner any more. Seed 10786 has no graces.
+            "10314, 3", "10786, 3", "11137, 2+1",
+            // A service was restarted because another node may have had it. It then needed fencing for good.
+            "11248, 3",
+            // A node was asked to leave after it had announced a restart, and did neither.
+            "11994, 3"})
+    void whatASeedWithMigrationOnceFoundStaysMended(long seed, String shape) {
+        var scenario = Scenario.draw(seed, ClusterShape.of(shape).orElseThrow()).migrating();
 
         assertThat(ScenarioRunner.run(scenario, Trace.Reader.NOBODY).violation()).isEmpty();
     }
