@@ -11,7 +11,10 @@ import org.quorate.node.JoinConditions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Delays this node's request to join until {@link JoinConditions} allows it, up to a limit. */
+/**
+ * Delays this node's request to join until {@link JoinConditions} allows it, and the end of another node's
+ * grace while that node is rejoining. Both waits have a limit.
+ */
 final class JoinGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
@@ -57,6 +60,18 @@ final class JoinGate {
                 say();
             }
             then.accept(ready ? Verdict.READY : Verdict.NOT_READY);
+        });
+    }
+
+    /** Calls back, from another thread, when the node is silent or its time to rejoin is over. */
+    void awaitRejoining(NodeName node, Runnable then) {
+        Thread.ofVirtual().name("rejoining").start(() -> {
+            long end = System.nanoTime() + JoinConditions.REJOINING.toNanos();
+            while (JoinConditions.isRejoining(node, membership.view(), detection.get())
+                    && System.nanoTime() < end) {
+                LockSupport.parkNanos(LOOK_EVERY.toNanos());
+            }
+            then.run();
         });
     }
 

@@ -84,8 +84,12 @@ final class LogEffects {
         membership.handOver(to);
     }
 
-    /** Runs on the loop's thread. A join first waits for the {@link JoinGate}. */
+    /** Runs on the loop's thread. A join or the end of a grace first waits for the {@link JoinGate}. */
     void submit(NodeEffect.Submit submit) {
+        if (submit.command() instanceof Command.SilenceNoted noted) {
+            joinGate.awaitRejoining(noted.node(), () -> offer(submit));
+            return;
+        }
         if (submit.command() instanceof Command.NodeJoined) {
             joinGate.await(heard -> {
                 switch (heard) {

@@ -25,7 +25,15 @@ public final class JoinConditions {
      */
     public static final Duration LIMIT = Duration.ofMillis(900);
 
+    /** How much longer than its grace the others wait for a node that they hear again. */
+    public static final Duration REJOINING = Duration.ofSeconds(5);
+
     private JoinConditions() {}
+
+    /** Whether a node that is away sends heartbeats again. Its daemon may be starting, and about to join. */
+    public static boolean isRejoining(NodeName node, MembershipView view, Duration detection) {
+        return view.heard().getOrDefault(node, detection).compareTo(detection) < 0;
+    }
 
     /**
      * The local voter counts once it has applied an entry from this daemon process, and thus all earlier

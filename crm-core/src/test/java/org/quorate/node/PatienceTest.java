@@ -13,9 +13,13 @@ import static org.quorate.state.Story.start;
 import static org.quorate.state.Story.stop;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
+import org.quorate.membership.MembershipView;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Hold.Stage;
@@ -184,6 +188,17 @@ class PatienceTest {
         assertThat(node.all(NodeEffect.KillAction.class)).isEmpty();
         assertThat(node.isolated()).isEmpty();
         assertThat(node.commands()).singleElement().isInstanceOf(Command.NodeJoined.class);
+    }
+
+    @Test
+    void aNodeIsRejoiningOnlyWhileItIsHeard() {
+        var detection = Duration.ofMillis(500);
+        var heard = new TreeMap<>(Map.of(n("n2"), Duration.ofMillis(100), n("n3"), Duration.ofSeconds(5)));
+        var view = new MembershipView(heard, new TreeMap<>(), Duration.ZERO, true);
+
+        assertThat(Stream.of("n2", "n3", "n4")
+                .filter(name -> JoinConditions.isRejoining(n(name), view, detection)))
+                .containsExactly("n2");
     }
 
     @Test
