@@ -5,6 +5,7 @@ package org.quorate.state;
  * alone for longer, or ends it more gently.
  */
 public enum Guard {
+
     /** After the grace it is paused: its addresses are removed and its processes frozen. */
     PAUSE,
     /** After the grace it is stopped, and killed if the stop is late. */
