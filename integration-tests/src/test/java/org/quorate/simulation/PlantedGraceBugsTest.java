@@ -127,6 +127,22 @@ class PlantedGraceBugsTest {
                 .element(1).asString().contains("ACTIVE db").doesNotContain(" n1 ");
     }
 
+    @Test
+    void aWatchdogResetsANodeWhoseStopHangsBeforeTheTakeover() {
+        var graces = new GraceSetup(GraceSetup.Release.NEWEST, new TreeSet<>(List.of(OWNER)), new TreeSet<>(),
+                List.of(GraceSetup.defaultGrace(0)));
+        var story = new Story(new FencingSetup(List.of(), new TreeSet<>(), UNKILLABLE), graces,
+                List.of(strike(0, 12_000, Reaction.HANGING_AGENTS), strike(0, 12_000, Reaction.CUT)));
+
+        var results = LongStream.rangeClosed(1, 4).mapToObj(story::scenario)
+                .map(scenario -> ScenarioRunner.run(scenario.lasting(Duration.ofSeconds(12)),
+                        Trace.Reader.NOBODY))
+                .toList();
+
+        assertThat(results).allMatch(result -> result.violation().isEmpty())
+                .anyMatch(result -> result.happenings().of(FaultEffect.RESET) > 0);
+    }
+
     private static Story withGrace(long millis, Trouble... troubles) {
         return new Story(FencingSetup.NONE, GraceSetup.DEFAULT.with(GraceSetup.defaultGrace(millis)),
                 List.of(troubles));

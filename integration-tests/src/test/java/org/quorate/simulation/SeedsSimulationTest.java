@@ -37,12 +37,14 @@ class SeedsSimulationTest {
                 .as("faults that took effect: %s", search.happenings()).isEmpty();
     }
 
+    /** Random faults end too soon for a reset. {@link PlantedGraceBugsTest} has a story with one. */
     private static Stream<Enum<?>> faults() {
         return Stream.of(
                 FaultEffect.values(),
                 AgentBehaviour.Defect.values(), Operator.Act.values(),
                 Trouble.Moment.values(), Trouble.Reaction.values(), Trouble.Target.values(),
-                SimulatedPowerSwitch.Fault.values()).flatMap(Arrays::stream);
+                SimulatedPowerSwitch.Fault.values()).<Enum<?>>flatMap(Arrays::stream)
+                .filter(fault -> fault != FaultEffect.RESET);
     }
 
     /** Seeds that found a bug, in scenarios with fixed voters. The comment above a seed describes its bug. */
