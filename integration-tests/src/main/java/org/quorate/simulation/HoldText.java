@@ -24,6 +24,6 @@ final class HoldText {
     }
 
     private static String time(String what, long boot, LocalClock clock) {
-        return boot == Hold.NEVER ? "" : what + clock.worldAt(boot) / 1_000_000 / 1e3;
+        return boot == Hold.NEVER ? "" : what + Math.round(clock.worldAt(boot) / 1e6) / 1e3;
     }
 }
