@@ -143,6 +143,9 @@ public final class ClusterUnderTest implements AutoCloseable {
                 view -> !view.isMember(node.name()) && !view.dc().isEmpty());
         await("no change of the voters is under way", RECOVERY,
                 () -> !cluster.status(another(node)).orElseThrow().field("quorum").flag("settling", false));
+        await("the resources of " + node.name() + " are taken over", RECOVERY,
+                () -> cluster.status(another(node)).map(View::of)
+                        .filter(view -> !view.isMember(node.name()) && view.isSettled()).isPresent());
         var said = crm(another(node), "cluster", "replace", node.name());
         var line = said.text().lines().map(String::strip).filter(each -> each.startsWith("quorated rejoin"))
                 .findFirst().orElseThrow(() -> new AssertionError("no command for the node: " + said.text()));

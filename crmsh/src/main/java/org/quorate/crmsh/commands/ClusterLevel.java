@@ -163,6 +163,10 @@ final class ClusterLevel implements Level {
             boolean isLast = left.compareTo(REPORT_EVERY) <= 0;
             var wait = isLast ? left : REPORT_EVERY;
             var reply = session.api().tryPost(path, body.get().put("wait", Durations.text(wait)), wait);
+            if (reply instanceof CallResult.Unreachable(var why) && !left.equals(limit)) {
+                // It was leaving a moment ago.
+                return new CallResult.Broken(why);
+            }
             if (isLast || !(reply instanceof CallResult.Done(var said))
                     || !said.text("ended", "left").equals("leaving")) {
                 return reply;
