@@ -144,7 +144,12 @@ final class ActionStarter {
      * </ul>
      */
     private static boolean mayRun(NodeStep step, Action action, Run run) {
-        if ((step.cluster().hasGraces() && !step.holdsLease())
+        // An instance whose promotion is adopted has its deadline from its start on.
+        boolean needsLease = step.cluster().hasGraces() || (run.isStart()
+                && step.cluster().resource(run.resource())
+                        .owners().stream().anyMatch(owner -> owner.is(step.self(), step.mine()))
+                && Claims.isExclusive(step.cluster(), run.resource()));
+        if ((needsLease && !step.holdsLease())
                 || step.holds().of(run.resource()).filter(hold -> !isAllowedBy(hold, run)).isPresent()) {
             return false;
         }
@@ -203,7 +208,7 @@ final class ActionStarter {
     /** Whether no other possible owner remains, except lost ones that can no longer be active. */
     private static boolean isFree(NodeStep step, Action action, Run run) {
         var others = OtherOwner.of(step.cluster(), run).stream().map(OtherOwner::owner)
-                .filter(owner -> !hasHandedOver(owner, action, run)).toList();
+                .filter(owner -> !hasHandedOver(step, owner, action, run)).toList();
         if (others.isEmpty()) {
             return true;
         }
@@ -226,10 +231,12 @@ final class ActionStarter {
 
     /**
      * The source of a migration is no longer active when migrate_from is ready. That holds only for a member
-     * without a later grant.
+     * without a later grant. A source that was lost and is back is not fenced, so no wait for it would end.
      */
-    private static boolean hasHandedOver(PossibleOwner owner, Action taking, Run run) {
-        return run.task() == Task.MIGRATE_FROM && !owner.isLost()
+    private static boolean hasHandedOver(NodeStep step, PossibleOwner owner, Action taking, Run run) {
+        var source = step.cluster().nodes().get(owner.node());
+        boolean isBack = owner.requiresFencing() && source != null && source.isMember();
+        return run.task() == Task.MIGRATE_FROM && (!owner.isLost() || isBack)
                 && owner.node().value().equals(run.told().get(Run.SOURCE))
                 && owner.grantedBy().compareTo(taking.id()) < 0;
     }

@@ -15,8 +15,11 @@ import org.quorate.state.ActionId;
  */
 final class HealthyIsLeftAlone implements Invariant {
 
-    /** The longest lease of any run. An action that ended so shortly before its end may be unreported. */
-    private static final long LEASE = 600_000_000L;
+    /**
+     * The longest lease of any run, and the time of a quick action. One that began so shortly before the end
+     * of the lease may be unreported.
+     */
+    private static final long LEASE = 700_000_000L;
 
     /** When an ordered action last began or ended on each node. */
     private final Map<NodeName, Long> acted = new HashMap<>();

@@ -187,7 +187,11 @@ class SeedsSimulationTest {
             // ended, its node confirmed short terms without looking for its processes.
             "317, 2+1",
             // A daemon never returned from a restart. The DC's wall clock was set back, so it waited on.
-            "1281, 2+1"})
+            "1281, 2+1",
+            // The source of a migration was lost and came back. The target waited for its fencing for ever.
+            "940002344, 3",
+            // An instance was started without a lease, refused as too late, and counted as failed.
+            "940002512, 3"})
     void whatASeedWithGracesOnceFoundStaysMended(long seed, String shape) {
         var scenario = Scenario.draw(seed, ClusterShape.of(shape).orElseThrow());
 
