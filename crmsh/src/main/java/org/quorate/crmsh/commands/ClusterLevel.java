@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
@@ -106,13 +105,11 @@ final class ClusterLevel implements Level {
         });
     }
 
-    /** Uses its own connection, so that a broken session connection later means the daemon has ended. */
     private static Optional<String> forecast(Session session) {
-        try (var client = new ApiClient(session.place().socket())) {
-            return client.get("/v1/status", STATUS_LIMIT) instanceof CallResult.Done(var status)
-                    ? QuorumForecast.afterStopOf(status.text("node", ""), status)
-                    : Optional.empty();
-        }
+        return session.api().onCluster(
+                () -> session.api().tryGet("/v1/status", STATUS_LIMIT)) instanceof CallResult.Done(var status)
+                        ? QuorumForecast.afterStopOf(status.text("node", ""), status)
+                        : Optional.empty();
     }
 
     /** Restarts only the daemon. Resources keep running. */
@@ -162,6 +159,8 @@ final class ClusterLevel implements Level {
         for (var left = limit;; left = left.minus(REPORT_EVERY)) {
             boolean isLast = left.compareTo(REPORT_EVERY) <= 0;
             var wait = isLast ? left : REPORT_EVERY;
+            // A call that breaks on a kept connection is repeated, and would find the daemon gone.
+            session.api().close();
             var reply = session.api().tryPost(path, body.get().put("wait", Durations.text(wait)), wait);
             if (reply instanceof CallResult.Unreachable(var why) && !left.equals(limit)) {
                 // It was leaving a moment ago.

@@ -2,7 +2,6 @@ package org.quorate.crmsh.commands;
 
 import java.time.Duration;
 import org.quorate.codec.ConfigurationJson;
-import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Configuration;
 import org.quorate.model.Durations;
@@ -18,13 +17,9 @@ final class ShutdownLimit {
 
     /** Uses the default of {@code shutdown-escalation} if the local daemon does not answer. */
     static Duration of(Session session) {
-        Configuration configuration;
-        // On a kept connection the request to stop would be repeated when the daemon exits, and find nobody.
-        try (var client = new ApiClient(session.place().socket())) {
-            configuration = client.get("/v1/cib", ANSWER_LIMIT) instanceof CallResult.Done(var cib)
-                    ? ConfigurationJson.ofReply(cib)
-                    : Configuration.EMPTY;
-        }
+        var configuration = session.api().tryGet("/v1/cib", ANSWER_LIMIT) instanceof CallResult.Done(var cib)
+                ? ConfigurationJson.ofReply(cib)
+                : Configuration.EMPTY;
         return Durations.parse(OptionCatalog.property(configuration, "shutdown-escalation"))
                 .orElse(Duration.ZERO).plus(MARGIN);
     }
