@@ -52,11 +52,11 @@ final class PunctualityJson {
             return Optional.empty();
         }
         var has = urgency == ThreadPriority.FAVOURED
-                ? "have no real-time priority, only niceness, because its control group has no "
-                        + "cpu.rt_runtime_us"
+                ? "have no real-time priority, only niceness, because it has one processor or its "
+                        + "control group has no cpu.rt_runtime_us"
                 : "have no real-time priority";
         var grant = urgency == ThreadPriority.FAVOURED
-                ? "grant that"
+                ? "change that"
                 : "run quorated as root or with LimitRTPRIO=" + NEEDED_RTPRIO;
         return Optional.of("this node's heartbeats " + has + ": with failure-detection="
                 + Durations.text(detection) + " it may be considered dead when it is busy; " + grant

@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
  * sched_setscheduler(2) with round robin; child threads and processes do not inherit it. This needs root,
  * CAP_SYS_NICE or RLIMIT_RTPRIO, and a control group with real-time bandwidth. If it is refused, the thread
  * gets the lowest niceness. If that is refused too, the thread keeps its priority.
+ *
+ * <p>With one processor, only niceness is requested. The JVM waits for other threads by spinning in places,
+ * and a real-time thread that spins keeps the awaited thread off the only processor.
  */
 public final class RealTime {
 
@@ -90,7 +93,8 @@ public final class RealTime {
         try (var arena = Arena.ofConfined()) {
             var call = scheduler();
             var priority = arena.allocateFrom(ValueLayout.JAVA_INT, level.priority);
-            if ((int) call.invokeExact(thread, SCHED_RR | SCHED_RESET_ON_FORK, priority) == 0) {
+            if (Runtime.getRuntime().availableProcessors() > 1
+                    && (int) call.invokeExact(thread, SCHED_RR | SCHED_RESET_ON_FORK, priority) == 0) {
                 return ThreadPriority.REAL_TIME;
             }
             return favour(thread, call, arena);
