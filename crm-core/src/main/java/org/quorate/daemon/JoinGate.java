@@ -20,6 +20,8 @@ final class JoinGate {
     private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(10);
+    /** A node that is still catching up needs the processor for that. */
+    private static final Duration LOOK_LATER_EVERY = Duration.ofMillis(100);
     private static final Duration SAY_EVERY = Duration.ofSeconds(30);
 
     private final NodeName self;
@@ -27,6 +29,7 @@ final class JoinGate {
     private final Supplier<Duration> detection;
     private final Membership membership;
     private long nextSayAt = Long.MIN_VALUE;
+    private volatile boolean waitedInVain;
 
     /** The result of the wait. */
     enum Verdict {
@@ -47,15 +50,17 @@ final class JoinGate {
      */
     void await(Consumer<Verdict> then) {
         if (isReady()) {
+            waitedInVain = false;
             then.accept(Verdict.READY);
             return;
         }
         Thread.ofVirtual().name("admission").start(() -> {
             long end = System.nanoTime() + JoinConditions.LIMIT.toNanos();
             while (!isReady() && System.nanoTime() < end) {
-                LockSupport.parkNanos(LOOK_EVERY.toNanos());
+                LockSupport.parkNanos((waitedInVain ? LOOK_LATER_EVERY : LOOK_EVERY).toNanos());
             }
             boolean ready = isReady();
+            waitedInVain = !ready;
             if (!isHeard()) {
                 say();
             }
