@@ -176,6 +176,17 @@ class PromotedRecoveryTest {
                 "start", "post-start", "pre-promote", "promote", "post-promote");
     }
 
+    /** The DC may decide at any moment, here while the start runs. The lists must not depend on that. */
+    @Test
+    void thePromotionOfALoneInstanceIsPlannedWhenItRunsAgain() {
+        crashedWhilePromoted(1);
+
+        runUntil(_ -> false);
+
+        assertThat(told).filteredOn(run -> run.task() == Task.PROMOTE).singleElement()
+                .satisfies(run -> assertThat(run.told()).containsEntry("notify_active_uname", "n1"));
+    }
+
     @Test
     void aNotificationAfterStartsNamesThoseThatEndedBeforeANewDecision() {
         story = Story.ofUpgraded(2);

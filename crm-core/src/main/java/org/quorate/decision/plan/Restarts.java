@@ -15,8 +15,9 @@ import org.quorate.state.Work.Run;
  *
  * <p>The promotion stays in the transition if it waits for a notification on another node. It is not in
  * flight until then, so the decision that follows a changed score can still drop it. Otherwise the node would
- * run stop, start and promote without a new decision, and the promotion is left to the plan after the stop.
- * The notification variables name it either way: agents recognise a recovery by that.
+ * run stop, start and promote without a new decision, and the promotion is left to the plan after the start.
+ * The notification variables name it either way: agents recognise a recovery by that. A decision during the
+ * start leaves it out too, or the promotion's lists would depend on when the DC happened to decide.
  */
 final class Restarts {
 
@@ -44,8 +45,19 @@ final class Restarts {
         return run.task() == Work.Task.PROMOTE && !run.resource().isInstance()
                 && situation.node(run.node())
                         .flatMap(node -> node.facts().attribute("master-" + run.resource())).isPresent()
-                && runs(drafts.stream(), Work.Task.STOP).anyMatch(
-                        stop -> stop.resource().equals(run.resource()) && stop.node().equals(run.node()));
+                && (has(drafts.stream(), Work.Task.STOP, run) || wasLeftOut(situation, run, drafts));
+    }
+
+    /** Whether the instance is starting, in a transition that does not promote it. */
+    private static boolean wasLeftOut(Situation situation, Run promotion, List<Draft> drafts) {
+        var adopted = situation.state().progress().transition().with(promotion.resource());
+        return has(drafts.stream().filter(Draft::isCarried), Work.Task.START, promotion)
+                && !has(adopted.stream().map(Draft::carried), Work.Task.PROMOTE, promotion);
+    }
+
+    private static boolean has(Stream<Draft> drafts, Work.Task task, Run ofInstance) {
+        return runs(drafts, task).anyMatch(
+                run -> run.resource().equals(ofInstance.resource()) && run.node().equals(ofInstance.node()));
     }
 
     private static boolean announces(Situation situation, Draft draft, Run promotion) {
