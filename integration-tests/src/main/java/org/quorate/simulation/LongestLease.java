@@ -1,19 +1,30 @@
 package org.quorate.simulation;
 
-/** The latest lease end ever reported to a machine, in true time. */
+import java.util.HashSet;
+import java.util.Set;
+import org.quorate.membership.Incarnation;
+
+/** The latest lease end ever reported to a machine, in true time, and the incarnations that had a lease. */
 final class LongestLease {
 
+    private final Set<Incarnation> holders = new HashSet<>();
     private long until = Long.MIN_VALUE;
 
-    void told(long end) {
+    void told(Incarnation holder, long end) {
+        holders.add(holder);
         until = Math.max(until, end);
     }
 
+    /** The holders stay, because what they have sent may still arrive. */
     void forget() {
         until = Long.MIN_VALUE;
     }
 
     long until() {
         return until;
+    }
+
+    boolean wasHeldBy(Incarnation incarnation) {
+        return holders.contains(incarnation);
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Leadership;
+import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.Boot;
@@ -339,7 +340,7 @@ final class Machine {
     }
 
     /** Records the reported end of the lease in {@link LongestLease}. */
-    void recordLeaseEnd(long untilBoot) {
-        longestLease.told(clock.worldAt(untilBoot));
+    void recordLeaseEnd(Incarnation holder, long untilBoot) {
+        longestLease.told(holder, clock.worldAt(untilBoot));
     }
 }

@@ -46,7 +46,8 @@ final class ScenarioRunner {
                 new TransitionsStaySmall(),
                 new NothingInFlightForgotten(), new FencedBeforeTakeover(), new EverythingRuns(),
                 new RestIsIdle(), new ThawedOnlyIfUnclaimed(), new UnmanagedIsLeftAlone(),
-                new HealthyIsLeftAlone(), new StopsAreNotCutShort(), new GracesAreKept(), new HealsInTime());
+                new HealthyIsLeftAlone(), new StopsAreNotCutShort(), new GracesAreKept(), new HealsInTime(),
+                new GivenBackUnderLease());
     }
 
     static Result run(Scenario scenario, Trace.Reader reader) {

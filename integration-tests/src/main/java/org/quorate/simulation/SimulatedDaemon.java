@@ -252,7 +252,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
     private void onMembershipEvent(MembershipEvent event) {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
-                machine.recordLeaseEnd(until);
+                machine.recordLeaseEnd(mine, until);
                 loops.offer(new NodeEvent.LeaseHeld(mine, until, lease));
             }
             case MembershipEvent.LeaseEnded(var mine, var why) -> {

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.Timings;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.simulation.Entry.Content;
 import org.quorate.state.ClusterState;
@@ -114,7 +115,7 @@ final class SimulatedReplica {
     void resign() {
         if (role == Role.LEADER) {
             follow(null);
-            awaitLeader(dice.millis(1000, 2000));
+            awaitLeader();
         }
     }
 
@@ -145,6 +146,11 @@ final class SimulatedReplica {
         }
     }
 
+    private void awaitLeader() {
+        awaitLeader(dice.millis(Timings.RAFT_ELECTION.toMillis(),
+                Timings.RAFT_ELECTION_AT_MOST.toMillis()));
+    }
+
     private void awaitLeader(long patience) {
         long mine = ++elections;
         life.in(patience, () -> {
@@ -164,7 +170,7 @@ final class SimulatedReplica {
         setLeader(null);
         votes.clear();
         votes.add(self);
-        awaitLeader(dice.millis(1000, 2000));
+        awaitLeader();
         var asked = new LogMessage.VoteAsked(disk.term, disk.termAt(disk.lastIndex()), disk.lastIndex());
         replication.others(voter -> host.send(voter, asked));
         leadIfElected();
@@ -176,7 +182,7 @@ final class SimulatedReplica {
             disk.term = term;
             disk.votedFor = null;
             if (role != Role.FOLLOWER) {
-                awaitLeader(dice.millis(1000, 2000));
+                awaitLeader();
             }
             follow(null);
         }
@@ -218,7 +224,7 @@ final class SimulatedReplica {
                 && (disk.votedFor == null || disk.votedFor.equals(from));
         if (granted) {
             disk.votedFor = from;
-            awaitLeader(dice.millis(1000, 2000));
+            awaitLeader();
         }
         host.send(from, new LogMessage.Voted(disk.term, granted));
     }
@@ -257,7 +263,7 @@ final class SimulatedReplica {
         if (role != Role.FOLLOWER || !from.equals(leader)) {
             follow(from);
         }
-        awaitLeader(dice.millis(1000, 2000));
+        awaitLeader();
         if (append.previous() > disk.lastIndex() || (append.previous() >= disk.purged()
                 && disk.termAt(append.previous()) != append.previousTerm())) {
             long hint = Math.min(append.previous() - 1, disk.lastIndex());
@@ -296,7 +302,7 @@ final class SimulatedReplica {
         if (role != Role.FOLLOWER || !from.equals(leader)) {
             follow(from);
         }
-        awaitLeader(dice.millis(1000, 2000));
+        awaitLeader();
         var snapshot = install.snapshot();
         applier.install(snapshot);
         host.send(from, new LogMessage.Appended(install.term(), true, snapshot.index()));

@@ -65,6 +65,8 @@ class PlantedGraceBugsTest {
                                 strike(300, 5000, Reaction.CUT))),
                 new Planted("terms never shrink", PlantedInTerms.TermsNeverShrink::new, "RestIsIdle",
                         withGrace(0, operate(0, Act.MAINTAIN), operate(500, Act.END_MAINTENANCE))),
+                new Planted("asked for without a lease", PlantedInTerms.AskedForWithoutALease::new,
+                        "GivenBackUnderLease", withGrace(3000, strike(0, 1500, Reaction.CUT))),
                 new Planted("what is free is given back", PlantedInTerms.GivenBackIfFree::new,
                         "ThawedOnlyIfUnclaimed",
                         withGrace(0, strike(0, 3500, Reaction.CUT), operate(2200, Act.STOP))),
@@ -96,6 +98,8 @@ class PlantedGraceBugsTest {
                                 List.of(blackout))),
                 new Planted("maintenance is ignored", PlantedInPatience.MaintenanceIgnored::new,
                         "UnmanagedIsLeftAlone", withGrace(0, operate(0, Act.MAINTAIN), blackout)),
+                new Planted("elections are left to Raft", PlantedInPatience.ElectionsAreLeftToRaft::new,
+                        "HealsInTime", withGrace(0, new Trouble.Blackout(at(0), millis(550)))),
                 new Planted("nothing is resumed", PlantedInPatience.NothingIsResumed::new, "HealsInTime",
                         withGrace(0, new Trouble.Blackout(at(0), millis(1000)))));
     }

@@ -5,6 +5,11 @@ import static org.quorate.simulation.PlantedInTerms.obeying;
 
 import java.time.Duration;
 import org.quorate.membership.Timings;
+import org.quorate.membership.lease.HeartbeatCore;
+import org.quorate.membership.lease.HeartbeatEffect;
+import org.quorate.membership.lease.HeartbeatEvent;
+import org.quorate.membership.lease.HeartbeatState;
+import org.quorate.membership.lease.Step;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.isolation.Hold;
 import org.quorate.state.Applied;
@@ -92,6 +97,18 @@ final class PlantedInPatience {
             return changed(state, owner -> obeying(owner, old -> old.guard() == Guard.UNMANAGED
                     ? new Terms(Guard.PAUSE, Duration.ZERO, Duration.ZERO, old.takeoverWait())
                     : old));
+        }
+    }
+
+    /** The heartbeats start no election, so each waits for Raft's own timeout. */
+    static final class ElectionsAreLeftToRaft extends Seams {
+
+        @Override
+        public Step step(Site by, HeartbeatCore core, HeartbeatState state, HeartbeatEvent event, long now) {
+            var step = super.step(by, core, state, event, now);
+            return new Step(step.state(), step.effects().stream()
+                    .filter(effect -> !(effect instanceof HeartbeatEffect.StandForElection)).toList(),
+                    step.wakeAt());
         }
     }
 

@@ -202,6 +202,21 @@ final class PlantedInTerms {
         }
     }
 
+    /** A lost node asks for what it holds with its join, before it has the new lease. */
+    static final class AskedForWithoutALease extends Seams {
+
+        @Override
+        public Applied apply(ClusterState before, long index, Command command) {
+            var applied = super.apply(before, index, command);
+            return command instanceof Command.NodeJoined joined
+                    ? changed(applied, owner -> owner.node().equals(joined.node())
+                            ? new PossibleOwner(owner.node(), joined.incarnation(), owner.grantedBy(), index,
+                                    owner.terms(), 0, owner.isolation(), owner.promotion())
+                            : owner)
+                    : applied;
+        }
+    }
+
     /** The log gives a resource back if nobody owns it now, although another node has run it meanwhile. */
     static final class GivenBackIfFree extends Seams {
 
