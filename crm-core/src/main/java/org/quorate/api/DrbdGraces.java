@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.model.AgentName;
 import org.quorate.model.Configuration;
@@ -78,19 +77,15 @@ final class DrbdGraces {
                 ? "a reset can take " + Durations.text(fencing)
                 : "fencing can take " + Durations.text(fencing)
                         + (delay.isZero() ? "" : " and its delay " + Durations.text(delay));
-        return primitives.stream().max(Comparator.comparing(this::grace))
-                .filter(longest -> grace(longest).compareTo(most) > 0)
+        return primitives.stream().max(Comparator.comparing(attributes::grace))
+                .filter(longest -> attributes.grace(longest).compareTo(most) > 0)
                 .map(longest -> new Problem("primitive " + longest.id(), "grace="
-                        + Durations.text(grace(longest)) + " is too long beside DRBD: its fence-peer handler"
+                        + Durations.text(attributes.grace(longest))
+                        + " is too long beside DRBD: its fence-peer handler"
                         + " waits " + Durations.text(HANDLER_WAITS) + " for a silent peer, and " + after
                         + "; use grace=" + Durations.text(most) + " or less"
                         + (devices.isEmpty() ? "" : ", or lower fencing-timeout")))
                 .stream().toList();
-    }
-
-    private Duration grace(Primitive primitive) {
-        return Optional.ofNullable(attributes.meta(primitive).get("grace")).flatMap(Durations::parse)
-                .orElse(Duration.ZERO);
     }
 
     /** The longest timeout of any device. */

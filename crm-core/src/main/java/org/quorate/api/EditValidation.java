@@ -59,6 +59,8 @@ final class EditValidation {
         warnings.removeAll(new HashSet<>(Validation.unknownNodes(before, members)));
         warnings.addAll(LiveLimits.warnings(after));
         warnings.addAll(added(before, after, DrbdGraces::warnings));
+        warnings.addAll(added(before, after,
+                configuration -> WatchdogGraces.warnings(control.state(), configuration)));
         warnings.addAll(
                 added(before, after, configuration -> GraceNotes.idle(control.state(), configuration)));
         problems.addAll(added(before, after, RoleChecks::problems));

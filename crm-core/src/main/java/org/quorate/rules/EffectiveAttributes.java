@@ -117,6 +117,12 @@ public final class EffectiveAttributes {
                 .filter(d -> d.isPositive()).orElse(Operation.DEFAULT_TIMEOUT);
     }
 
+    /** The meta attribute {@code grace}; zero if it is not set. */
+    public Duration grace(Primitive primitive) {
+        return Optional.ofNullable(meta(primitive).get("grace")).flatMap(Durations::parse)
+                .orElse(Duration.ZERO);
+    }
+
     private static Optional<String> probeLike(Primitive primitive) {
         return primitive.operations().stream()
                 .filter(operation -> operation.name().equals("monitor") && operation.isEnabled())
