@@ -6,6 +6,8 @@ for _ in $(seq 300); do
     ! corosync-cfgtool -s >/dev/null 2>&1 || break
     sleep 0.1
 done
+# sbd is ready only when Corosync runs, and Pacemaker looks for it only at its start.
+[ -z "${starting_sbd:-}" ] || wait "$starting_sbd"
 PCMK_logfile=/run/disk/pacemaker.log PCMK_logfacility=none pacemakerd &
 pacemaker=$!
 trap 'kill "$pacemaker"' TERM

@@ -19,9 +19,6 @@ if [ "$2" = sbd ] && [ ! -e /run/sbd.pid ]; then
     . /etc/default/sbd
     export SBD_WATCHDOG_DEV=/dev/watchdog1
     sbd -p /run/sbd.pid watch >>/run/disk/sbd.log 2>&1 &
-    for _ in $(seq 100); do
-        [ ! -e /run/sbd.pid ] || break
-        sleep 0.1
-    done
+    export starting_sbd=$!
 fi
 set +e
