@@ -14,6 +14,8 @@ fi
 if [ "$2" = sbd ] && [ ! -e /run/sbd.pid ]; then
     # The first watchdog is User Mode Linux's own, which needs a program on the host.
     modprobe softdog
+    # The lab has made it a link, and Pacemaker knows sbd only by this path.
+    cp --remove-destination "$(readlink -f /usr/sbin/sbd)" /usr/sbin/sbd
     set -a
     # shellcheck disable=SC1091
     . /etc/default/sbd
