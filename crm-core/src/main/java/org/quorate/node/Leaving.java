@@ -158,8 +158,12 @@ public final class Leaving {
         return Graces.isQuorumGivenUp(step.cluster()) && !TermsChanges.awaited(step.cluster()).isEmpty();
     }
 
+    /** What an earlier incarnation left running is not among the holdings until it has been probed. */
     private static boolean isIdle(NodeStep step) {
-        return step.state.actions().begun().isEmpty() && isIdle(step.state.holdings());
+        return step.state.actions().begun().isEmpty() && isIdle(step.state.holdings())
+                && IsolationPhase.stoppable(step).entrySet().stream().noneMatch(
+                        one -> one.getValue().isHeldOver()
+                                && step.cluster().definition(one.getKey()).isPresent());
     }
 
     private static boolean isIdle(HeldResources held) {

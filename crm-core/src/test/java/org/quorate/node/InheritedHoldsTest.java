@@ -116,6 +116,18 @@ class InheritedHoldsTest {
         assertThat(node.commands()).noneMatch(Command.NodeRestarting.class::isInstance);
     }
 
+    /** The log knows of nothing that this incarnation runs, until the DC has asked for the probes. */
+    @Test
+    void doesNotLeaveBeforeItHasLookedForWhatItInherited() {
+        var node = restarted(MINUTE);
+
+        node.tell(new NodeEvent.LeaveAsked());
+        node.story.apply(node.submitted().getLast().command());
+        node.observeState();
+
+        assertThat(node.commands()).isEmpty();
+    }
+
     @Test
     void whatTheGuardianHasKilledIsLeftToTheProbe() {
         var node = probing(restarted(OneNode.START - 1));
