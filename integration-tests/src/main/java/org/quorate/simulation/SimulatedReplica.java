@@ -42,6 +42,8 @@ final class SimulatedReplica {
         FOLLOWER, CANDIDATE, LEADER
     }
 
+    private static final long REQUEST_TIMEOUT = 1_000_000_000L;
+
     private final NodeName self;
     private final Disk disk;
     private final Life life;
@@ -50,9 +52,11 @@ final class SimulatedReplica {
     private final LogReplication replication;
     private final LogApplier applier;
     private final Set<NodeName> votes = new HashSet<>();
+    private final Set<NodeName> refusals = new HashSet<>();
     private Role role = Role.FOLLOWER;
     private @Nullable NodeName leader;
     private long elections;
+    private boolean hasKnownLeader;
 
     SimulatedReplica(Machine machine, World world, Life life, ReplicaHost host) {
         this.self = machine.name();
@@ -79,7 +83,7 @@ final class SimulatedReplica {
     /** Replays the entries known to be committed, before any message is received. */
     void begin() {
         applier.replay();
-        awaitLeader(dice.millis(250, 500));
+        awaitLeader();
     }
 
     Leadership leadership() {
@@ -146,9 +150,12 @@ final class SimulatedReplica {
         }
     }
 
+    /** Ratis keeps its short timeouts from its start until it has known a leader. */
     private void awaitLeader() {
-        awaitLeader(dice.millis(Timings.RAFT_ELECTION.toMillis(),
-                Timings.RAFT_ELECTION_AT_MOST.toMillis()));
+        awaitLeader(!hasKnownLeader
+                ? dice.millis(250, 500)
+                : dice.millis(Timings.RAFT_ELECTION.toMillis(),
+                        Timings.RAFT_ELECTION_AT_MOST.toMillis()));
     }
 
     private void awaitLeader(long patience) {
@@ -169,10 +176,12 @@ final class SimulatedReplica {
         disk.votedFor = self;
         setLeader(null);
         votes.clear();
+        refusals.clear();
         votes.add(self);
         awaitLeader();
         var asked = new LogMessage.VoteAsked(disk.term, disk.termAt(disk.lastIndex()), disk.lastIndex());
         replication.others(voter -> host.send(voter, asked));
+        life.in(REQUEST_TIMEOUT, () -> giveUpElection(asked.term()));
         leadIfElected();
     }
 
@@ -197,6 +206,7 @@ final class SimulatedReplica {
 
     private void setLeader(@Nullable NodeName whom) {
         leader = whom;
+        hasKnownLeader |= whom != null;
         host.leadershipMoved();
     }
 
@@ -234,6 +244,17 @@ final class SimulatedReplica {
         if (role == Role.CANDIDATE && voted.granted() && voted.term() == disk.term && isPeer(from)) {
             votes.add(from);
             leadIfElected();
+        } else if (role == Role.CANDIDATE && voted.term() == disk.term && isPeer(from) && refusals.add(from)
+                && !isMajority(disk.peers().size() - refusals.size())) {
+            giveUpElection(disk.term);
+        }
+    }
+
+    /** Ratis' candidate becomes a follower when a majority has refused, or every request has timed out. */
+    private void giveUpElection(long term) {
+        if (role == Role.CANDIDATE && disk.term == term) {
+            follow(null);
+            awaitLeader();
         }
     }
 
@@ -247,6 +268,7 @@ final class SimulatedReplica {
         }
         role = Role.LEADER;
         leader = self;
+        hasKnownLeader = true;
         applier.dropWaiting();
         replication.beginTerm();
         applier.termOpenedAt(disk.lastIndex());
