@@ -15,7 +15,7 @@ import org.quorate.state.Work.Task;
  * <ul>
  * <li>It was computed from an outdated state.
  * <li>Its graph is invalid.
- * <li>It drops an action that may have begun, so the result would be lost.
+ * <li>It drops an action that may have begun, so the result would be lost, or one that has run since.
  * <li>It has an action for an incarnation that is not a member.
  * <li>It starts a resource while another node that is not lost may still run it.
  * </ul>
@@ -88,6 +88,23 @@ final class AdoptionCheck {
         for (var action : InFlight.of(state)) {
             if (changesSomething(action.work()) && transition.action(action.id()).isEmpty()) {
                 refuse(action, "may have begun, but is left out");
+            }
+        }
+        if (state.hasGraces()) {
+            checkOvertaken();
+        }
+    }
+
+    /**
+     * Expected results do not make a decision outdated. But while the DC decides, an action that it drops can
+     * become ready and end. It shows by waiting for one that the DC still saw in flight.
+     */
+    private void checkOvertaken() {
+        for (var action : state.progress().transition().actions()) {
+            if (changesSomething(action.work()) && state.progress().hasSucceeded(action.id())
+                    && transition.action(action.id()).isEmpty()
+                    && action.after().stream().anyMatch(first -> transition.action(first).isPresent())) {
+                refuse(action, "has run since, but is left out");
             }
         }
     }

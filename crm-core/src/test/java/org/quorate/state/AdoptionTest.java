@@ -65,6 +65,18 @@ class AdoptionTest {
     }
 
     @Test
+    void refusesADecisionThatDropsAnActionWhichHasRunMeanwhile() {
+        var graced = Story.withGraces(3).started("n1", 1, "db");
+        graced.adopt(fresh(Story.stop("n1", 1, "db")), fresh(start("n2", 1, "db"), 1));
+        var next = graced.next(carried(graced.action(1)));
+
+        graced.ended(1, 0);
+        graced.ended(2, 0);
+
+        assertRefused(graced.apply(next), "has run since, but is left out");
+    }
+
+    @Test
     void refusesADecisionFromAStateThatIsYetToCome() {
         var next = story.next().transition();
         var ahead = new Transition(next.id(), next.basedOn() + 5, NOON, List.of());
