@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.quorate.membership.NodeName;
 import org.quorate.decision.actions.Draft;
 import org.quorate.decision.actions.Drafts;
 import org.quorate.decision.ordering.Edge;
 import org.quorate.decision.ordering.Edge.Strength;
 import org.quorate.decision.situation.Situation;
+import org.quorate.membership.NodeName;
 import org.quorate.state.ActionId;
 import org.quorate.state.Claims;
 import org.quorate.state.OtherOwner;
@@ -90,7 +90,8 @@ final class Order {
                 continue;
             }
             carried.getOrDefault(place, List.of()).forEach(first -> add(first, draft, Strength.SAFETY));
-            migrating.stream().filter(first -> isOfSameResource(first.work(), draft.work()))
+            migrating.stream().filter(first -> isOfSameResource(first.work(), draft.work())
+                    && !looksBehind(draft.work(), first.work()))
                     .forEach(first -> add(first, draft, Strength.SAFETY));
             if (Steps.changes(draft.work())) {
                 changing.stream().filter(first -> isTied(first.work(), draft.work()))
@@ -124,6 +125,15 @@ final class Order {
     private static boolean isOfSameResource(Work one, Work other) {
         return one instanceof Run first && other instanceof Run then
                 && first.resource().equals(then.resource());
+    }
+
+    /**
+     * Whether it probes another node while the resource is being received. If the source's daemon has restarted
+     * meanwhile, migrate_from waits until that probe has cleared the old incarnation.
+     */
+    private static boolean looksBehind(Work work, Work migration) {
+        return work instanceof Run probe && probe.isProbe() && migration instanceof Run run
+                && run.task() == Task.MIGRATE_FROM && !run.node().equals(probe.node());
     }
 
     private boolean isTied(Work one, Work other) {
