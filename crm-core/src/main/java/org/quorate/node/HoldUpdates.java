@@ -105,7 +105,9 @@ final class HoldUpdates {
         var before = step.holds();
         long base = Math.min(before.base(), step.times().base(step.now.bootNanos()));
         var holds = new TreeMap<>(before.all());
-        holds.replaceAll((_, hold) -> hold.anchored(hold.anchor(base), Follows.NOTHING));
+        holds.replaceAll((_, hold) -> hold.anchored(
+                hold.guard().hasDeadline() ? hold.anchor(base) : Math.max(hold.anchor(base), base),
+                Follows.NOTHING));
         var parameters = new TreeMap<>(before.parameters());
         parameters.putAll(step.state.actions().started());
         var runningOn = new TreeMap<>(before.runningOn());

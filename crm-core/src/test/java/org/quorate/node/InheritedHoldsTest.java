@@ -129,6 +129,20 @@ class InheritedHoldsTest {
     }
 
     @Test
+    void whatNeedsFencingHasItsQuorumGraceFromTheNewestLease() {
+        var before = OneNode.withGraces();
+        before.story.configure(primitive("data", "isolation", "fence"));
+        var node = before.running("data").restarted(new Inheritance.Listed(before.orders(), Set.of()));
+        node.live(Duration.ofSeconds(70));
+
+        node.pass(Duration.ofSeconds(59));
+        assertThat(node.stage("data")).isEqualTo(Hold.Stage.RUNNING);
+
+        node.pass(Duration.ofSeconds(2));
+        assertThat(node.stage("data")).isEqualTo(Hold.Stage.RELEASING);
+    }
+
+    @Test
     void whatTheGuardianHasKilledIsLeftToTheProbe() {
         var node = probing(restarted(OneNode.START - 1));
 
