@@ -3,6 +3,7 @@ package org.quorate.simulation;
 import java.util.List;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
+import org.quorate.state.Command;
 
 /**
  * No at-most-one resource stays active or promoted beyond its machine's lease, budget, drift margin and
@@ -13,6 +14,19 @@ final class ActiveUnderLease implements Invariant {
 
     /** The shortest lease of any run. A stored wait counts from the start of a lease. */
     private static final long SHORTEST_LEASE = 240_000_000L;
+
+    /**
+     * Whether a node has withdrawn its promise after a live migration. A daemon does so that finds the resource
+     * running while the other end of the migration is still a possible owner.
+     */
+    private boolean isWithdrawn;
+
+    @Override
+    public void agreed(World world, Agreed entry) {
+        isWithdrawn |= world.cib() == SimulatedCib.MIGRATING
+                && entry.command() instanceof Command.TermsTaken taken
+                && !taken.unguarded().isEmpty();
+    }
 
     @Override
     public void afterStep(World world) {
@@ -33,7 +47,7 @@ final class ActiveUnderLease implements Invariant {
     }
 
     /** How long the resource may stay after the lease. */
-    private static long allowed(Machine machine, ResourceId resource) {
+    private long allowed(Machine machine, ResourceId resource) {
         var world = machine.world();
         var timings = world.log().longestTimings();
         long budget = timings.takeoverWait().minus(timings.lease()).toNanos();
@@ -41,7 +55,7 @@ final class ActiveUnderLease implements Invariant {
         var family = state.hasGraces() ? world.cib().family(resource) : List.of(resource);
         boolean isKilled = family.stream()
                 .allMatch(member -> world.power().isEndedByWaiting(member, machine.name()))
-                && world.happenings().of(FaultEffect.ESCAPED) == 0;
+                && world.happenings().of(FaultEffect.ESCAPED) == 0 && !isWithdrawn;
         long configured = isKilled ? world.longestGrace().withPlannedWork() : Promise.FOR_EVER;
         long stored = StoredTerms.waitedFor(state, resource, machine.name())
                 .map(wait -> Math.max(budget, wait.toNanos() - SHORTEST_LEASE)).orElse(Promise.FOR_EVER);

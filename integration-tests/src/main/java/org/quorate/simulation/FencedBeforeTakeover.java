@@ -26,7 +26,8 @@ final class FencedBeforeTakeover implements Invariant {
     public void begins(Machine machine, ActionId action, AgentCall call) {
         var resource = new ResourceId(call.resource());
         var known = holders.computeIfAbsent(resource, _ -> new TreeSet<>());
-        if (call.action() == AgentAction.MIGRATE_TO) {
+        if (call.action() == AgentAction.MIGRATE_TO
+                && machine.world().machine(SimulatedAgentRun.target(call)).isPowered()) {
             known.add(SimulatedAgentRun.target(call));
         }
         if (!machine.world().isClaim(call)) {
@@ -55,6 +56,12 @@ final class FencedBeforeTakeover implements Invariant {
         var known = holders.get(new ResourceId(resource));
         if (isGone && known != null) {
             known.remove(machine.name());
+        }
+        if (operation.equals("migrate_to_0") && known != null) {
+            // The target may have booted meanwhile.
+            machine.world().machines().stream()
+                    .filter(target -> target.services().active().containsKey(new ResourceId(resource)))
+                    .forEach(target -> known.add(target.name()));
         }
     }
 

@@ -14,9 +14,14 @@ sealed interface LogMessage {
     /** If {@code fits}, the logs match up to {@code match}. Otherwise the previous entry was missing. */
     record Appended(long term, boolean fits, long match) implements LogMessage {}
 
-    record VoteAsked(long term, long lastTerm, long lastIndex) implements LogMessage {}
+    record VoteAsked(Ballot ballot, long term, long lastTerm, long lastIndex) implements LogMessage {}
 
-    record Voted(long term, boolean granted) implements LogMessage {}
+    /** A pre-vote changes nothing. It keeps a replica that cannot win from raising the term. */
+    enum Ballot {
+        PRE_VOTE, VOTE
+    }
+
+    record Voted(Ballot ballot, long term, boolean granted) implements LogMessage {}
 
     /** Sends a snapshot instead of entries that the leader has purged. */
     record Install(long term, Disk.Snapshot snapshot) implements LogMessage {}

@@ -11,6 +11,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.simulation.Entry.Content;
+import org.quorate.simulation.LogMessage.Ballot;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Outcome;
 
@@ -48,6 +49,7 @@ final class SimulatedReplica {
     private final Disk disk;
     private final Life life;
     private final Dice dice;
+    private final Agenda agenda;
     private final ReplicaHost host;
     private final LogReplication replication;
     private final LogApplier applier;
@@ -55,11 +57,14 @@ final class SimulatedReplica {
     private final Set<NodeName> refusals = new HashSet<>();
     private Role role = Role.FOLLOWER;
     private @Nullable NodeName leader;
+    private Ballot ballot = Ballot.VOTE;
+    private long leaderHeardAt;
     private long elections;
     private boolean hasKnownLeader;
 
     SimulatedReplica(Machine machine, World world, Life life, ReplicaHost host) {
         this.self = machine.name();
+        this.agenda = world.agenda();
         this.disk = machine.disk();
         this.life = life;
         this.dice = world.dice();
@@ -112,7 +117,7 @@ final class SimulatedReplica {
     void stand(NodeName silentLeader, long term) {
         if (role == Role.FOLLOWER
                 && (leader == null || (silentLeader.equals(leader) && term == disk.term))) {
-            standForElection();
+            stand(Ballot.VOTE);
         }
     }
 
@@ -142,7 +147,7 @@ final class SimulatedReplica {
             case LogMessage.Install install -> install(from, install);
             case LogMessage.HandOver(var term) -> {
                 if (term == disk.term && role != Role.LEADER) {
-                    standForElection();
+                    stand(Ballot.VOTE);
                 }
             }
             case LogMessage.Offer(var call, var content) -> applier.offered(from, call, content);
@@ -162,26 +167,35 @@ final class SimulatedReplica {
         long mine = ++elections;
         life.in(patience, () -> {
             if (mine == elections && role != Role.LEADER) {
-                standForElection();
+                stand(Ballot.PRE_VOTE);
             }
         });
     }
 
-    private void standForElection() {
+    private void stand(Ballot kind) {
         if (!isPeer(self)) {
             return;
         }
         role = Role.CANDIDATE;
-        disk.term++;
-        disk.votedFor = self;
+        ballot = kind;
+        if (kind == Ballot.VOTE) {
+            disk.term++;
+            disk.votedFor = self;
+        }
         setLeader(null);
         votes.clear();
         refusals.clear();
         votes.add(self);
         awaitLeader();
-        var asked = new LogMessage.VoteAsked(disk.term, disk.termAt(disk.lastIndex()), disk.lastIndex());
+        var asked = new LogMessage.VoteAsked(kind, disk.term, disk.termAt(disk.lastIndex()),
+                disk.lastIndex());
         replication.others(voter -> host.send(voter, asked));
-        life.in(REQUEST_TIMEOUT, () -> giveUpElection(asked.term()));
+        long mine = elections;
+        life.in(REQUEST_TIMEOUT, () -> {
+            if (mine == elections && role == Role.CANDIDATE) {
+                giveUpElection();
+            }
+        });
         leadIfElected();
     }
 
@@ -229,6 +243,12 @@ final class SimulatedReplica {
         if (!isPeer(from) && !upToDate) {
             return;
         }
+        if (asked.ballot() == Ballot.PRE_VOTE) {
+            boolean hasLeader = role == Role.LEADER
+                    || (leader != null && agenda.now() - leaderHeardAt < Timings.RAFT_ELECTION.toNanos());
+            host.send(from, new LogMessage.Voted(Ballot.PRE_VOTE, disk.term, upToDate && !hasLeader));
+            return;
+        }
         learn(asked.term());
         boolean granted = asked.term() == disk.term && upToDate
                 && (disk.votedFor == null || disk.votedFor.equals(from));
@@ -236,26 +256,27 @@ final class SimulatedReplica {
             disk.votedFor = from;
             awaitLeader();
         }
-        host.send(from, new LogMessage.Voted(disk.term, granted));
+        host.send(from, new LogMessage.Voted(Ballot.VOTE, disk.term, granted));
     }
 
     private void voted(NodeName from, LogMessage.Voted voted) {
         learn(voted.term());
-        if (role == Role.CANDIDATE && voted.granted() && voted.term() == disk.term && isPeer(from)) {
-            votes.add(from);
+        if (role != Role.CANDIDATE || voted.ballot() != ballot || !isPeer(from)
+                || (ballot == Ballot.VOTE && voted.term() != disk.term)) {
+            return;
+        }
+        (voted.granted() ? votes : refusals).add(from);
+        if (isMajority(disk.peers().size() - refusals.size())) {
             leadIfElected();
-        } else if (role == Role.CANDIDATE && voted.term() == disk.term && isPeer(from) && refusals.add(from)
-                && !isMajority(disk.peers().size() - refusals.size())) {
-            giveUpElection(disk.term);
+        } else {
+            giveUpElection();
         }
     }
 
     /** Ratis' candidate becomes a follower when a majority has refused, or every request has timed out. */
-    private void giveUpElection(long term) {
-        if (role == Role.CANDIDATE && disk.term == term) {
-            follow(null);
-            awaitLeader();
-        }
+    private void giveUpElection() {
+        follow(null);
+        awaitLeader();
     }
 
     boolean isMajority(int count) {
@@ -264,6 +285,10 @@ final class SimulatedReplica {
 
     private void leadIfElected() {
         if (role != Role.CANDIDATE || !isMajority(votes.size())) {
+            return;
+        }
+        if (ballot == Ballot.PRE_VOTE) {
+            stand(Ballot.VOTE);
             return;
         }
         role = Role.LEADER;
@@ -285,6 +310,7 @@ final class SimulatedReplica {
         if (role != Role.FOLLOWER || !from.equals(leader)) {
             follow(from);
         }
+        leaderHeardAt = agenda.now();
         awaitLeader();
         if (append.previous() > disk.lastIndex() || (append.previous() >= disk.purged()
                 && disk.termAt(append.previous()) != append.previousTerm())) {

@@ -99,7 +99,10 @@ class PlantedGraceBugsTest {
                 new Planted("maintenance is ignored", PlantedInPatience.MaintenanceIgnored::new,
                         "UnmanagedIsLeftAlone", withGrace(0, operate(0, Act.MAINTAIN), blackout)),
                 new Planted("elections are left to Raft", PlantedInPatience.ElectionsAreLeftToRaft::new,
-                        "HealsInTime", withGrace(0, new Trouble.Blackout(at(0), millis(550)))),
+                        "HealsInTime",
+                        withGrace(0,
+                                new Trouble.Strike(at(0), millis(50), Trouble.Target.LEADER,
+                                        Reaction.RESTART_DAEMON))),
                 new Planted("nothing is resumed", PlantedInPatience.NothingIsResumed::new, "HealsInTime",
                         withGrace(0, new Trouble.Blackout(at(0), millis(1000)))));
     }

@@ -208,7 +208,15 @@ class SeedsSimulationTest {
             // A service was restarted because another node may have had it. It then needed fencing for good.
             "11248, 3",
             // A node was asked to leave after it had announced a restart, and did neither.
-            "11994, 3"})
+            "11994, 3",
+            // A node left in maintenance just after a refresh, and was no possible owner of what it left running.
+            "2612279817, 2+1",
+            // The source's daemon restarted after migrate_to. migrate_from and the probe waited for each other.
+            "2612270556, 3",
+            // While the DC decided, actions ran that it dropped. It then stopped a group in no order.
+            "2612273184, 3",
+            // Simulator bugs: a target that was off counted as an owner; a withdrawn promise still counted.
+            "2612275386, 3", "2612268411, 2+1"})
     void whatASeedWithMigrationOnceFoundStaysMended(long seed, String shape) {
         var scenario = Scenario.draw(seed, ClusterShape.of(shape).orElseThrow()).migrating();
 
