@@ -11,10 +11,12 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
+import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Graces;
 import org.quorate.state.Maintenance;
 import org.quorate.state.ResourceOnNode;
+import org.quorate.state.Work;
 
 /**
  * The resources that probably still run on a lost node that has a grace. Policy sees them as stopped, and
@@ -47,16 +49,24 @@ record GracedResources(SortedSet<ResourceId> frozen, List<Denied> denials) {
     }
 
     /**
-     * An unmanaged resource probably runs until its probe is in. A managed one has a start that waits for it.
+     * An unmanaged resource probably runs until its probe is in, and a promoted one is probably still
+     * promoted. Any other has a start that waits for the probe.
      */
     private static boolean isAwaited(ClusterState state, EffectiveAttributes attributes, ResourceId id,
             NodeName node) {
         var status = state.nodes().get(node);
         return state.resource(id).on(node).activity() instanceof Activity.Unknown && status != null
-                && status.isMember() && state.configuration().primitive(id)
-                        .filter(primitive -> Maintenance.leavesAlone(state, attributes.options(primitive),
-                                node))
-                        .isPresent();
+                && status.isMember()
+                && ((Claims.isOfPromotion(state, id) && isBeingProbed(state, id, node))
+                        || state.configuration().primitive(id)
+                                .filter(one -> Maintenance.leavesAlone(state, attributes.options(one), node))
+                                .isPresent());
+    }
+
+    private static boolean isBeingProbed(ClusterState state, ResourceId id, NodeName node) {
+        return state.progress().transition().with(id).stream()
+                .anyMatch(action -> !state.progress().hasEnded(action)
+                        && action.work() instanceof Work.Run run && run.isProbe() && run.node().equals(node));
     }
 
     private static boolean runs(ClusterState state, ResourceId id) {
