@@ -252,17 +252,13 @@ public final class Owners {
                 new Incarnation(incarnation.value() + 1)));
     }
 
-    /** Removes the ownerships of an incarnation that has left, except of what it may have left running. */
+    /** Removes the ownerships of an incarnation that has left, of what it has seen stopped. */
     static ClusterState left(ClusterState state, NodeName node, Incarnation incarnation) {
-        return everywhere(state,
-                status -> state.hasGraces() && (!(status.on(node).activity() instanceof Activity.Inactive)
-                        || status.owners().stream()
-                                .anyMatch(owner -> owner.is(node, incarnation) && owner.isArriving()))
-                                        ? status
-                                        : status.withOwners(
-                                                status.owners().stream()
-                                                        .filter(owner -> !owner.is(node, incarnation))
-                                                        .toList()));
+        return everywhere(state, status -> {
+            boolean isStopped = status.on(node).activity() instanceof Activity.Inactive;
+            return status.withOwners(status.owners().stream().filter(owner -> !owner.is(node, incarnation)
+                    || (state.hasGraces() && (!isStopped || owner.isArriving()))).toList());
+        });
     }
 
     /** Removes all incarnations of a node that is known to be off. */

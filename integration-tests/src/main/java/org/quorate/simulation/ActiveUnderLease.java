@@ -16,16 +16,26 @@ final class ActiveUnderLease implements Invariant {
     private static final long SHORTEST_LEASE = 240_000_000L;
 
     /**
-     * Whether a node has withdrawn its promise after a live migration. A daemon does so that finds the resource
-     * running while the other end of the migration is still a possible owner.
+     * Whether a node has had a resource for which it promised nothing, so that only the stored wait limits
+     * it. That is one which a probe finds where none was expected, or in the middle of a live migration.
      */
-    private boolean isWithdrawn;
+    private boolean isUnpromised;
 
     @Override
     public void agreed(World world, Agreed entry) {
-        isWithdrawn |= world.cib() == SimulatedCib.MIGRATING
-                && entry.command() instanceof Command.TermsTaken taken
-                && !taken.unguarded().isEmpty();
+        isUnpromised |= switch (entry.command()) {
+            case Command.TermsTaken taken ->
+                world.cib() == SimulatedCib.MIGRATING && !taken.unguarded().isEmpty();
+            case Command.ActionResult _,Command.ActionResults _ -> hasFoundAnOwner(entry);
+            default -> false;
+        };
+    }
+
+    private static boolean hasFoundAnOwner(Agreed entry) {
+        return entry.after().hasGraces() && entry.after().resources().entrySet().stream()
+                .anyMatch(resource -> resource.getValue().owners().stream().anyMatch(owner -> entry.before()
+                        .resource(resource.getKey()).owners().stream()
+                        .noneMatch(old -> old.node().equals(owner.node()))));
     }
 
     @Override
@@ -55,7 +65,7 @@ final class ActiveUnderLease implements Invariant {
         var family = state.hasGraces() ? world.cib().family(resource) : List.of(resource);
         boolean isKilled = family.stream()
                 .allMatch(member -> world.power().isEndedByWaiting(member, machine.name()))
-                && world.happenings().of(FaultEffect.ESCAPED) == 0 && !isWithdrawn;
+                && world.happenings().of(FaultEffect.ESCAPED) == 0 && !isUnpromised;
         long configured = isKilled ? world.longestGrace().withPlannedWork() : Promise.FOR_EVER;
         long stored = StoredTerms.waitedFor(state, resource, machine.name())
                 .map(wait -> Math.max(budget, wait.toNanos() - SHORTEST_LEASE)).orElse(Promise.FOR_EVER);

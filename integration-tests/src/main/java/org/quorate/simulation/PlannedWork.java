@@ -54,16 +54,19 @@ final class PlannedWork {
         var old = state.nodes().entrySet().stream()
                 .filter(node -> node.getValue().traits().featureLevel() < FeatureLevel.NEWEST).findFirst();
         if (old.isEmpty()) {
-            world.operator().turnOnGraces();
-        } else if (old.get().getValue().presence() == NodeStatus.Presence.MEMBER) {
-            var machine = world.machine(old.get().getKey());
-            var living = machine.daemon();
-            if (living != null
-                    && living.loops().local().self().traits().featureLevel() < FeatureLevel.NEWEST) {
-                restart(machine);
-            }
+            // A voter that has not joined yet is not in the state.
+            world.machines().stream().filter(PlannedWork::runsOldDaemon).findFirst()
+                    .ifPresentOrElse(this::restart, world.operator()::turnOnGraces);
+        } else if (old.get().getValue().presence() == NodeStatus.Presence.MEMBER
+                && runsOldDaemon(world.machine(old.get().getKey()))) {
+            restart(world.machine(old.get().getKey()));
         }
         world.agenda().in(LOOK_EVERY, this::upgrade);
+    }
+
+    private static boolean runsOldDaemon(Machine machine) {
+        var living = machine.daemon();
+        return living != null && living.loops().local().self().traits().featureLevel() < FeatureLevel.NEWEST;
     }
 
     /** Restarts the services that are in maintenance, so that the guardian cannot find their processes. */

@@ -105,12 +105,19 @@ final class Promises {
         }
     }
 
-    /** The daemon has ended. After a planned restart's exit, its resources have the window on top. */
+    /** The node gives its incarnation up. The effects that follow in the same step have no lease. */
+    void incarnationEnded() {
+        endLeaseBy(machine.world().agenda().now());
+    }
+
+    /** The daemon has ended. After a planned restart's exit, what has a deadline has the window on top. */
     void daemonEnded(Duration window) {
         lease = null;
         incarnation = Incarnation.NONE;
         for (var known : kept.values()) {
-            known.leaseEnd += known.isRenewed ? window.toNanos() : 0;
+            known.leaseEnd += known.isRenewed && known.promise.stops() < Promise.FOR_EVER
+                    ? window.toNanos()
+                    : 0;
             known.isRenewed = false;
         }
     }

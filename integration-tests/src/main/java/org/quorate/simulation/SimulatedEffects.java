@@ -78,8 +78,10 @@ final class SimulatedEffects {
                 questions.remove(question);
                 daemon.heartbeats().post(new HeartbeatEvent.Withdrawn(question));
             }
-            case NodeEffect.TakeIncarnation(var incarnation) ->
+            case NodeEffect.TakeIncarnation(var incarnation) -> {
+                machine.promises().incarnationEnded();
                 daemon.heartbeats().post(new HeartbeatEvent.IncarnationTaken(incarnation));
+            }
             case NodeEffect.Instruct(var next) -> {
                 orders = next;
                 machine.guardian().instruct(next, daemon.life().number());

@@ -191,7 +191,12 @@ class SeedsSimulationTest {
             // The source of a migration was lost and came back. The target waited for its fencing for ever.
             "940002344, 3",
             // An instance was started without a lease, refused as too late, and counted as failed.
-            "940002512, 3"})
+            "940002512, 3",
+            // A group was stopped while the probe of the promoted instance that it needs was still running.
+            "2612308025, 2+1",
+            // Simulator bugs: a lease outlived its incarnation; a restart lengthened the quorum-grace; a new
+            // voter was not upgraded; a resource that was found unexpectedly had a promise.
+            "2612302387, 2+1", "2612304061, 2+1", "2612308073, 2+1", "2612301778, 3"})
     void whatASeedWithGracesOnceFoundStaysMended(long seed, String shape) {
         var scenario = Scenario.draw(seed, ClusterShape.of(shape).orElseThrow());
 
@@ -209,13 +214,13 @@ class SeedsSimulationTest {
             "11248, 3",
             // A node was asked to leave after it had announced a restart, and did neither.
             "11994, 3",
-            // A node left in maintenance just after a refresh, and was no possible owner of what it left running.
+            // A node left in maintenance after a refresh, and was no owner of what it left running.
             "2612279817, 2+1",
-            // The source's daemon restarted after migrate_to. migrate_from and the probe waited for each other.
+            // The source's daemon restarted after migrate_to. Its probe and migrate_from then deadlocked.
             "2612270556, 3",
             // While the DC decided, actions ran that it dropped. It then stopped a group in no order.
             "2612273184, 3",
-            // Simulator bugs: a target that was off counted as an owner; a withdrawn promise still counted.
+            // Simulator bugs: a target that was off was an owner; a withdrawn promise still counted.
             "2612275386, 3", "2612268411, 2+1"})
     void whatASeedWithMigrationOnceFoundStaysMended(long seed, String shape) {
         var scenario = Scenario.draw(seed, ClusterShape.of(shape).orElseThrow()).migrating();

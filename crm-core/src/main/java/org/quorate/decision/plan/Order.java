@@ -128,8 +128,8 @@ final class Order {
     }
 
     /**
-     * Whether it probes another node while the resource is being received. If the source's daemon has restarted
-     * meanwhile, migrate_from waits until that probe has cleared the old incarnation.
+     * Whether it probes another node while the resource is being received. If the source's daemon has
+     * restarted meanwhile, migrate_from waits until that probe has cleared the old incarnation.
      */
     private static boolean looksBehind(Work work, Work migration) {
         return work instanceof Run probe && probe.isProbe() && migration instanceof Run run
