@@ -15,6 +15,7 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.Constraint;
 import org.quorate.model.NvSet;
+import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
@@ -171,8 +172,14 @@ final class DefinitionCommands {
             throw Refusal.because("erase: resources are running (" + String.join(", ", running)
                     + "); stop them first, or use: crm --force configure erase");
         }
-        staging.workspace()
-                .stage(staging.workspace().difference(now, Workspace.replacing(now, Configuration.EMPTY)));
+        var left = Configuration.EMPTY;
+        var detection = now.property("failure-detection").filter(_ -> !running.isEmpty());
+        if (detection.isPresent()) {
+            left = left.withProperties(List.of(NvSet.of(Map.of("failure-detection", detection.get()))));
+            session.warn(List.of(new Problem("property failure-detection", "stays at " + detection.get()
+                    + ", because the resources stop under it; erase again when they have stopped")));
+        }
+        staging.workspace().stage(staging.workspace().difference(now, Workspace.replacing(now, left)));
     }
 
     private void unset(Arguments arguments) {

@@ -110,7 +110,10 @@ public final class AgentResolver {
     /** Returns a message with the nearest name if the agent is not installed. */
     public List<String> missing(AgentName name) {
         var known = agents.agents();
-        if (known.isEmpty() || known.contains(name)) {
+        boolean isService = name.standard().equals("service") && known.stream().anyMatch(
+                agent -> agent.type().equals(name.type())
+                        && List.of("lsb", "systemd").contains(agent.standard()));
+        if (known.isEmpty() || known.contains(name) || isService) {
             return List.of();
         }
         var names = new ArrayList<String>();

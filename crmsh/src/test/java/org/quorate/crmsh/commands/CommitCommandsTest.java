@@ -56,6 +56,15 @@ class CommitCommandsTest {
     }
 
     @Test
+    void eraseKeepsFailureDetectionWhileResourcesRun() {
+        configure("property failure-detection=4s\nerase\nshow", ShellOptions.Flag.FORCE);
+
+        assertThat(String.join("\n", screen.out)).contains("failure-detection=4s")
+                .doesNotContain("primitive");
+        assertThat(screen.err).anyMatch(line -> line.contains("failure-detection: stays at 4s"));
+    }
+
+    @Test
     void asksAtThePromptWhenAClientWouldNotice() {
         screen.answering("n");
 
