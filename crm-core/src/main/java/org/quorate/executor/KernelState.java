@@ -62,6 +62,8 @@ record KernelState(Path notes) {
                     + option(call, "to", "destination") + option(call, "dev", "device")
                     + option(call, "via", "gateway") + option(call, "src", "source")
                     + option(call, "table", "table"));
+            case "ocf:quorate:IProute" -> List.of("ip " + (value(call, "route").contains(":") ? "-6" : "-4")
+                    + " route del " + value(call, "route"));
             // Without a selector, ip would delete the first rule, whichever that is.
             case "ocf:quorate:IPrule" -> value(call, "rule").isEmpty()
                     ? List.of()

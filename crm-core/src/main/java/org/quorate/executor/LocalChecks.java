@@ -36,9 +36,6 @@ final class LocalChecks implements Operations {
         Finding run(Subject.Script script, Duration timeout, AgentRun run);
     }
 
-    private static final String AS_USER = "exec setpriv --reuid \"$0\" --regid \"$(id -g \"$0\")\""
-            + " --init-groups /bin/sh -c \"$1\"";
-
     private final Path folder;
     private final Commands commands;
     private final AttributePublisher bulletin;
@@ -137,9 +134,11 @@ final class LocalChecks implements Operations {
             Optional<CheckState> before)
             throws IOException {
         var timeout = settings.timeout().compareTo(call.timeout()) < 0 ? settings.timeout() : call.timeout();
-        var finding = settings.subject() instanceof Subject.Script script
-                ? commands.run(script, timeout, run)
-                : checkRunner.runAttempt(call.resource(), settings.subject(), timeout, run::isCancelled);
+        var finding = switch (settings.subject()) {
+            case Subject.Script script -> commands.run(script, timeout, run);
+            case Subject.Interface(var name) -> link(name);
+            default -> checkRunner.runAttempt(call.resource(), settings.subject(), timeout, run::isCancelled);
+        };
         var standing = before.map(known -> known.after(finding, settings))
                 .orElseGet(() -> CheckState.first(finding, settings));
         if (run.isCancelled()) {
@@ -151,6 +150,19 @@ final class LocalChecks implements Operations {
         }
         bulletin.say(settings.attribute(), standing.value(settings));
         return standing;
+    }
+
+    /** Asks the kernel, because the JDK does not see an interface that has no address. */
+    private static Finding link(String name) {
+        try {
+            return switch (Rtnetlink.link(name)) {
+                case UP -> new Finding.Passed();
+                case DOWN -> new Finding.Failed(name + " is down, or has no link");
+                case MISSING -> new Finding.Failed("there is no interface " + name);
+            };
+        } catch (IOException e) {
+            return new Finding.Failed(String.valueOf(e.getMessage()));
+        }
     }
 
     private AgentOutcome stop(AgentCall call, String attribute) throws IOException {
@@ -172,16 +184,5 @@ final class LocalChecks implements Operations {
         } catch (IOException e) {
             return Optional.empty();
         }
-    }
-
-    /** Runs scripts like agents: in their own session, killed on timeout, and with limited output. */
-    static Commands commands(AgentLauncher launcher) {
-        return (script, timeout, run) -> {
-            var command = script.user().isEmpty()
-                    ? List.of("/bin/sh", "-c", script.command())
-                    : List.of("/bin/sh", "-c", AS_USER, script.user(), script.command());
-            return launcher.command(command, timeout, run).failure(timeout).<Finding>map(Finding.Failed::new)
-                    .orElseGet(Finding.Passed::new);
-        };
     }
 }

@@ -83,7 +83,7 @@ public final class LocalExecutor implements AutoCloseable {
                 new Resumes());
         var agents = Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
                 new Unfencing(settings.devices(), attempts), units,
-                new LocalChecks(settings.folders().agentState(), LocalChecks.commands(launcher),
+                new LocalChecks(settings.folders().agentState(), new ScriptChecks(launcher),
                         (attribute, value) -> bulletin.get().say(attribute, value)));
         escapes = new EscapedServices(processes, traces, settings.operations());
         operations = new TimedOperations(InstantSource.system(), (call, run) -> {

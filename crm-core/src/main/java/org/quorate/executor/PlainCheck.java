@@ -66,7 +66,7 @@ public final class PlainCheck {
         var launcher = new AgentLauncher(settings, ResourceCgroups.none(),
                 new OutputFolder(settings.output()),
                 Vault.NONE);
-        var checks = new LocalChecks(state, LocalChecks.commands(launcher),
+        var checks = new LocalChecks(state, new ScriptChecks(launcher),
                 (attribute, value) -> tell(helpers, attribute, value, err));
         return checks.run(call(action, environment), new AgentRun());
     }

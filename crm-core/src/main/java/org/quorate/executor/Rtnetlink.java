@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,11 @@ final class Rtnetlink {
 
     static final int AF_NETLINK = 16;
     private static final short NLMSG_ERROR = 2;
+    private static final short RTM_NEWLINK = 16;
+    private static final short RTM_GETLINK = 18;
+    private static final short IFLA_IFNAME = 3;
+    /** IFF_UP and IFF_RUNNING. */
+    private static final int CARRIES = 0x41;
     private static final short RTM_NEWADDR = 20;
     private static final short RTM_DELADDR = 21;
     private static final short RTM_GETADDR = 22;
@@ -57,6 +63,29 @@ final class Rtnetlink {
      * @param told the body of the kernel's message, which also identifies the address in a request
      */
     record Told(NodeAddress address, boolean isLasting, ByteBuffer told) {}
+
+    /** The state of a network interface. It is up only while it has a link. */
+    enum Link {
+        UP, DOWN, MISSING
+    }
+
+    static Link link(String name) throws IOException {
+        var bytes = name.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length >= LONGEST_NAME) {
+            return Link.MISSING;
+        }
+        var body = ByteBuffer.allocate(20 + LONGEST_NAME).order(ByteOrder.nativeOrder()).position(16)
+                .putShort((short) (4 + bytes.length + 1)).putShort(IFLA_IFNAME).put(bytes);
+        try (var kernel = new NetlinkSocket()) {
+            kernel.send(RTM_GETLINK, REQUEST,
+                    body.rewind().limit(NetlinkSocket.aligned(20 + bytes.length + 1)));
+            var answer = kernel.receive();
+            if (answer.getShort(4) != RTM_NEWLINK) {
+                return Link.MISSING;
+            }
+            return (answer.getInt(HEADER + 8) & CARRIES) == CARRIES ? Link.UP : Link.DOWN;
+        }
+    }
 
     /** All addresses of this node. */
     static List<Told> addresses() throws IOException {

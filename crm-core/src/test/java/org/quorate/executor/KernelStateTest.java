@@ -23,6 +23,12 @@ class KernelStateTest {
     }
 
     @Test
+    void aRouteIsDeletedInItsFamily() {
+        assertThat(commands("IProute", Map.of("route", "default via fd00::1")))
+                .containsExactly("ip -6 route del default via fd00::1");
+    }
+
+    @Test
     void anEmptyRuleDeletesNothing() {
         assertThat(commands("IPrule", Map.of("rule", " "))).isEmpty();
     }

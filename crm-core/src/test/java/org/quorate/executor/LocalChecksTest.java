@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
@@ -120,6 +122,42 @@ class LocalChecksTest {
         assertThat(failure(slow)).isEqualTo("it did not end within 100ms");
         assertThat(failure(script("while :; do echo more; done & sleep 0.1; kill $!; exit 1")))
                 .isEqualTo("it exited with 1: more");
+    }
+
+    @Test
+    void anInterfaceCheckPassesIfTheLinkIsUp() {
+        run(AgentAction.START, Map.of("kind", "interface", "target", "lo"));
+
+        assertThat(said).containsExactly("web=1");
+        assertThat(failure(Map.of("kind", "interface", "target", "no0")))
+                .isEqualTo("there is no interface no0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/no/such/check.sh now, 1", "no-such-program, 1", "false, 0"})
+    void aMissingScriptCanPass(String command, String value) {
+        run(AgentAction.START, Map.of("kind", "script", "target", command, "pass_if_missing", "true"));
+
+        assertThat(said).containsExactly("web=" + value);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', well, 1", "'', ill, 0", "'/bin/bash ', ill, 0"})
+    void aScriptFailsWhereItWouldStopKeepalived(String shell, String health, String value)
+            throws IOException {
+        var file = Files.writeString(folder.resolve("check.sh"), """
+                #!/bin/bash
+                [[ $0 == */check.sh ]] || exit 1
+                echo 'it is' "$1" | while read -r _ _ health; do
+                    [ "$health" = well ] || /no/such/systemctl stop keepalived >/dev/null
+                done
+                exit 0
+                """);
+
+        run(AgentAction.START,
+                Map.of("kind", "script", "target", shell + file + " " + health, "stops_keepalived", "true"));
+
+        assertThat(said).containsExactly("web=" + value);
     }
 
     private String failure(Map<String, String> parameters) {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -132,48 +130,5 @@ class CheckIT {
                 .contains("ocf-exit-reason:the check fails: 127.0.0.1:1 refuses the connection");
         assertThat(test.crm(node, "node", "status-attr", "n1", "show", "plain").text()).contains("0");
         assertThat(node.exec("sh", "-c", call.formatted(80, "stop")).exit()).isZero();
-    }
-
-    /** Weights move the address, and notify scripts get keepalived's arguments. */
-    @Test
-    void anImportedKeepalivedPairWorks() throws IOException {
-        load("checked-web");
-        var files = new ArrayList<String>();
-        for (var node : List.of("n1", "n2")) {
-            var file = test.node("n3").disk().resolve(node + ".conf");
-            Files.writeString(test.node("n3").seenFromHere(file), """
-                    vrrp_script chk_service {
-                        script "test ! -e /run/ill"
-                        interval 0.1
-                        weight -60
-                    }
-                    vrrp_instance VI_1 {
-                        state BACKUP
-                        interface eth0
-                        virtual_router_id 51
-                        priority %d
-                        virtual_ipaddress {
-                            10.77.0.103/24
-                        }
-                        track_script {
-                            chk_service
-                        }
-                        notify "echo >>/run/notified"
-                    }
-                    """.formatted(node.equals("n1") ? 150 : 100));
-            files.add(node + "=" + file);
-        }
-
-        test.crm(test.node("n3"), "import", "keepalived", files.get(0), files.get(1), "--load");
-        awaitAt("ip-10.77.0.103", test.node("n1"));
-        assertThat(test.node("n1").exec("touch", "/run/ill").succeeded()).isTrue();
-        awaitAt("ip-10.77.0.103", test.node("n2"));
-        assertThat(test.node("n1").exec("rm", "/run/ill").succeeded()).isTrue();
-        awaitAt("ip-10.77.0.103", test.node("n1"));
-
-        test.await("the scripts have heard it", OUTAGE_LIMIT, () -> test.node("n1")
-                .exec("cat", "/run/notified").text().lines().toList()
-                .equals(List.of("INSTANCE VI_1 MASTER 150", "INSTANCE VI_1 BACKUP 150",
-                        "INSTANCE VI_1 MASTER 150")));
     }
 }

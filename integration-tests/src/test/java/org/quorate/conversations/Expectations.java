@@ -1,11 +1,9 @@
 package org.quorate.conversations;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedMap;
 
 /**
@@ -24,11 +22,10 @@ record Expectations(SequencedMap<String, String> pacemaker, SequencedMap<String,
 
     private static final Path FOLDER = Path
             .of("../integration-tests/src/test/resources/org/quorate/conversations");
-    private static final String HEAD = "# Recorded by: JAVA_TOOL_OPTIONS=-Dgolden.update"
-            + " ./verify --compare conversations\n";
 
     static Expectations read() throws IOException {
-        return new Expectations(read("pacemaker.txt"), read("quorate.txt"));
+        return new Expectations(Sections.read(FOLDER.resolve("pacemaker.txt")),
+                Sections.read(FOLDER.resolve("quorate.txt")));
     }
 
     /** The expectations under which these two runs pass. */
@@ -40,8 +37,8 @@ record Expectations(SequencedMap<String, String> pacemaker, SequencedMap<String,
     }
 
     void write() throws IOException {
-        write("pacemaker.txt", pacemaker);
-        write("quorate.txt", quorate);
+        Sections.write(FOLDER.resolve("pacemaker.txt"), "conversations", pacemaker);
+        Sections.write(FOLDER.resolve("quorate.txt"), "conversations", quorate);
     }
 
     String ofQuorate(String story) {
@@ -58,21 +55,5 @@ record Expectations(SequencedMap<String, String> pacemaker, SequencedMap<String,
 
     static String compared(String transcript) {
         return transcript.replaceAll(" (" + String.join("|", DIFFERENT_VARIABLES) + ")=\\S*", "");
-    }
-
-    private static SequencedMap<String, String> read(String name) throws IOException {
-        var stories = new LinkedHashMap<String, String>();
-        var sections = List.of(Files.readString(FOLDER.resolve(name)).split("\n== ", -1));
-        for (var section : sections.subList(1, sections.size())) {
-            var parts = section.split("\n", 2);
-            stories.put(parts[0], parts[1]);
-        }
-        return stories;
-    }
-
-    private static void write(String name, Map<String, String> stories) throws IOException {
-        var text = new StringBuilder(HEAD);
-        stories.forEach((story, transcript) -> text.append("\n== " + story + "\n" + transcript));
-        Files.writeString(FOLDER.resolve(name), text);
     }
 }

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agents for routing rules and BFD neighbours. */
 class NetworkAgentsTest {
@@ -36,6 +38,38 @@ class NetworkAgentsTest {
         assertThat(node.agent("IPrule", "stop", rule).status()).isZero();
         assertThat(node.run("ip rule").text()).doesNotContain("10.9.0.5");
         assertThat(node.agent("IPrule", "validate-all", "rule=form here").status()).isEqualTo(6);
+    }
+
+    @Test
+    void aRouteWaitsForItsInterfaceAndComesBackWithIt() {
+        var route = "route=10.90.0.0/16 via 10.9.1.254 dev lan metric 5 proto static";
+        var recurring = "CRM_meta_interval=2000";
+        var makeInterface = "ip link add lan type veth peer name far && ip link set far up"
+                + " && ip link set lan up && ip address add 10.9.1.1/24 dev lan";
+        assertThat(node.agent("IProute", "monitor", route).status()).isEqualTo(7);
+        assertThat(node.agent("IProute", "start", route).status()).isZero();
+        assertThat(node.agent("IProute", "monitor", route, recurring).status()).isEqualTo(190);
+
+        node.run(makeInterface);
+        assertThat(node.agent("IProute", "monitor", route, recurring)).isEqualTo(new Namespace.Ended(0, ""));
+        assertThat(node.run("ip route").text()).containsOnlyOnce("10.90.0.0/16 via 10.9.1.254");
+        assertThat(node.agent("IProute", "stop", route).status()).isZero();
+        assertThat(node.run("ip route").text()).doesNotContain("10.90.0.0");
+
+        node.agent("IProute", "start", route);
+        node.run("ip link delete lan");
+        assertThat(node.agent("IProute", "stop", route)).isEqualTo(new Namespace.Ended(0, ""));
+        assertThat(node.agent("IProute", "monitor", route, recurring).status()).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"blackhole 10.91.0.0/16 table 7", "unreachable 2001:db8::/32"})
+    void aRouteCanHaveATypeAndATable(String route) {
+        assertThat(node.agent("IProute", "start", "route=" + route)).isEqualTo(new Namespace.Ended(0, ""));
+        assertThat(node.agent("IProute", "monitor", "route=" + route).status()).isZero();
+        assertThat(node.agent("IProute", "stop", "route=" + route).status()).isZero();
+        assertThat(node.agent("IProute", "monitor", "route=" + route).status()).isEqualTo(7);
+        assertThat(node.agent("IProute", "validate-all", "route=nowhere").status()).isEqualTo(6);
     }
 
     @Test

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,29 @@ class NotifyTest {
         assertThat(Files.readAllLines(heard)).containsExactly("to master", "own INSTANCE VI 1 MASTER 90",
                 "off",
                 "own INSTANCE VI 1 BACKUP 90");
+    }
+
+    @Test
+    void aPairTellsEveryStateOnceAndInOrder() throws IOException {
+        var member = List.of("shared=vi", "faults=!down", "notify=sleep 0.1; " + script, "name=VI");
+        var clone = Stream
+                .concat(member.stream(), Stream.of("CRM_meta_clone_max=2", "CRM_meta_interval=1000"))
+                .toArray(String[]::new);
+        var down = node.fakeAttributes().resolve("down");
+
+        node.agent("Notify", "start", clone);
+        Files.writeString(down, "1");
+        node.agent("Notify", "monitor", clone);
+        node.agent("Notify", "monitor", clone);
+        Files.writeString(down, "0");
+        node.agent("Notify", "start", member.toArray(String[]::new));
+        node.agent("Notify", "stop", clone);
+        node.agent("Notify", "stop", member.toArray(String[]::new));
+
+        awaitLines(4);
+        assertThat(Files.readAllLines(heard)).extracting(line -> line.split(" ", -1)[2]).containsExactly(
+                "FAULT",
+                "BACKUP", "MASTER", "STOP");
     }
 
     @Test

@@ -84,6 +84,17 @@ class VirtualServerTest {
     }
 
     @Test
+    void isDegradedWhileNoRealServerWorks() {
+        agent("start");
+        assertThat(agent("monitor", "CRM_meta_interval=5000"))
+                .isEqualTo(new Namespace.Ended(190, "ocf-exit-reason:no real server passes its check\n"));
+
+        serve(8001);
+
+        await().until(() -> agent("monitor", "CRM_meta_interval=5000").status() == 0);
+    }
+
+    @Test
     void usesTheSorryServerBelowQuorum() throws IOException {
         serve(8001);
         var sorry = SERVICE + " -> 127.0.0.9:80 -g 1";

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.quorate.agent.check.CheckSettings.Beginning;
 import org.quorate.agent.check.Subject.Range;
 import org.quorate.agent.check.Subject.RecordType;
@@ -48,8 +49,7 @@ final class CheckReader {
             new Kind("ping", Set.of(), CheckReader::ping),
             new Kind("process", Set.of("least"),
                     (reader, target) -> new Subject.Program(target, reader.whole("least", 1, 1, 100_000))),
-            new Kind("script", Set.of("user"),
-                    (reader, target) -> new Subject.Script(target, reader.text("user", ""))),
+            new Kind("script", Set.of("user", "pass_if_missing", "stops_keepalived"), CheckReader::script),
             new Kind("smtp", Set.of("helo"),
                     (reader, target) -> new Subject.Smtp(reader.server(target, 25),
                             reader.matching("helo", "localhost", HOST, "the name of a host"))),
@@ -97,6 +97,11 @@ final class CheckReader {
             wrong("target", "is not set; it names what to check");
         }
         return kind.subject().apply(this, target);
+    }
+
+    private Subject script(String target) {
+        return new Subject.Script(target, text("user", ""), Arrays.stream(Subject.Habit.values())
+                .filter(habit -> isTrue(habit.parameter())).collect(Collectors.toSet()));
     }
 
     private Subject http(String target) {

@@ -1,6 +1,8 @@
 package org.quorate.agent.check;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import org.quorate.membership.HostPort;
 
 /** The target of a check. */
@@ -75,7 +77,22 @@ public sealed interface Subject {
     record Ping(String host) implements Subject {}
 
     /** Passes if the shell command exits with 0. An empty user means the daemon's user. */
-    record Script(String command, String user) implements Subject {}
+    record Script(String command, String user, Set<Habit> habits) implements Subject {
+
+        public Script {
+            habits = Set.copyOf(habits);
+        }
+    }
+
+    /** What a script that was written for keepalived relies on. Each is a parameter, in lower case. */
+    enum Habit {
+
+        PASS_IF_MISSING, STOPS_KEEPALIVED;
+
+        public String parameter() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     /** Passes while at least {@code least} processes run the program. A name with a slash is a path. */
     record Program(String name, int least) implements Subject {}

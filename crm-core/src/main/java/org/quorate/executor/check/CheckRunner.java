@@ -99,9 +99,8 @@ public final class CheckRunner {
             case Subject.Ping(var host) -> Servers.ping(host, attempt);
             case Subject.Program program -> processes.runAttempt(program);
             case Subject.File(var path) -> LocalTargets.file(path, attempt);
-            case Subject.Interface(var name) -> LocalTargets.networkInterface(name);
-            case Subject.Script _ ->
-                throw new IllegalArgumentException("a script check must be run as a command");
+            case Subject.Interface _,Subject.Script _ ->
+                throw new IllegalArgumentException("the executor runs this kind itself: " + subject);
         };
     }
 }

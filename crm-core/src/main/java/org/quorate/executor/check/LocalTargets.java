@@ -3,12 +3,11 @@ package org.quorate.executor.check;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.quorate.agent.check.Finding;
 
-/** The file and network interface checks. */
+/** The file check. */
 final class LocalTargets {
 
     private static final int LONGEST = 64;
@@ -31,13 +30,5 @@ final class LocalTargets {
                     ? new Finding.Failed(String.valueOf(e.getMessage()))
                     : new Finding.Counted(0);
         }
-    }
-
-    static Finding networkInterface(String name) throws IOException {
-        var found = NetworkInterface.getByName(name);
-        if (found == null) {
-            return new Finding.Failed("there is no interface " + name);
-        }
-        return found.isUp() ? new Finding.Passed() : new Finding.Failed(name + " is down, or has no link");
     }
 }

@@ -308,12 +308,6 @@ class CheckRunnerTest {
     }
 
     @Test
-    void anInterfaceCheckPassesIfTheLinkIsUp() {
-        assertThat(runAttempt("interface", "lo")).isEqualTo(PASSED);
-        assertThat(why(runAttempt("interface", "no0"))).isEqualTo("there is no interface no0");
-    }
-
-    @Test
     void aHangingOrEndlessAttemptTimesOut() throws IOException {
         var silent = serve(client -> client.getInputStream().readAllBytes());
         var endless = serve(client -> {

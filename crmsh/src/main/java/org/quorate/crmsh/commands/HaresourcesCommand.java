@@ -24,7 +24,7 @@ final class HaresourcesCommand {
         }
         var haresources = read(files.getFirst());
         var haCf = files.size() == 2 ? read(files.getLast()) : new SavedText("ha.cf", "");
-        var imported = Haresources.read(haresources, haCf, session.localAgents());
+        var imported = Haresources.read(haresources, haCf, session.localAgents(), LintCommand.MACHINE);
         ImportLevel.printOrLoad(imported, List.of(haresources, haCf), arguments, session);
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
@@ -32,28 +33,40 @@ final class ImportLevel implements Level {
      */
     static void printOrLoad(Imported imported, Collection<SavedText> files, Arguments arguments,
             Session session) {
-        var text = text(imported, files, session);
-        if (arguments.has(LOAD)) {
-            session.edit(CrmLanguage.parse(text, session.agents()).edits());
-        } else {
-            session.sayConfiguration(text);
+        if (!imported.problems().isEmpty() && !session.options().has(ShellOptions.Flag.FORCE)) {
+            session.warn(imported.leftOut());
+            throw Refusal.of(imported.problems());
+        }
+        var text = new Printer(session.agents()).print(imported.configuration(), Arrangement.AS_DEFINED)
+                .stripTrailing();
+        try {
+            if (arguments.has(LOAD)) {
+                session.edit(CrmLanguage.parse(text, session.agents()).edits());
+            } else {
+                session.sayConfiguration(text);
+            }
+        } finally {
+            report(imported, files, session);
         }
     }
 
-    /**
-     * Prints the warnings, then returns the configuration in the crm language. Refuses input that was not
-     * understood, unless forced.
-     */
-    private static String text(Imported imported, Collection<SavedText> files, Session session) {
-        session.warn(imported.leftOut());
-        if (!imported.problems().isEmpty() && !session.options().has(ShellOptions.Flag.FORCE)) {
-            throw Refusal.of(imported.problems());
+    /** What will behave differently comes last, so that it stays on the screen. */
+    private static void report(Imported imported, Collection<SavedText> files, Session session) {
+        imported.notes().forEach(note -> session.screen().errorLine("note: " + note));
+        if (imported.configuration().nodes().size() == 2) {
+            session.screen().errorLine(
+                    "note: two machines alone have no majority when one fails, and then nothing moves;"
+                            + " add an arbiter as the third vote: crm help cluster add");
         }
-        session.warn(imported.problems());
-        session.warn(Lint.findings(imported.configuration(), LintCommand.MACHINE).stream()
-                .map(finding -> SavedText.locate(finding, files)).toList());
-        return new Printer(session.agents()).print(imported.configuration(), Arrangement.AS_DEFINED)
-                .stripTrailing();
+        var differences = new ArrayList<>(imported.problems());
+        Lint.findings(imported.configuration(), LintCommand.MACHINE)
+                .forEach(finding -> differences.add(SavedText.locate(finding, files)));
+        differences.addAll(imported.leftOut());
+        if (!differences.isEmpty()) {
+            session.screen()
+                    .errorLine("Check these before you rely on it; they may behave differently than before:");
+        }
+        session.warn(differences);
     }
 
     @Override

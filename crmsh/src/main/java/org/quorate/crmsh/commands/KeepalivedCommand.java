@@ -10,9 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import org.quorate.crmsh.imported.SavedText;
-import org.quorate.crmsh.keepalived.NodeConfs;
 import org.quorate.crmsh.keepalived.Keepalived;
-import org.quorate.crmsh.keepalived.RouterIds;
+import org.quorate.crmsh.keepalived.NodeConfs;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 
@@ -36,8 +35,8 @@ final class KeepalivedCommand {
     void run(Arguments arguments) {
         var confs = confs(arguments);
         var read = NodeConfs.read(confs, KeepalivedCommand::matching);
-        session.warn(RouterIds.findings(read));
-        ImportLevel.printOrLoad(Keepalived.read(read), confs.values(), arguments, session);
+        ImportLevel.printOrLoad(Keepalived.read(read, LintCommand.MACHINE), confs.values(), arguments,
+                session);
     }
 
     /** Reads each node's file, in argument order. Reports all errors in arguments and files together. */

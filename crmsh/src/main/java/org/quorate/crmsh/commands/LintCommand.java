@@ -13,8 +13,8 @@ import org.quorate.codec.SavedFile;
 import org.quorate.crmsh.heartbeat.Haresources;
 import org.quorate.crmsh.imported.Imported;
 import org.quorate.crmsh.imported.SavedText;
-import org.quorate.crmsh.keepalived.NodeConfs;
 import org.quorate.crmsh.keepalived.Keepalived;
+import org.quorate.crmsh.keepalived.NodeConfs;
 import org.quorate.crmsh.keepalived.RouterIds;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.crmsh.language.ProblemLocator;
@@ -68,7 +68,8 @@ final class LintCommand {
         }
         if (HARESOURCES.matcher(file).find()) {
             var source = new SavedText(file, saved.text());
-            return ofOther(Haresources.read(source, new SavedText("ha.cf", ""), session.localAgents()),
+            return ofOther(
+                    Haresources.read(source, new SavedText("ha.cf", ""), session.localAgents(), MACHINE),
                     source);
         }
         var parsed = CrmLanguage.parse(saved.text(), session.agents());
@@ -82,7 +83,7 @@ final class LintCommand {
         var read = NodeConfs.read(new LinkedHashMap<>(Map.of(new NodeName("this"), source)),
                 KeepalivedCommand::matching);
         var findings = new ArrayList<>(RouterIds.findings(read));
-        findings.addAll(ofOther(Keepalived.read(read), source));
+        findings.addAll(ofOther(Keepalived.read(read, MACHINE), source));
         return findings;
     }
 

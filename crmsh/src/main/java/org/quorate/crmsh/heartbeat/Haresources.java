@@ -1,8 +1,5 @@
 package org.quorate.crmsh.heartbeat;
 
-import org.quorate.crmsh.imported.Word;
-import org.quorate.crmsh.imported.SavedText;
-import org.quorate.crmsh.imported.Imported;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.quorate.crmsh.imported.Imported;
+import org.quorate.crmsh.imported.SavedText;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
@@ -58,9 +59,9 @@ public final class Haresources {
     private final List<Word> killed = new ArrayList<>();
     private final LinkedHashMap<NodeName, NodeEntry> nodes = new LinkedHashMap<>();
 
-    private Haresources(HaCf settings, AgentKnowledge agents) {
+    private Haresources(HaCf settings, AgentKnowledge agents, MachineFacts machine) {
         this.settings = settings;
-        this.primitives = new Primitives(agents);
+        this.primitives = new Primitives(agents, machine);
         this.problems = primitives.problems();
         settings.nodes().forEach(this::add);
     }
@@ -71,9 +72,10 @@ public final class Haresources {
      * @param haCf may be empty
      * @param agents the installed agents; if unknown, every script is assumed to exist
      */
-    public static Imported read(SavedText haresources, SavedText haCf, AgentKnowledge agents) {
+    public static Imported read(SavedText haresources, SavedText haCf, AgentKnowledge agents,
+            MachineFacts machine) {
         var settings = HaCf.read(haCf);
-        var reader = new Haresources(settings, agents);
+        var reader = new Haresources(settings, agents, machine);
         Lines.of(haresources).forEach(reader::line);
         reader.ping();
         var problems = new ArrayList<>(reader.problems);
@@ -93,7 +95,7 @@ public final class Haresources {
         }
         var configuration = Configuration.EMPTY.withNodes(List.copyOf(reader.nodes.values()))
                 .withResources(reader.resources).withConstraints(reader.constraints);
-        return new Imported(configuration, leftOut, problems);
+        return new Imported(configuration, List.of(), leftOut, problems);
     }
 
     private void add(NodeName node) {
@@ -214,6 +216,9 @@ public final class Haresources {
         }
         return Optional.of(disks.computeIfAbsent(item.arguments().getFirst(), name -> {
             var disk = primitives.disk(name);
+            primitives.leftOut()
+                    .add(item.word().problem("DRBD resource '" + name + "' is promoted elsewhere only after"
+                            + " its node was fenced; add a fence device or a watchdog before you load this"));
             var clone = primitives.freeId(disk.id() + "-clone");
             resources.add(disk);
             resources.add(new Clone(clone, disk.id(), Clone.Form.CLONE, List.of(),

@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.imported.AddressAgent;
 import org.quorate.crmsh.imported.FreeIds;
+import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.model.AgentName;
+import org.quorate.model.Fall;
 import org.quorate.model.IpAddress;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -22,12 +24,17 @@ final class Primitives {
 
     /** Heartbeat waited for its scripts without limit. */
     private static final String SCRIPT_TIMEOUT = "2min";
+    /** Heartbeat never asked a script again, so one wrong answer must not restart a working service. */
+    private static final String SCRIPT_FALL = "3";
+
     private final AgentKnowledge agents;
+    private final boolean hasSystemd;
     private final FreeIds ids = new FreeIds();
     private final List<Problem> leftOut = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
-    Primitives(AgentKnowledge agents) {
+    Primitives(AgentKnowledge agents, MachineFacts machine) {
+        this.hasSystemd = !(machine.look("/run/systemd/system") instanceof MachineFacts.Look.Missing);
         this.agents = agents;
     }
 
@@ -99,9 +106,10 @@ final class Primitives {
         }
         var installed = Set.copyOf(agents.agents());
         var unit = AgentName.parse("systemd:" + item.script());
-        // The heartbeat class also lists init scripts. If a unit exists, they only forward to it.
+        // The heartbeat class also lists init scripts. Where systemd runs, they only forward to their unit.
         boolean isOwnScript = installed.contains(name.get())
-                && AgentName.parse("lsb:" + item.script()).filter(installed::contains).isEmpty();
+                && (!hasSystemd
+                        || AgentName.parse("lsb:" + item.script()).filter(installed::contains).isEmpty());
         if (item.arguments().isEmpty() && !isOwnScript && unit.filter(installed::contains).isPresent()) {
             return Optional.of(ofScript(item, unit.get(), new TreeMap<>()));
         }
@@ -125,7 +133,8 @@ final class Primitives {
         return new Primitive(freeId(item.script()), agent,
                 values.isEmpty() ? List.of() : List.of(NvSet.of(values)), List.of(),
                 List.of(operation("start", limit), operation("stop", limit),
-                        operation("monitor", Map.of("interval", "10s", "timeout", "1min"))));
+                        new Operation("monitor", new TreeMap<>(Map.of("interval", "10s", "timeout", "1min")),
+                                NvSet.of(agent.isOcf() ? Map.of() : Map.of(Fall.NAME, SCRIPT_FALL)))));
     }
 
     /** Replaces {@code drbddisk} with a DRBD resource that runs on every node and is promoted on one. */

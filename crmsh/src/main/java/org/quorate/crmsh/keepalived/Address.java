@@ -3,6 +3,7 @@ package org.quorate.crmsh.keepalived;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.crmsh.imported.Word;
 import org.quorate.model.IpAddress;
 
@@ -15,6 +16,10 @@ record Address(Word word, String ip, String length, String device, String label,
         String scope) {
 
     private static final Map<String, String> NEEDLESS = Map.of("scope", "", "use_vmac", "", "no_track", "");
+
+    static Stream<Statement> lines(Statement instance) {
+        return Stream.of("virtual_ipaddress", "virtual_ipaddress_excluded").flatMap(instance::entries);
+    }
 
     /** Parses an address. An invalid one is reported and gives an empty result. */
     static Optional<Address> read(Statement line, ImportProblems findings) {
@@ -53,9 +58,10 @@ record Address(Word word, String ip, String length, String device, String label,
                 said.getOrDefault("scope", "")));
     }
 
-    /** @param nic the interface, or empty if it differs by node; the agent then finds it by network */
-    Map<String, String> parameters(String nic) {
+    /** @param usual the interface of the instance; if there is none, the agent finds one by the network */
+    Map<String, String> parameters(String usual) {
         var parameters = new TreeMap<>(Map.of("ip", ip));
+        var nic = device.isEmpty() ? usual : device;
         if (!nic.isEmpty()) {
             parameters.put("nic", nic);
         }

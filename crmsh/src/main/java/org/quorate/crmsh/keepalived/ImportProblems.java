@@ -1,9 +1,9 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.model.Durations;
 import org.quorate.model.Problem;
 
@@ -12,6 +12,7 @@ final class ImportProblems {
 
     private static final Pattern TIME = Pattern.compile("\\d{1,7}(\\.\\d{1,9})?");
 
+    private final List<Problem> notes = new ArrayList<>();
     private final List<Problem> leftOut = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
@@ -23,6 +24,20 @@ final class ImportProblems {
         return problems;
     }
 
+    List<Problem> notes() {
+        return notes;
+    }
+
+    /** Says something that changes no behaviour. */
+    void note(Word where, String message) {
+        add(notes, where.problem(message));
+    }
+
+    void note(String message) {
+        add(notes, new Problem("", message));
+    }
+
+    /** Reports something that will behave differently. */
     void leaveOut(Word where, String message) {
         add(leftOut, where.problem(message));
     }

@@ -1,12 +1,13 @@
 package org.quorate.crmsh.keepalived;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.crmsh.imported.FreeIds;
+import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
-
 import org.quorate.model.Constraint;
 import org.quorate.model.Extras;
 import org.quorate.model.NvSet;
@@ -15,6 +16,8 @@ import org.quorate.model.Resource;
 import org.quorate.model.Resource.Clone;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
+import org.quorate.model.Rule;
+import org.quorate.model.Score;
 
 /** Collects the generated resources and constraints in order, with unique ids. */
 final class ImportedObjects {
@@ -44,16 +47,37 @@ final class ImportedObjects {
         return ids.like(wanted);
     }
 
-    Primitive primitive(ResourceId id, AgentName agent, Map<String, String> parameters, String interval) {
-        var made = new Primitive(id, agent, List.of(NvSet.of(parameters)), List.of(),
-                List.of(new Operation("monitor", new TreeMap<>(Map.of("interval", interval)),
-                        NvSet.of(Map.of()))));
-        add(made);
-        return made;
+    ResourceId primitive(ResourceId id, AgentName agent, PerNode parameters, String interval) {
+        add(new Primitive(id, agent, parameters.sets(), List.of(), monitor(interval)));
+        return id;
     }
 
-    void cloned(ResourceId resource) {
-        add(new Clone(id(resource + "-clone"), resource, Clone.Form.CLONE, List.of(), List.of(),
-                Extras.NONE));
+    static List<Operation> monitor(String interval) {
+        return List.of(operation("monitor", Map.of("interval", interval)));
+    }
+
+    static Operation operation(String name, Map<String, String> attributes) {
+        return new Operation(name, new TreeMap<>(attributes), NvSet.of(Map.of()));
+    }
+
+    /** Runs the resource on each of these nodes. Returns the id of the clone. */
+    ResourceId cloned(ResourceId resource, Collection<NodeName> nodes) {
+        var id = id(resource + "-clone");
+        add(new Clone(id, resource, Clone.Form.CLONE, List.of(), List.of(), Extras.NONE));
+        confine(id, nodes);
+        return id;
+    }
+
+    /** Keeps a resource off the nodes whose files do not have it, also off those that have no file. */
+    void confine(ResourceId resource, Collection<NodeName> nodes) {
+        add(new Constraint.Location(id(resource + "-nodes"), resource, new Constraint.Preference.ByRules(
+                List.of(new Rule("", Score.MINUS_INFINITY, "", PerNode.isNoneOf(nodes))))));
+    }
+
+    void setMeta(ResourceId resource, String name, String value) {
+        resources.replaceAll(one -> one.id().equals(resource)
+                ? one.withMeta(
+                        List.of(one.meta().stream().findFirst().orElse(NvSet.of(Map.of())).with(name, value)))
+                : one);
     }
 }

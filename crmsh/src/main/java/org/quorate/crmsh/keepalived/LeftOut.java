@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.quorate.crmsh.imported.Word;
 import org.quorate.model.Suggestion;
 
@@ -15,12 +16,9 @@ final class LeftOut {
     private static final String LVS = "ocf:quorate:VirtualServer, which spreads clients over real servers,"
             + " does not support it";
     private static final String NETWORK = "it does not move; it belongs in the network settings of the node";
-    private static final String MESSAGES = "the nodes of a cluster know each other by its set-up, and by"
-            + " certificates";
-    private static final String ANNOUNCED = "ocf:quorate:IPaddr announces the address itself; see its"
-            + " parameters announce_count and announce_interval";
     private static final String MAIL = "mail is sent with the node's mail program";
-    private static final String NEEDLESS = "it needs no counterpart";
+    /** Marks the keywords whose loss changes nothing that a client or a script could see. */
+    private static final String NEEDLESS = "";
 
     /** Keywords that other classes read, or that need no translation. */
     private static final Set<String> READ = Set.of("vrrp_instance", "vrrp_sync_group", "vrrp_script",
@@ -34,7 +32,8 @@ final class LeftOut {
             "garp_master_delay", "garp_master_repeat", "garp_master_refresh", "vrrp_garp_master_delay",
             "vrrp_garp_master_repeat", "vrrp_garp_master_refresh", "notify_fault", "notify_stop",
             "notify_deleted",
-            "notify_fifo", "vrrp_notify_fifo", "track_bfd", "bfd_instance");
+            "notify_fifo", "vrrp_notify_fifo", "track_bfd", "bfd_instance", "advert_int",
+            "down_timer_adverts");
 
     private static final Map<String, String> INSTEAD = instead();
 
@@ -44,19 +43,17 @@ final class LeftOut {
         var all = new TreeMap<String, String>();
         put(all, LVS, "virtual_server_group", "SSL", "lvs_sync_daemon_inteface", "lvs_timeouts", "lvs_flush");
         put(all, NETWORK, "static_ipaddress", "static_routes", "static_rules", "default_interface");
-        put(all, MESSAGES, "authentication", "auth_hmac", "unicast_peer", "unicast_src_ip", "mcast_src_ip",
+        put(all, NEEDLESS, "authentication", "auth_hmac", "unicast_peer", "unicast_src_ip", "mcast_src_ip",
                 "mcast_dst_ip", "vrrp_mcast_group4", "vrrp_mcast_group6", "vrrp_strict", "vrrp_version",
                 "vrrp_skip_check_adv_addr", "check_unicast_src", "router_id", "lvs_id", "unicast_ttl");
-        put(all, "set the time to detect a lost node with: crm configure property failure-detection=500ms",
-                "advert_int", "down_timer_adverts");
-        put(all, ANNOUNCED, "garp_master_refresh_repeat", "garp_lower_prio_delay", "garp_lower_prio_repeat",
+        put(all, NEEDLESS, "garp_master_refresh_repeat", "garp_lower_prio_delay", "garp_lower_prio_repeat",
                 "garp_group", "garp_extra_if", "vrrp_garp_interval", "vrrp_gna_interval",
                 "vrrp_garp_master_refresh_repeat",
                 "vrrp_garp_lower_prio_delay", "vrrp_garp_lower_prio_repeat");
         put(all, "the address has the MAC address of its interface, and is announced to the neighbours",
                 "use_vmac",
                 "use_vmac_addr", "vmac_xmit_base", "use_ipvlan");
-        put(all, "two nodes never have the addresses at once", "notify_master_rx_lower_pri");
+        put(all, "no script is called when two masters meet", "notify_master_rx_lower_pri");
         put(all, "run the program that reads the pipe as a clone of ocf:quorate:anything",
                 "notify_fifo_script",
                 "vrrp_notify_fifo_script");
@@ -79,7 +76,15 @@ final class LeftOut {
         }
     }
 
-    static void report(NodeConf machine, ImportProblems findings) {
+    static void report(List<NodeConf> machines, ImportProblems findings) {
+        var harmless = new TreeSet<String>();
+        machines.forEach(machine -> report(machine, harmless, findings));
+        if (!harmless.isEmpty()) {
+            findings.note("not needed here: " + String.join(", ", harmless));
+        }
+    }
+
+    private static void report(NodeConf machine, Set<String> harmless, ImportProblems findings) {
         var lines = new LinkedHashMap<String, List<Word>>();
         for (var statement : machine.statements()) {
             note(statement, lines);
@@ -90,9 +95,9 @@ final class LeftOut {
         }
         boolean isMailed = machine.statements().stream().anyMatch(
                 block -> block.has("smtp_alert") || block.has("smtp_alert_vrrp"));
-        if (!isMailed) {
-            lines.keySet().removeIf(keyword -> MAIL.equals(INSTEAD.get(keyword)));
-        }
+        lines.keySet().stream().filter(keyword -> NEEDLESS.equals(INSTEAD.get(keyword))
+                || (!isMailed && MAIL.equals(INSTEAD.get(keyword)))).forEach(harmless::add);
+        lines.keySet().removeAll(harmless);
         lines.forEach((keyword, words) -> findings.leaveOut(words.getFirst(), "'" + keyword + "' is left out"
                 + (words.size() == 1 ? "" : " here and in " + others(words)) + ": " + instead(keyword)));
     }

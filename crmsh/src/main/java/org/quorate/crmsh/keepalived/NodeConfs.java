@@ -37,6 +37,10 @@ public final class NodeConfs {
         return machines;
     }
 
+    NodeConf of(NodeName node) {
+        return machines.stream().filter(machine -> machine.node().equals(node)).findFirst().orElseThrow();
+    }
+
     /** The errors found while reading. */
     List<Problem> problems() {
         return problems;

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.keepalived;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.crmsh.imported.Word;
+import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 
 /** Creates cloned checks for the real-server checkers that the balancer cannot run itself. */
@@ -27,13 +29,18 @@ final class ServerChecks {
     private final TrackingChecks tracked;
     private final Statement service;
     private final Statement server;
+    private final List<NodeName> nodes;
 
-    ServerChecks(ImportedObjects drafts, ImportProblems findings, TrackingChecks tracked, Statement service,
+    /** A {@code virtual_server}, and the nodes that have it in this form. */
+    record Balanced(Statement block, List<NodeName> nodes) {}
+
+    ServerChecks(ImportedObjects drafts, ImportProblems findings, TrackingChecks tracked, Balanced service,
             Statement server) {
+        this.nodes = service.nodes();
         this.drafts = drafts;
         this.findings = findings;
         this.tracked = tracked;
-        this.service = service;
+        this.service = service.block();
         this.server = server;
     }
 
@@ -49,9 +56,10 @@ final class ServerChecks {
     private Stream<ResourceId> of(Statement check) {
         return switch (check.keyword().text()) {
             case "BFD_CHECK" ->
-                tracked.named(Tracked.Kind.BFD, check.value("name").orElse(check.keyword())).stream();
+                tracked.named(Tracked.Kind.BFD, check.value("name").orElse(check.keyword()), nodes).stream();
             case "FILE_CHECK" ->
-                tracked.named(Tracked.Kind.FILE, check.value("track_file").orElse(check.keyword())).stream();
+                tracked.named(Tracked.Kind.FILE, check.value("track_file").orElse(check.keyword()), nodes)
+                        .stream();
             case "HTTP_GET", "SSL_GET" -> parts(check, "url").map(url -> made(check, page(check, url)));
             case "SMTP_CHECK" -> parts(check, "host").map(host -> made(check,
                     Map.of("kind", "smtp", "target", place(host), "helo", firstValue("helo_name", check))));
@@ -107,9 +115,10 @@ final class ServerChecks {
         if (CheckSettings.read(id.value(), parameters) instanceof CheckSettings.Read.Wrong(var problems)) {
             problems.forEach(problem -> findings.refuse(check.keyword(), problem.toString()));
         }
-        drafts.primitive(id, CheckSettings.AGENT, parameters,
+        drafts.primitive(id, CheckSettings.AGENT,
+                new PerNode(new LinkedHashMap<>(Map.of(nodes.getFirst(), parameters))),
                 findings.whole(service, "delay_loop", 2, 1, 3600) + "s");
-        drafts.cloned(id);
+        drafts.cloned(id, nodes);
         return id;
     }
 }

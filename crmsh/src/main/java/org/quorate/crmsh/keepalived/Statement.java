@@ -21,6 +21,16 @@ record Statement(Word keyword, List<Word> arguments, List<Statement> block) {
         return place < arguments.size() ? Optional.of(arguments.get(place)) : Optional.empty();
     }
 
+    /** The name of a block such as {@code vrrp_instance VI_1}. */
+    String name() {
+        return argument(0).orElse(keyword).text();
+    }
+
+    /** The lines of the lists with that keyword, such as {@code virtual_routes}. */
+    Stream<Statement> entries(String list) {
+        return all(list).flatMap(found -> found.block().stream());
+    }
+
     /** The lines of its block that begin with that keyword. */
     Stream<Statement> all(String word) {
         return block.stream().filter(line -> line.is(word));
@@ -48,6 +58,11 @@ record Statement(Word keyword, List<Word> arguments, List<Statement> block) {
     /** All words of the line including the keyword, for lists such as address lists. */
     List<Word> words() {
         return Stream.concat(Stream.of(keyword), arguments.stream()).toList();
+    }
+
+    /** The word of this line that follows that word. */
+    Optional<Word> after(String word) {
+        return words().stream().dropWhile(each -> !each.text().equals(word)).skip(1).findFirst();
     }
 
     /** The names in a nested list. A line can hold several. */

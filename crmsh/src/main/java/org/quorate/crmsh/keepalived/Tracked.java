@@ -37,11 +37,25 @@ record Tracked(Kind kind, Word name, int weight, Sense sense) {
         }
     }
 
+    /** Whether its failure changes nothing, so that a script which keepalived cannot find must fail. */
+    boolean isAsIgnoredWhileFailing() {
+        return weight > 0 != (sense == Sense.REVERSE);
+    }
+
+    /** What it adds to the priority at most, or takes from it. A reversed one counts with the other sign. */
+    int change() {
+        return sense == Sense.REVERSE ? -weight : weight;
+    }
+
+    Tracked times(int factor) {
+        return new Tracked(kind, name, weight * factor, sense);
+    }
+
     /** The objects that an instance or sync group tracks. An undefined name is an error. */
     static List<Tracked> in(Statement block, NodeConf machine, ImportProblems findings) {
         var tracked = new ArrayList<Tracked>();
         for (var kind : Kind.values()) {
-            for (var line : block.all(kind.list).flatMap(list -> list.block().stream()).toList()) {
+            for (var line : block.entries(kind.list).toList()) {
                 var definition = machine.named(kind.definition, line.keyword().text());
                 if (kind != Kind.INTERFACE && definition.isEmpty()) {
                     findings.refuse(line.keyword(), "there is no " + kind.definition + " '" + line.keyword()

@@ -1,14 +1,20 @@
 package org.quorate.crmsh.keepalived;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiPredicate;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.membership.NodeName;
 
-/** Each node's definition of one {@code vrrp_instance}, matched by name or else by router id. */
+/**
+ * Each node's definition of one {@code vrrp_instance}. keepalived pairs instances by router id, and their
+ * names mean nothing to the other node.
+ */
 record VirtualRouter(String name, SequencedMap<NodeName, Statement> onNodes) {
 
     private static final String ID = "virtual_router_id";
@@ -18,45 +24,64 @@ record VirtualRouter(String name, SequencedMap<NodeName, Statement> onNodes) {
     }
 
     boolean isNamed(String wanted, NodeName node) {
-        return Optional.ofNullable(onNodes.get(node)).flatMap(instance -> instance.argument(0))
-                .filter(word -> word.text().equals(wanted)).isPresent();
+        return Optional.ofNullable(onNodes.get(node)).filter(instance -> instance.name().equals(wanted))
+                .isPresent();
     }
 
     static List<VirtualRouter> all(List<NodeConf> machines, ImportProblems findings) {
         var routers = new ArrayList<VirtualRouter>();
         for (var machine : machines) {
-            machine.all("vrrp_instance").forEach(instance -> {
-                var name = instance.argument(0).orElse(instance.keyword()).text();
-                var router = find(routers, machine.node(), instance, name).orElseGet(() -> {
-                    var made = new VirtualRouter(name, new LinkedHashMap<>());
-                    routers.add(made);
-                    return made;
-                });
-                var before = router.onNodes().putIfAbsent(machine.node(), instance);
-                if (before != null) {
-                    findings.refuse(instance.keyword(), "'" + name + "' begins on line "
-                            + before.keyword().line() + " already; give one of the two another name");
-                } else if (!id(instance).equals(id(router.first()))) {
-                    findings.leaveOut(instance.keyword(),
-                            "'" + name + "' has virtual_router_id " + id(instance)
-                                    + " here and " + id(router.first()) + " on "
-                                    + router.onNodes().firstEntry().getKey()
-                                    + ": under keepalived both nodes had its addresses at once");
+            var left = distinct(machine, findings);
+            for (var likeness : likenesses()) {
+                for (var router : routers) {
+                    left.stream().filter(instance -> !router.onNodes.containsKey(machine.node())
+                            && likeness.test(router.first(), instance)).findFirst().ifPresent(instance -> {
+                                router.add(machine.node(), instance, findings);
+                                left.remove(instance);
+                            });
                 }
-            });
+            }
+            left.forEach(instance -> routers.add(
+                    new VirtualRouter(instance.name(),
+                            new LinkedHashMap<>(Map.of(machine.node(), instance)))));
         }
         return routers;
     }
 
-    private static Optional<VirtualRouter> find(List<VirtualRouter> routers, NodeName node,
-            Statement instance,
-            String name) {
-        var byName = routers.stream().filter(router -> router.name().equals(name)).findFirst();
-        return byName.isPresent()
-                ? byName
-                : routers.stream().filter(router -> !router.onNodes().containsKey(node))
-                        .filter(router -> !id(instance).isEmpty() && id(instance).equals(id(router.first())))
-                        .findFirst();
+    /** The surest first. An id can serve several instances, on other interfaces or in other families. */
+    private static List<BiPredicate<Statement, Statement>> likenesses() {
+        BiPredicate<Statement, Statement> sameId = (one, other) -> id(one).equals(id(other));
+        BiPredicate<Statement, Statement> sameAddress = (one, other) -> !Collections.disjoint(addresses(one),
+                addresses(other));
+        return List.of(sameId.and(sameAddress), sameAddress,
+                sameId.and((one, other) -> one.name().equals(other.name())),
+                sameId.and((one, _) -> !id(one).isEmpty()));
+    }
+
+    private static List<Statement> distinct(NodeConf machine, ImportProblems findings) {
+        var byName = new LinkedHashMap<String, Statement>();
+        machine.all("vrrp_instance").forEach(instance -> {
+            var before = byName.putIfAbsent(instance.name(), instance);
+            if (before != null) {
+                findings.refuse(instance.keyword(), "'" + instance.name() + "' begins on line "
+                        + before.keyword().line() + " already; give one of the two another name");
+            }
+        });
+        return new ArrayList<>(byName.values());
+    }
+
+    private void add(NodeName node, Statement instance, ImportProblems findings) {
+        onNodes.put(node, instance);
+        if (!id(instance).equals(id(first()))) {
+            findings.leaveOut(instance.keyword(),
+                    "'" + instance.name() + "' has virtual_router_id " + id(instance)
+                            + " here and " + id(first()) + " on " + onNodes.firstEntry().getKey()
+                            + ": under keepalived both nodes had its addresses at once");
+        }
+    }
+
+    private static List<String> addresses(Statement instance) {
+        return Address.lines(instance).map(line -> line.keyword().text().split("/", 2)[0]).toList();
     }
 
     private static String id(Statement instance) {

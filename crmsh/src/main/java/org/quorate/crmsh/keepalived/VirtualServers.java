@@ -6,19 +6,30 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.crmsh.imported.Word;
+import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
+import org.quorate.model.Constraint;
+import org.quorate.model.Constraint.OrderedAction;
+import org.quorate.model.Constraint.ResourceAction;
+import org.quorate.model.Constraint.ResourceRole;
 import org.quorate.model.IpAddress;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.model.Score;
 
 /**
  * Turns each {@code virtual_server} into a clone. As with keepalived, it runs on every node, and clients
- * reach the one with the address. If the nodes' definitions differ, the first is used.
+ * reach the one with the address. Each node has the real servers and checks of its own file.
  */
 final class VirtualServers {
 
@@ -28,6 +39,10 @@ final class VirtualServers {
     /** Keepalived's default when the keyword has no value, in seconds. */
     private static final String DEFAULT_PERSISTENCE = "360";
     private static final String INTERVAL = "5s";
+    /** What the agent advises. The start waits for the first checks of the real servers. */
+    private static final String START_TIMEOUT = "60s";
+    /** Above all that keeps an address on a node, because there it would reach no server. */
+    private static final Score WITH_BALANCER = new Score(50_000);
 
     /** The supported keywords. Others are reported. */
     private static final Set<String> READ = Set.of("delay_loop", "lb_algo", "lvs_sched", "lb_kind",
@@ -40,43 +55,69 @@ final class VirtualServers {
     private final ImportProblems findings;
     private final TrackingChecks checks;
 
-    private VirtualServers(ImportedObjects drafts, ImportProblems findings, TrackingChecks checks) {
+    VirtualServers(ImportedObjects drafts, ImportProblems findings, TrackingChecks checks) {
         this.checks = checks;
         this.drafts = drafts;
         this.findings = findings;
     }
 
-    static void take(List<NodeConf> machines, ImportedObjects drafts, ImportProblems findings,
-            TrackingChecks checks) {
-        var reader = new VirtualServers(drafts, findings, checks);
-        var byService = new LinkedHashMap<String, Statement>();
+    /** @param holders the resource that has each address */
+    void take(List<NodeConf> machines, Map<String, ResourceId> holders) {
+        var byService = new LinkedHashMap<String, SequencedMap<NodeName, Statement>>();
+        var daemons = new LinkedHashMap<NodeName, Statement>();
         for (var machine : machines) {
-            machine.all("virtual_server").forEach(block -> {
-                var service = block.text();
-                var first = byService.putIfAbsent(service, block);
-                if (first != null && !withoutPositions(first).equals(withoutPositions(block))) {
-                    findings.leaveOut(block.keyword(),
-                            "virtual_server " + service + " differs from the one in "
-                                    + first.keyword().place()
-                                    + "; that one counts for all nodes");
-                }
-            });
+            machine.all("virtual_server").forEach(block -> byService.computeIfAbsent(
+                    block.text() + " "
+                            + word(block, "protocol", "protocol").orElse("TCP").toUpperCase(Locale.ROOT),
+                    _ -> new LinkedHashMap<>()).putIfAbsent(machine.node(), block));
+            Stream.concat(machine.global("lvs_sync_daemon").stream(),
+                    machine.all("vrrp_instance")
+                            .flatMap(instance -> instance.all("lvs_sync_daemon_interface")))
+                    .findFirst().ifPresent(line -> daemons.put(machine.node(), line));
         }
-        byService.values().forEach(reader::take);
-        machines.stream().flatMap(machine -> Stream.concat(machine.global("lvs_sync_daemon").stream(),
-                machine.all("vrrp_instance").flatMap(instance -> instance.all("lvs_sync_daemon_interface"))))
-                .findFirst().ifPresent(reader::synchronize);
+        byService.values().forEach(blocks -> take(blocks, holders));
+        if (!daemons.isEmpty()) {
+            drafts.cloned(drafts.primitive(drafts.id("connections"), AgentName.ocf("quorate", "IpvsSync"),
+                    PerNode.of(daemons, (_, line) -> synchronization(line)), INTERVAL), daemons.keySet());
+        }
     }
 
     /** {@code lvs_sync_daemon INTERFACE [INSTANCE] [id NUMBER]}. */
-    private void synchronize(Statement line) {
+    private static Map<String, String> synchronization(Statement line) {
         var parameters = new TreeMap<>(Map.of("nic", line.argument(0).map(Word::text).orElse("")));
-        int id = line.arguments().stream().map(Word::text).toList().indexOf("id");
-        line.argument(id + 1).filter(_ -> id > 0)
-                .ifPresent(number -> parameters.put("syncid", number.text()));
-        drafts.cloned(
-                drafts.primitive(drafts.id("connections"), AgentName.ocf("quorate", "IpvsSync"), parameters,
-                        INTERVAL).id());
+        line.after("id").ifPresent(number -> parameters.put("syncid", number.text()));
+        return parameters;
+    }
+
+    private void take(SequencedMap<NodeName, Statement> blocks, Map<String, ResourceId> holders) {
+        var alike = new LinkedHashMap<List<Object>, List<NodeName>>();
+        blocks.forEach((node, block) -> alike.computeIfAbsent(withoutPositions(block), _ -> new ArrayList<>())
+                .add(node));
+        var onNodes = new LinkedHashMap<NodeName, Map<String, String>>();
+        alike.values()
+                .forEach(nodes -> parameters(Objects.requireNonNull(blocks.get(nodes.getFirst())), nodes)
+                        .ifPresent(parameters -> nodes.forEach(node -> onNodes.put(node, parameters))));
+        if (onNodes.isEmpty()) {
+            return;
+        }
+        var first = onNodes.firstEntry().getValue();
+        var id = drafts.id("balancer-" + first.getOrDefault("ip", "fwmark") + "-"
+                + first.getOrDefault("port", first.getOrDefault("fwmark", "")));
+        var operations = new ArrayList<>(ImportedObjects.monitor(INTERVAL));
+        operations
+                .add(ImportedObjects.operation("start", Map.of("interval", "0s", "timeout", START_TIMEOUT)));
+        drafts.add(new Resource.Primitive(id, AGENT, new PerNode(onNodes).sets(), List.of(), operations));
+        var clone = drafts.cloned(id, onNodes.keySet());
+        Stream.ofNullable(holders.get(first.getOrDefault("ip", ""))).forEach(holder -> tie(holder, clone));
+    }
+
+    private void tie(ResourceId holder, ResourceId balancers) {
+        drafts.add(new Constraint.Colocation(drafts.id(holder + "-with-" + balancers), WITH_BALANCER,
+                new ResourceRole(holder, Role.STARTED), new ResourceRole(balancers, Role.STARTED)));
+        drafts.add(new Constraint.Order(drafts.id(holder + "-after-" + balancers), Constraint.Kind.OPTIONAL,
+                new ResourceAction(balancers, OrderedAction.START),
+                new ResourceAction(holder, OrderedAction.START),
+                Constraint.Symmetry.SYMMETRICAL));
     }
 
     /** The words of a block without their positions, for comparison. */
@@ -86,10 +127,10 @@ final class VirtualServers {
         return all;
     }
 
-    private void take(Statement block) {
+    private Optional<Map<String, String>> parameters(Statement block, List<NodeName> nodes) {
         var parameters = new TreeMap<String, String>();
         if (!service(block, parameters)) {
-            return;
+            return Optional.empty();
         }
         parameters.put("scheduler", word(block, "lb_algo", "lvs_sched").orElse("wlc"));
         parameters.put("method", word(block, "lb_kind", "lvs_method").orElse("nat").toLowerCase(Locale.ROOT));
@@ -111,7 +152,7 @@ final class VirtualServers {
         var servers = block.all("real_server").toList();
         if (servers.isEmpty()) {
             findings.refuse(block.keyword(), "the virtual_server has no real_server");
-            return;
+            return Optional.empty();
         }
         var marked = parameters.containsKey("fwmark") ? Marked.YES : Marked.NO;
         parameters.put("servers",
@@ -124,14 +165,13 @@ final class VirtualServers {
                 () -> parameters.putAll(Map.of(
                         "check", "none",
                         "attributes", ofEach(servers, marked,
-                                server -> new ServerChecks(drafts, findings, checks, block, server)
+                                server -> new ServerChecks(drafts, findings, checks,
+                                        new ServerChecks.Balanced(block, nodes), server)
                                         .attributes()))));
         parameters.put("thresholds", ofEach(servers, marked, this::thresholds));
         parameters.values().removeIf(String::isEmpty);
         reportUnsupported(block, new LinkedHashSet<>());
-        var name = parameters.getOrDefault("ip", "fwmark") + "-"
-                + parameters.getOrDefault("port", parameters.getOrDefault("fwmark", ""));
-        drafts.cloned(drafts.primitive(drafts.id("balancer-" + name), AGENT, parameters, INTERVAL).id());
+        return Optional.of(parameters);
     }
 
     private void quorum(Statement block, Map<String, String> parameters) {

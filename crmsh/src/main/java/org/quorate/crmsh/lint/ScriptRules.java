@@ -38,21 +38,20 @@ final class ScriptRules {
                 .filter(directory -> directory.startsWith("/")).map(directory -> directory + "/").toList();
         var rules = new ScriptRules(machine, mounted);
         configuration.primitives().forEach(rules::check);
-        return rules.findings;
+        return rules.findings.stream().distinct().toList();
     }
 
     private void check(Primitive primitive) {
         if (primitive.agent().standard().equals("lsb")) {
             status(primitive);
         }
-        var parameters = PlainParameters.of(primitive);
-        boolean isCheck = parameters.getOrDefault("kind", "").equals("script");
-        parameters.forEach((name, value) -> {
+        boolean isCheck = PlainParameters.of(primitive).getOrDefault("kind", "").equals("script");
+        primitive.params().forEach(set -> set.values().forEach((name, value) -> {
             boolean isHook = HOOKS.matcher(name).matches() || (isCheck && name.equals(CHECKED));
             if (isHook || FILES.matcher(name).matches()) {
                 file(primitive, name, isHook ? value.strip().split("\\s", 2)[0] : value);
             }
-        });
+        }));
     }
 
     private void file(Primitive primitive, String parameter, String path) {
@@ -65,6 +64,7 @@ final class ScriptRules {
                             + hint(path.substring(path.lastIndexOf('/') + 1), siblings)));
             case Look.Found(var script) -> {
                 if ((parameter.startsWith("monitor") || parameter.equals(CHECKED))
+                        && !PlainParameters.of(primitive).containsKey("stops_keepalived")
                         && script.filter(ShellText::onlySucceeds).isPresent()) {
                     findings.add(PlainParameters.problem(primitive, parameter, "'" + path
                             + "' always exits with 0, so it never reports a failure; let it exit 1 when that "

@@ -4,139 +4,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.language.Lexer;
 
-/** Tests the import by simulating the configuration that it prints. */
-class KeepalivedCommandTest {
+/** Tests what the import prints. */
+class KeepalivedCommandTest extends KeepalivedImporting {
 
-    private static final String CHECK = """
-            vrrp_script chk_web {
-                script "killall -0 nginx"   # cheaper than pidof
-                interval 2
-                %s
-            }
-            """;
+    @Test
+    void instancesPairByRouterIdWhateverTheirNames() throws IOException {
+        var other = instance("BACKUP", 100, "").replace("51", "52").replace("10.0.0.9", "10.0.0.8");
+        runImport(instance("MASTER", 150, "") + other.replace("VI_1", "VI_2"),
+                other.replace("100", "150") + instance("BACKUP", 100, "").replace("VI_1", "VI_2"));
 
-    private final Transcript screen = new Transcript();
-
-    @TempDir
-    Path folder;
-
-    private ExitStatus crm(String... words) {
-        screen.out.clear();
-        screen.err.clear();
-        return new Shell(new Session(screen, ShellOptions.NONE,
-                DaemonPlace.find(Optional.empty(), Optional.of(Path.of("/none")), Map.of())))
-                .run(Lexer.words(List.of(words)));
-    }
-
-    private String file(String name, String text) throws IOException {
-        return Files.writeString(folder.resolve(name), text).toString();
-    }
-
-    private static String instance(String state, int priority, String more) {
-        return """
-                ! Configuration File for keepalived
-                vrrp_instance VI_1 {
-                    state %s
-                    interface eth0
-                    virtual_router_id 51
-                    priority %d
-                    virtual_ipaddress {
-                        10.0.0.9/24
-                    }
-                    %s
-                }
-                """.formatted(state, priority, more);
-    }
-
-    private void runImport(String first, String second) throws IOException {
-        assertThat(
-                crm("import", "keepalived", "n1=" + file("n1.conf", first), "n2=" + file("n2.conf", second)))
-                .as("%s", screen.err).isEqualTo(ExitStatus.DONE);
-    }
-
-    /** Simulates the imported configuration, with the given node attributes as the results of its checks. */
-    private String simulateWith(String... attributes) throws IOException {
-        var configuration = String.join("\n", screen.out) + "\nproperty fencing-enabled=false\n";
-        for (var node : List.of("n1", "n2")) {
-            var said = Arrays.stream(attributes).filter(each -> each.startsWith(node + " "))
-                    .map(each -> each.substring(3)).toList();
-            configuration = configuration.replace("node " + node + "\n",
-                    "node " + node + " attributes link-eth0=1 " + String.join(" ", said) + "\n");
-        }
-        var state = folder.resolve("state.xml").toString();
-        var words = new ArrayList<>(
-                List.of("simulate", "--input", file("taken.crm", configuration), "--save", state));
-        assertThat(crm(words.toArray(String[]::new))).as("%s\n%s", screen.err, configuration)
-                .isEqualTo(ExitStatus.DONE);
-        return state;
-    }
-
-    private boolean isAt(String resource, String node) {
-        return screen.out.stream().anyMatch(line -> line.strip().matches(resource + " +Started on " + node));
+        assertThat(String.join("\n", screen.out)).containsOnlyOnce("ip=10.0.0.9")
+                .containsOnlyOnce("ip=10.0.0.8")
+                .contains("VI_1 150: n1", "VI_2 150: n2");
     }
 
     @Test
-    void theAddressIsWhereThePriorityIsHigher() throws IOException {
-        runImport(instance("MASTER", 100, ""), instance("BACKUP", 150, ""));
+    void eachNodeKeepsItsOwnCommandsAndInterface() throws IOException {
+        var first = CHECK.formatted("") + instance("MASTER", 150,
+                "notify_backup \"/bin/follow n2\"\n track_script {\n chk_web\n }");
+        runImport(first,
+                first.replace("follow n2", "follow n1").replace("nginx", "httpd").replace("eth0", "ens3")
+                        .replace("150", "100"));
 
-        simulateWith();
-
-        assertThat(isAt("VI_1", "n2")).as("%s", screen.out).isTrue();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"'', n1", "nopreempt, n2"})
-    void theAddressFailsBackByDefault(String nopreempt, String expected) throws IOException {
-        runImport(instance("BACKUP", 150, nopreempt), instance("BACKUP", 100, ""));
-        var started = simulateWith();
-        var moved = folder.resolve("moved.xml").toString();
-        crm("simulate", "--input", started, "--node-standby", "n1", "--save", moved);
-        assertThat(isAt("VI_1", "n2")).isTrue();
-
-        crm("simulate", "--input", moved, "--node-online", "n1");
-
-        assertThat(isAt("VI_1", expected)).as("%s", screen.out).isTrue();
-    }
-
-    /** Weights move the address only when they outweigh the difference in priority. */
-    @ParameterizedTest
-    @CsvSource({"'', 0, n2", "weight -60, 0, n2", "weight -40, 0, n1", "weight 60, 0, n2", "weight 40, 0, n1",
-            "weight 60, 1, n1", "'', 1, n1"})
-    void aFailedScriptHasTheSameEffectAsInKeepalived(String weight, String onN1, String expected)
-            throws IOException {
-        var tracked = "track_script {\n chk_web\n }";
-        runImport(CHECK.formatted(weight) + instance("MASTER", 150, tracked),
-                CHECK.formatted(weight) + instance("BACKUP", 100, tracked));
-
-        simulateWith("n1 chk_web=" + onN1, "n2 chk_web=1");
-
-        assertThat(isAt("VI_1", expected)).as("%s", screen.out).isTrue();
-    }
-
-    /** A node that has just returned waits. No node waits when all start at the same time. */
-    @ParameterizedTest
-    @CsvSource({"0, 1, n2", "1, 1, n1", "0, 0, n1"})
-    void aBetterNodeWaitsAsLongAsPreemptDelaySays(String onN1, String onN2, String expected)
-            throws IOException {
-        runImport(instance("BACKUP", 150, "preempt_delay 30"), instance("BACKUP", 100, "preempt_delay 30"));
-        assertThat(String.join("\n", screen.out)).contains("init_fail=true", "rise=30");
-
-        simulateWith("n1 VI_1-steady=" + onN1, "n2 VI_1-steady=" + onN2);
-
-        assertThat(isAt("VI_1", expected)).as("%s", screen.out).isTrue();
+        assertThat(String.join("\n", screen.out)).contains("rule #uname eq n1 nic=eth0",
+                "rule #uname eq n2 nic=ens3",
+                "n1 target=\"killall -0 nginx\"", "n2 target=\"killall -0 httpd\"",
+                "n1 faults=\"link-eth0 chk_web\" notify_backup=\"/bin/follow n2\"",
+                "n2 faults=\"link-ens3 chk_web\" notify_backup=\"/bin/follow n1\"");
     }
 
     @Test
@@ -155,37 +53,21 @@ class KeepalivedCommandTest {
         var text = String.join("\n", screen.out);
         assertThat(screen.err).noneMatch(line -> line.contains("left out"));
         assertThat(text).contains("group VI_1 ip-10.0.0.9 route-10.1.0.0-16 VI_1-notify VI_1-mail",
-                "destination=\"10.1.0.0/16\"", "gateway=10.0.0.1",
-                "email=\"root@example.org ops@example.org\"",
+                "route=\"10.1.0.0/16 via 10.0.0.1 dev eth0\"", "email=\"root@example.org ops@example.org\"",
                 "notify_master=\"/etc/notify.sh master\"", "notify=\"/etc/notify.sh any\"",
-                "priorities=\"n1=150 n2=100\"", "user=keepalived_script");
+                "priorities=\"n2=100\"", "user=keepalived_script", "exclusivity=at-least-one");
     }
 
     @Test
-    void allOfASyncGroupMovesTogether() throws IOException {
-        var two = instance("MASTER", 150, "") + instance("MASTER", 150, "").replace("VI_1", "VI_2")
-                .replace("51", "52").replace("10.0.0.9", "10.0.1.9").replace("eth0", "eth1")
-                + "vrrp_sync_group G1 {\n group {\n VI_1\n VI_2\n }\n}\n";
-        runImport(two, two.replace("150", "100"));
+    void harmlessLinesComeAsOneAndDifferencesLast() throws IOException {
+        runImport(instance("MASTER", 100, "advert_int 2\n    authentication {\n auth_type PASS\n }"),
+                instance("BACKUP", 100, "advert_int 2\n unicast_src_ip 10.0.0.2\n prioritee 7"));
 
-        simulateWith("n1 link-eth1=0", "n2 link-eth1=1");
-
-        assertThat(isAt("ip-10.0.0.9", "n2")).as("%s", screen.out).isTrue();
-        assertThat(isAt("ip-10.0.1.9", "n2")).isTrue();
-    }
-
-    @Test
-    void reportsOmittedSettingsWithTheirLines() throws IOException {
-        runImport(instance("MASTER", 100, "advert_int 1\n    authentication {\n auth_type PASS\n }"),
-                instance("MASTER", 100, "prioritee 7"));
-
-        assertThat(screen.err)
-                .anySatisfy(line -> assertThat(line).contains("n1.conf, line 10", "'advert_int'",
-                        "failure-detection"))
-                .anySatisfy(line -> assertThat(line).contains("n2.conf, line 10",
-                        "'prioritee'", "did you mean 'priority'?"))
-                .anySatisfy(line -> assertThat(line).contains("n2.conf, line 6", "priority 100",
-                        "no node is preferred"));
+        assertThat(screen.err).startsWith("note: not needed here: authentication, unicast_src_ip")
+                .anySatisfy(
+                        line -> assertThat(line).startsWith("note: ").endsWith("failure-detection=7200ms"));
+        assertThat(screen.err.getLast()).contains("n2.conf, line 12", "'prioritee'",
+                "did you mean 'priority'?");
     }
 
     @Test
@@ -239,12 +121,15 @@ class KeepalivedCommandTest {
                 "VI_1 100: n2");
     }
 
+    /** keepalived uses no shell, so what a shell would change is quoted. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"\"/usr/bin/killall -0 haproxy\" | kind=process target=haproxy",
-            "\"</dev/tcp/127.0.0.1/80\" | kind=tcp target=\"127.0.0.1:80\"",
-            "\"bash -c '</dev/tcp/127.0.0.1/80'\" | kind=tcp target=\"127.0.0.1:80\"",
-            "/usr/local/bin/check.sh | kind=script target=\"/usr/local/bin/check.sh\""})
-    void processAndPortChecksNeedNoScript(String script, String expected) throws IOException {
+    @CsvSource(delimiter = '#', quoteCharacter = '~', value = {
+            "\"/usr/bin/killall -0 haproxy\" # target=/usr/bin/killall -0 haproxy",
+            "\"</dev/tcp/127.0.0.1/80\" # target=</dev/tcp/127.0.0.1/80",
+            "\"bash -c '</dev/tcp/127.0.0.1/80'\" # target=bash -c '</dev/tcp/127.0.0.1/80'",
+            "\"/bin/curl http://web/?a=1&b=2\" # target=/bin/curl 'http://web/?a=1&b=2'",
+            "\"ps ax | grep -q x\" # target=ps ax | grep -q x"})
+    void aScriptStaysItsCommand(String script, String expected) throws IOException {
         var conf = "vrrp_script chk {\n script " + script + "\n}\n"
                 + instance("MASTER", 100, "track_script {\n chk\n }");
 
@@ -253,35 +138,5 @@ class KeepalivedCommandTest {
 
         assertThat(String.join("\n", screen.out).replace("\"", ""))
                 .contains("chk ocf:quorate:Check").contains(expected.replace("\"", ""));
-    }
-
-    @Test
-    void importsRulesAnnouncementsFaultsAndNeighbours() throws IOException {
-        var common = """
-                global_defs {
-                    notify_fifo /run/told
-                    vrrp_garp_master_refresh 60
-                }
-                bfd_instance uplink {
-                    neighbor_ip 10.0.0.1
-                }
-                """;
-        var more = """
-                garp_master_delay 10
-                notify_fault /bin/true
-                track_bfd {
-                    uplink
-                }
-                virtual_rules {
-                    from 10.0.0.9 table 7
-                }""";
-
-        runImport(common + instance("MASTER", 150, more), common + instance("BACKUP", 100, more));
-
-        assertThat(String.join("\n", screen.out)).contains("announce_delay=10", "announce_refresh=60",
-                "faults=\"link-eth0 uplink\"", "fifo=\"/run/told\"", "notify_fault=",
-                "from 10.0.0.9 table 7");
-        simulateWith("n1 uplink=0", "n2 uplink=1");
-        assertThat(isAt("ip-10.0.0.9", "n2")).isTrue();
     }
 }

@@ -1,7 +1,5 @@
 package org.quorate.crmsh.heartbeat;
 
-import org.quorate.crmsh.imported.SavedText;
-import org.quorate.crmsh.imported.Imported;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -9,11 +7,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.crmsh.imported.Imported;
+import org.quorate.crmsh.imported.SavedText;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.crmsh.language.KnownAgents;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.model.Problem;
 import org.quorate.model.Validation;
 
@@ -24,7 +25,7 @@ class HaresourcesTest {
 
     private static Imported read(String haresources, String haCf, AgentKnowledge agents) {
         return Haresources.read(new SavedText("haresources", haresources), new SavedText("ha.cf", haCf),
-                agents);
+                agents, MachineFacts.UNKNOWN);
     }
 
     private static String text(Imported imported) {
@@ -44,7 +45,7 @@ class HaresourcesTest {
                 node VM1
                 primitive AzureEndpoint heartbeat:AzureEndpoint meta isolation=kill resource-stickiness=0 \
                 op start interval=0s timeout=2min op stop interval=0s timeout=2min \
-                op monitor interval=10s timeout=1min
+                op monitor interval=10s timeout=1min op_params fall=3
                 location AzureEndpoint-prefers-VM1 AzureEndpoint 100: VM1
                 """);
         assertThat(imported.problems()).isEmpty();
@@ -115,6 +116,29 @@ class HaresourcesTest {
                 "systemd:apache2");
         assertThat(said(imported.leftOut())).hasSize(2).first().asString()
                 .startsWith("haresources, line 1: there is no script 'lost' on this node");
+    }
+
+    @Test
+    void prefersTheInitScriptWhereNoSystemdRuns() {
+        var withoutFiles = new MachineFacts() {
+
+            @Override
+            public List<Interface> interfaces() {
+                return List.of();
+            }
+
+            @Override
+            public Look look(String path) {
+                return new Look.Missing(List.of());
+            }
+        };
+
+        var imported = Haresources.read(new SavedText("haresources", "n1 drbddisk::r0 mysqld"),
+                new SavedText("ha.cf", ""),
+                KnownAgents.of("systemd:mysqld", "lsb:mysqld", "heartbeat:mysqld"), withoutFiles);
+
+        assertThat(text(imported)).contains("heartbeat:mysqld");
+        assertThat(said(imported.leftOut()).getFirst()).contains("'r0'", "add a fence device or a watchdog");
     }
 
     @Test

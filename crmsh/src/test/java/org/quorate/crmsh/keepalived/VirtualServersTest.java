@@ -10,6 +10,7 @@ import org.quorate.crmsh.imported.SavedText;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 
@@ -46,7 +47,7 @@ class VirtualServersTest {
         for (int i = 1; i <= confs.length; i++) {
             all.put(new NodeName("n" + i), new SavedText("n" + i + ".conf", confs[i - 1]));
         }
-        return Keepalived.read(NodeConfs.read(all, (_, _) -> List.of()));
+        return Keepalived.read(NodeConfs.read(all, (_, _) -> List.of()), MachineFacts.UNKNOWN);
     }
 
     private static String text(Imported imported) {
@@ -67,11 +68,22 @@ class VirtualServersTest {
                 primitive balancer-192.168.182.100-80 ocf:quorate:VirtualServer params check=tcp \
                 check_interval=6 check_timeout=3 fall=4 ip=192.168.182.100 method=dr \
                 persistence=50 port=80 scheduler=rr servers="192.168.182.141:80 192.168.182.142:80=2" \
-                sorry_server="192.168.182.9:80" op monitor interval=5s
+                sorry_server="192.168.182.9:80" op monitor interval=5s op start interval=0s timeout=60s
                 clone balancer-192.168.182.100-80-clone balancer-192.168.182.100-80
                 """);
         assertThat(said(imported.leftOut())).singleElement().asString()
                 .startsWith("n1.conf, line 14: 'delay_before_retry' is left out");
+    }
+
+    @Test
+    void eachNodeHasItsOwnRealServersAndTheAddressPrefersABalancer() {
+        var first = BLOCK + "vrrp_instance VI_1 {\n virtual_ipaddress {\n 192.168.182.100\n }\n}\n";
+
+        var text = text(read(first, first.replace("182.142", "182.143")));
+
+        assertThat(text).contains("rule #uname eq n1 servers=\"192.168.182.141:80 192.168.182.142:80=2\"",
+                "rule #uname eq n2 servers=\"192.168.182.141:80 192.168.182.143:80=2\"",
+                "50000: VI_1 balancer-192.168.182.100-80-clone");
     }
 
     @Test
@@ -110,12 +122,7 @@ class VirtualServersTest {
     }
 
     @Test
-    void reportsErrorsAndDifferences() {
-        var imported = read(BLOCK, BLOCK.replace("lb_algo rr", "lb_algo wrr"));
-        assertThat(said(imported.leftOut())).anySatisfy(line -> assertThat(line).startsWith(
-                "n2.conf, line 1: virtual_server 192.168.182.100 80 differs from the one in "
-                        + "n1.conf, line 1"));
-
+    void reportsErrors() {
         var wrong = read(BLOCK.replace("182.141 80", "182.1410 80").replace("weight 2", "weight two")
                 .replace("sorry_server 192.168.182.9 80", "sorry_server 192.168.182.9"));
 

@@ -1,0 +1,96 @@
+package org.quorate.crmsh.keepalived;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.quorate.agent.check.KeepalivedStops;
+import org.quorate.agent.check.Subject.Habit;
+import org.quorate.crmsh.imported.Word;
+import org.quorate.crmsh.lint.MachineFacts;
+import org.quorate.crmsh.lint.MachineFacts.Look;
+import org.quorate.model.Durations;
+
+/**
+ * One node's {@code vrrp_script}. It always stays a command, because a built-in check would judge some
+ * processes or ports differently.
+ */
+record ScriptCheck(Statement definition, NodeConf machine, MachineFacts files) {
+
+    private static final String SOON = "1s";
+
+    private Word command() {
+        return definition.value("script").orElse(definition.keyword().with(""));
+    }
+
+    /** The script's text, from its place on this machine, or else from the folder of the node's file. */
+    private Optional<String> text() {
+        var path = KeepalivedStops.call(command().text().strip()).file();
+        var folder = machine.file().substring(0, machine.file().lastIndexOf('/') + 1);
+        return Stream.of(path, folder + path.substring(path.lastIndexOf('/') + 1))
+                .filter(_ -> path.startsWith("/"))
+                .map(files::look)
+                .flatMap(look -> look instanceof Look.Found(var script) ? script.stream() : Stream.empty())
+                .findFirst();
+    }
+
+    /** Whether it gives up the addresses of all instances by stopping keepalived. */
+    boolean stopsKeepalived() {
+        return KeepalivedStops.areIn(command().text()) || text()
+                .filter(text -> KeepalivedStops.areIn(text) && KeepalivedStops.shellOf(text).isPresent())
+                .isPresent();
+    }
+
+    Duration interval(ImportProblems findings) {
+        return Durations.parse(findings.seconds(definition, "interval", SOON)).orElseThrow();
+    }
+
+    /** @param isBonus whether passing raises the priority; then failing is like being ignored */
+    Map<String, String> parameters(boolean isBonus, ImportProblems findings) {
+        if (command().text().isBlank()) {
+            findings.refuse(definition.keyword(), "'" + definition.name() + "' has no script");
+        }
+        var parameters = new TreeMap<>(
+                Map.of("kind", "script", "target", ScriptCommands.of(command(), findings)));
+        ScriptCommands.user(definition.value("user"), machine)
+                .ifPresent(user -> parameters.put("user", user));
+        parameters.put("timeout",
+                findings.seconds(definition, "timeout", findings.seconds(definition, "interval", SOON)));
+        parameters.remove("timeout", SOON);
+        for (var name : List.of("rise", "fall")) {
+            parameters.put(name, Integer.toString(findings.whole(definition, name, 1, 1, 1000)));
+            parameters.remove(name, "1");
+        }
+        definition.last("init_fail").ifPresent(_ -> parameters.put("init_fail", "true"));
+        if (!isBonus && !ScriptCommands.needsShell(command())) {
+            parameters.put(Habit.PASS_IF_MISSING.parameter(), "true");
+        }
+        if (stopsKeepalived()) {
+            parameters.put(Habit.STOPS_KEEPALIVED.parameter(), "true");
+            parameters.remove("fall");
+        }
+        report(findings);
+        return parameters;
+    }
+
+    private void report(ImportProblems findings) {
+        if (stopsKeepalived()) {
+            findings.leaveOut(command(),
+                    "'" + definition.name() + "' stops keepalived; here it fails at that command,"
+                            + " and " + machine.node()
+                            + " is in FAULT with all its instances until the script passes again");
+        } else if (text().filter(text -> text.matches("(?s).*\\b(stop|kill)\\w*\\W+keepalived.*"))
+                .isPresent()) {
+            findings.leaveOut(command(),
+                    "'" + definition.name() + "' seems to stop keepalived, which moves nothing"
+                            + " here; let it exit with 1 instead, or use kind=process");
+        }
+        if (definition.last("script").filter(line -> line.arguments().size() > 1).isPresent()) {
+            findings.note(command(),
+                    "the words after '" + command() + "' are left out, as keepalived ignores them;"
+                            + " a command with arguments needs quotes");
+        }
+    }
+}
