@@ -71,6 +71,10 @@ public sealed interface Takeover {
             } else if (!owner.isLost() && !isItself(other, claim)) {
                 situation.node(owner.node()).filter(NodeView::isMember).ifPresent(
                         node -> askMember(new Held(other.resource(), node.name()), node, held, reasons));
+            } else if (owner.isLost()) {
+                // A claim waits for the probe of a node that is back. A condemned node gets no probe.
+                situation.node(owner.node()).filter(node -> node.availability() == Availability.TO_BE_FENCED)
+                        .ifPresent(node -> reasons.add(beingFenced(other.resource(), node)));
             }
         }
         for (var active : resource.history().activeNodes()) {
