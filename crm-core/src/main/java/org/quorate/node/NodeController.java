@@ -114,8 +114,11 @@ public final class NodeController {
         return Owners.timings(step.cluster().configuration()).lease();
     }
 
+    /** A leave cannot be taken back, because the log may have it already. */
     private static void asked(NodeStep step, Intent intent) {
         switch (step.state.phase()) {
+            case Phase.In in when in.intent() == Intent.LEAVE -> {
+            }
             case Phase.Joining(var tried, var notBefore, _, var since) ->
                 step.state = step.state.withPhase(new Phase.Joining(tried, notBefore, intent, since));
             case Phase.In(var mine, _) -> step.state = step.state.withPhase(new Phase.In(mine, intent));

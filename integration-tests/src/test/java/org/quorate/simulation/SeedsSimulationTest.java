@@ -194,6 +194,10 @@ class SeedsSimulationTest {
             "940002512, 3",
             // A group was stopped while the probe of the promoted instance that it needs was still running.
             "2612308025, 2+1",
+            // A node was condemned before it had probed its resource. That started before the fencing.
+            "2612411428, 3",
+            // A node that was leaving was asked to restart, and did neither.
+            "2612413835, 2+1",
             // Simulator bugs: a lease outlived its incarnation; a restart lengthened the quorum-grace; a new
             // voter was not upgraded; a resource that was found unexpectedly had a promise.
             "2612302387, 2+1", "2612304061, 2+1", "2612308073, 2+1", "2612301778, 3"})
