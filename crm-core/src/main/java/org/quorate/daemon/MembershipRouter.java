@@ -2,6 +2,7 @@ package org.quorate.daemon;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.daemon.journal.HistoryStore;
@@ -73,13 +74,14 @@ final class MembershipRouter {
                 to.control().touch();
             }
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
-                to.dc().offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + millis(silentFor)));
+                to.dc().offer(new DcEvent.NodeSilent(node, incarnation, Collections.max(silentFor.values()),
+                        "silent for " + millis(silentFor)));
             case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stoodStill) -> {
                 var why = "its log is stuck at " + index + " for " + stoodStill.toMillis() + " ms";
                 if (node.equals(self)) {
                     to.loop().mustEnd(why + " (is its disk stalled, or the log's port blocked?)");
                 } else {
-                    to.dc().offer(new DcEvent.NodeSilent(node, incarnation, why));
+                    to.dc().offer(new DcEvent.NodeSilent(node, incarnation, stoodStill, why));
                 }
             }
             case MembershipEvent.ContactLost(var since) ->

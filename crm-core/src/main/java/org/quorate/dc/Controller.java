@@ -94,17 +94,18 @@ public final class Controller {
 
     /**
      * Whether the node's daemon is in a planned restart. A silent node is reported repeatedly, so one report
-     * can be ignored. A wall clock that was set back does not prolong that.
+     * can be ignored. The silence decides, because the wall clocks of two nodes may differ.
      */
-    private static boolean isExpectedBack(NodeStatus node, Instant now) {
+    private static boolean isExpectedBack(NodeStatus node, Duration silence) {
         return node.presence() == NodeStatus.Presence.RESTARTING
-                && Duration.between(node.since(), now).abs().compareTo(Command.NodeRestarting.WINDOW) < 0;
+                && silence.compareTo(Command.NodeRestarting.WINDOW) < 0;
     }
 
     private static Step nodeSilent(DcState state, DcEvent.NodeSilent silent, Instant now) {
         var known = state.cluster().nodes().get(silent.node());
         if (state.office() == Office.OUT || known == null || !known.isMember()
-                || !known.incarnation().equals(silent.incarnation()) || isExpectedBack(known, now)) {
+                || !known.incarnation().equals(silent.incarnation())
+                || isExpectedBack(known, silent.lasted())) {
             return new Step(state, List.of());
         }
         var number = state.lastNumber() + 1;

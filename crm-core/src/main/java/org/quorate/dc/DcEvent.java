@@ -1,5 +1,6 @@
 package org.quorate.dc;
 
+import java.time.Duration;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
@@ -14,7 +15,8 @@ public sealed interface DcEvent {
     record LeadershipChanged(Leadership leadership) implements DcEvent {}
 
     /** A majority of voters has not heard from this incarnation for failure-detection, or it is stuck. */
-    record NodeSilent(NodeName node, Incarnation incarnation, String why) implements DcEvent {}
+    record NodeSilent(NodeName node, Incarnation incarnation, Duration lasted,
+            String why) implements DcEvent {}
 
     /** The proposal of that number was answered. */
     record ProposalEnded(long proposal, Answer answer) implements DcEvent {}

@@ -26,7 +26,7 @@ class ControllerTest extends ControllerFixture {
         applied();
         assertThat(effects).isEmpty();
 
-        tell(new DcEvent.NodeSilent(n("n2"), i(1), "silent"));
+        tell(new DcEvent.NodeSilent(n("n2"), i(1), Duration.ofSeconds(1), "silent"));
         assertThat(effects).isEmpty();
 
         tell(new DcEvent.LeadershipChanged(new Leadership.Follows(n("n2"), 1)));
@@ -182,16 +182,16 @@ class ControllerTest extends ControllerFixture {
         applied();
         lead();
 
-        tell(new DcEvent.NodeSilent(n("n2"), i(1), "silent"));
+        tell(new DcEvent.NodeSilent(n("n2"), i(1), Duration.ofSeconds(1), "silent"));
         assertThat(proposal().command()).isEqualTo(new Command.NodeLost(n("n2"), i(1), "silent", NOON));
         story.apply(proposal().command());
         applied();
 
-        tell(new DcEvent.NodeSilent(n("n2"), i(1), "silent"));
+        tell(new DcEvent.NodeSilent(n("n2"), i(1), Duration.ofSeconds(1), "silent"));
         assertThat(proposals()).isEmpty();
-        tell(new DcEvent.NodeSilent(n("n3"), i(2), "silent"));
+        tell(new DcEvent.NodeSilent(n("n3"), i(2), Duration.ofSeconds(1), "silent"));
         assertThat(proposals()).isEmpty();
-        tell(new DcEvent.NodeSilent(n("n8"), i(1), "silent"));
+        tell(new DcEvent.NodeSilent(n("n8"), i(1), Duration.ofSeconds(1), "silent"));
         assertThat(proposals()).isEmpty();
     }
 
@@ -201,11 +201,12 @@ class ControllerTest extends ControllerFixture {
         applied();
         lead();
 
-        tell(new DcEvent.NodeSilent(n("n2"), i(1), "silent"));
+        // The DC's wall clock is an hour ahead of that node's.
+        now = NOON.plusSeconds(3600);
+        tell(new DcEvent.NodeSilent(n("n2"), i(1), Duration.ofSeconds(1), "silent"));
         assertThat(proposals()).noneMatch(proposal -> proposal.command() instanceof Command.NodeLost);
 
-        now = NOON.plus(Command.NodeRestarting.WINDOW);
-        tell(new DcEvent.NodeSilent(n("n2"), i(1), "silent"));
+        tell(new DcEvent.NodeSilent(n("n2"), i(1), Command.NodeRestarting.WINDOW, "silent"));
         assertThat(proposals()).anyMatch(proposal -> proposal.command() instanceof Command.NodeLost);
     }
 

@@ -207,7 +207,7 @@ final class TinyCluster {
             if (known.isMember() && silent >= FAILURE_DETECTION.toNanos()) {
                 nodes.values()
                         .forEach(other -> other.dc(new DcEvent.NodeSilent(node.name(), known.incarnation(),
-                                "silent")));
+                                Duration.ofNanos(silent), "silent")));
             }
         } else if (known.incarnation().equals(incarnation) && known.isMember()) {
             lastAnswer.put(owner, now);

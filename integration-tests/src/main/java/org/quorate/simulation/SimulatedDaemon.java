@@ -1,6 +1,7 @@
 package org.quorate.simulation;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.dc.DcEvent;
@@ -267,11 +268,13 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
                 loops.offer(new DcEvent.LeadershipChanged(leadership));
             }
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
-                loops.offer(new DcEvent.NodeSilent(node, incarnation, "silent for " + silentFor));
+                loops.offer(new DcEvent.NodeSilent(node, incarnation, Collections.max(silentFor.values()),
+                        "silent for " + silentFor));
             case MembershipEvent.NodeStalled stalled when stalled.node().equals(name()) -> machine.loseLog();
             case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stood) ->
-                loops.offer(new DcEvent.NodeSilent(node, incarnation, "its log is stuck at " + index + " for "
-                        + stood.toMillis() + " ms"));
+                loops.offer(new DcEvent.NodeSilent(node, incarnation, stood,
+                        "its log is stuck at " + index + " for "
+                                + stood.toMillis() + " ms"));
             case MembershipEvent.TakeoverCleared(var question) -> performer.takeoverCleared(question);
             case MembershipEvent.ContactLost _,MembershipEvent.Notice _ ->
                 machine.world().trace().add(machine, event::toString);

@@ -1,5 +1,6 @@
 package org.quorate.simulation;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -219,7 +220,8 @@ final class TroubleMaker {
         world.disturbedUntil(world.agenda().now());
         if (known != null) {
             targets.target(Trouble.Target.LEADER).flatMap(TroubleMaker::daemon).ifPresent(dc -> dc.loops()
-                    .offer(new DcEvent.NodeSilent(machine.name(), known.incarnation(), "its log is stuck")));
+                    .offer(new DcEvent.NodeSilent(machine.name(), known.incarnation(), Duration.ZERO,
+                            "its log is stuck")));
         }
     }
 
