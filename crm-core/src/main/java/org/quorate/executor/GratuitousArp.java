@@ -2,6 +2,8 @@ package org.quorate.executor;
 
 import java.lang.foreign.Arena;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import org.slf4j.LoggerFactory;
 final class GratuitousArp {
 
     private static final Logger LOG = LoggerFactory.getLogger(GratuitousArp.class);
+    static final int ETHERNET_BYTES = 6;
     private static final int TIMES = 5;
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final short AF_PACKET = 17;
@@ -24,8 +27,18 @@ final class GratuitousArp {
 
     private GratuitousArp() {}
 
+    /** Announces in the background, if the address is on an Ethernet interface. */
+    static void begin(NodeAddress address) throws SocketException {
+        var link = NetworkInterface.getByName(address.nic());
+        var mac = link == null ? null : link.getHardwareAddress();
+        if (link != null && mac != null && mac.length == ETHERNET_BYTES) {
+            Thread.ofPlatform().name("announce").daemon()
+                    .start(() -> announce(address, link.getIndex(), mac));
+        }
+    }
+
     /** Takes a second. Stops if the address is removed, so as not to divert traffic from its next owner. */
-    static void announce(NodeAddress address, int link, byte[] mac) {
+    private static void announce(NodeAddress address, int link, byte[] mac) {
         int socket = Sockets.open(AF_PACKET);
         try (var arena = Arena.ofConfined()) {
             var place = arena.allocate(20, Integer.BYTES);

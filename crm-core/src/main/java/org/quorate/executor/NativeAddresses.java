@@ -23,7 +23,6 @@ record NativeAddresses(Operations agents) implements Operations {
 
     private static final AgentName AGENT = AgentName.ocf("quorate", "IPaddr");
     private static final Set<String> KNOWN = Set.of("ip", "nic", "cidr_netmask");
-    private static final int ETHERNET_BYTES = 6;
     /** The prefix lengths of networks that have a broadcast address. */
     private static final Pattern PREFIX = Pattern.compile("[1-9]|[12]\\d|30");
 
@@ -46,7 +45,7 @@ record NativeAddresses(Operations agents) implements Operations {
         try {
             return ip.isPresent() && (there.isEmpty()
                     ? call.action() == AgentAction.START && start(call, ip.get(), present, run)
-                    : call.action() == AgentAction.STOP && Rtnetlink.remove(there) == there.size());
+                    : call.action() == AgentAction.STOP && Rtnetlink.remove(there).size() == there.size());
         } catch (IOException e) {
             return false;
         }
@@ -62,7 +61,7 @@ record NativeAddresses(Operations agents) implements Operations {
         var prefix = call.parameters().getOrDefault("cidr_netmask", Integer.toString(network.get().prefix()));
         var link = NetworkInterface.getByName(network.get().nic());
         var mac = link == null ? null : link.getHardwareAddress();
-        if (link == null || mac == null || mac.length != ETHERNET_BYTES || !link.isUp()
+        if (link == null || mac == null || mac.length != GratuitousArp.ETHERNET_BYTES || !link.isUp()
                 || !PREFIX.matcher(prefix).matches()) {
             return false;
         }
@@ -73,8 +72,7 @@ record NativeAddresses(Operations agents) implements Operations {
                 return false;
             }
         }
-        Thread.ofPlatform().name("announce").daemon()
-                .start(() -> GratuitousArp.announce(address, link.getIndex(), mac));
+        GratuitousArp.begin(address);
         return true;
     }
 

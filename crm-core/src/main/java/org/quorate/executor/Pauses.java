@@ -116,7 +116,7 @@ public final class Pauses {
     }
 
     /**
-     * Thaws the resource. If it had addresses, its start restores and announces them.
+     * Thaws the resource. If it had addresses they are put back, and its start sees to any that are not.
      *
      * @param runs is not called if a pause or a kill comes first
      */
@@ -126,6 +126,7 @@ public final class Pauses {
             if (!records.has(resource) || !cgroups.thaw(resource)) {
                 runs.accept(false);
             } else if (traces.hasAddresses(start)) {
+                traces.restoreAddresses(resource);
                 startAgain(start, new Resuming(new AgentRun(), runs));
             } else {
                 endPause(resource);

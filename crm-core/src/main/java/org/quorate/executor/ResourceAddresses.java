@@ -1,6 +1,7 @@
 package org.quorate.executor;
 
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +46,8 @@ final class ResourceAddresses {
     private final Path earlier;
     /** A cache of {@link #notes}. */
     private final Map<String, Set<NodeAddress>> brought = new ConcurrentHashMap<>();
+    /** What the last pause of each resource took away. */
+    private final Map<String, List<Rtnetlink.Told>> withdrawn = new ConcurrentHashMap<>();
     /** The last call of each address agent. */
     private final Map<String, AgentCall> named = new ConcurrentHashMap<>();
 
@@ -106,6 +110,7 @@ final class ResourceAddresses {
     void forget(String resource) throws IOException {
         brought.remove(resource);
         named.remove(resource);
+        withdrawn.remove(resource);
         Files.deleteIfExists(notes.resolve(resource));
     }
 
@@ -113,6 +118,7 @@ final class ResourceAddresses {
     int remove(String resource) {
         try {
             int removed = withdraw(resource);
+            withdrawn.remove(resource);
             brought.remove(resource);
             Files.deleteIfExists(notes.resolve(resource));
             return removed;
@@ -134,12 +140,30 @@ final class ResourceAddresses {
         if (meant.isEmpty()) {
             return 0;
         }
-        int removed = Rtnetlink.remove(meant);
-        if (removed < meant.size()
+        var removed = Rtnetlink.remove(meant);
+        withdrawn.put(resource, removed);
+        if (removed.size() < meant.size()
                 && Rtnetlink.addresses().stream().map(Rtnetlink.Told::address).anyMatch(meant::contains)) {
             throw new IOException("the kernel does not remove all of " + meant);
         }
-        return removed;
+        return removed.size();
+    }
+
+    /**
+     * Puts back the IPv4 addresses that this daemon withdrew, and announces them. An agent can take most of
+     * a second for that while the cluster elects a leader after the same outage.
+     */
+    void restore(String resource) {
+        try {
+            for (var told : Objects.requireNonNullElse(withdrawn.remove(resource),
+                    List.<Rtnetlink.Told>of())) {
+                if (told.address().address() instanceof Inet4Address && Rtnetlink.restore(told)) {
+                    GratuitousArp.begin(told.address());
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("addresses are left to the agent resource={} why=\"{}\"", resource, e.getMessage());
+        }
     }
 
     /** Whether the resource needs addresses to run. */

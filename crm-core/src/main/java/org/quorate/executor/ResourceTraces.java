@@ -127,6 +127,10 @@ final class ResourceTraces {
         addresses.withdraw(resource);
     }
 
+    void restoreAddresses(String resource) {
+        addresses.restore(resource);
+    }
+
     /** Whether a pause takes addresses from the resource. */
     boolean hasAddresses(AgentCall call) {
         return addresses.has(call);

@@ -94,17 +94,26 @@ final class Rtnetlink {
         }
     }
 
-    /** Removes those of the addresses that are present, and returns their number. */
-    static int remove(Set<NodeAddress> meant) throws IOException {
+    /** Removes those of the addresses that are present, and returns them. */
+    static List<Told> remove(Set<NodeAddress> meant) throws IOException {
         try (var kernel = new NetlinkSocket()) {
-            int removed = 0;
+            var removed = new ArrayList<Told>();
             for (var told : kernel.addresses()) {
                 if (meant.contains(told.address())) {
                     keepSecondaries(told.address().nic());
-                    removed += kernel.does(RTM_DELADDR, 0, told.told()) ? 1 : 0;
+                    if (kernel.does(RTM_DELADDR, 0, told.told())) {
+                        removed.add(told);
+                    }
                 }
             }
             return removed;
+        }
+    }
+
+    /** Puts a removed address back, with its label and scope. Returns false if the kernel refuses. */
+    static boolean restore(Told removed) throws IOException {
+        try (var kernel = new NetlinkSocket()) {
+            return kernel.does(RTM_NEWADDR, CREATE_EXCLUSIVELY, removed.told());
         }
     }
 

@@ -57,7 +57,9 @@ final class PauseProgram {
         look("start");
         executor.pauses().pause("vip", answers::add);
         look("pause");
-        executor.pauses().resume(START, answers::add);
+        // This agent adds nothing, so the address must come from the daemon.
+        executor.pauses().resume(new AgentCall("vip", AgentName.ocf("quorate", "Dummy"), AgentAction.START,
+                new TreeMap<>(), new TreeMap<>(), START.timeout()), answers::add);
         look("resume");
         answers.add(pauseByGuardian());
         look("guardian");
