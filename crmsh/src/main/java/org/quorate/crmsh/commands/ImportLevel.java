@@ -50,12 +50,15 @@ final class ImportLevel implements Level {
         }
     }
 
-    /** What will behave differently comes last, so that it stays on the screen. */
+    /**
+     * What will behave differently comes last, so that it stays on the screen. Notes look like comments,
+     * which do no harm where both outputs are saved together.
+     */
     private static void report(Imported imported, Collection<SavedText> files, Session session) {
-        imported.notes().forEach(note -> session.screen().errorLine("note: " + note));
+        imported.notes().forEach(note -> session.screen().errorLine("# " + note));
         if (imported.configuration().nodes().size() == 2) {
             session.screen().errorLine(
-                    "note: two machines alone have no majority when one fails, and then nothing moves;"
+                    "# two machines alone have no majority when one fails, and then nothing moves;"
                             + " add an arbiter as the third vote: crm help cluster add");
         }
         var differences = new ArrayList<>(imported.problems());
@@ -64,7 +67,7 @@ final class ImportLevel implements Level {
         differences.addAll(imported.leftOut());
         if (!differences.isEmpty()) {
             session.screen()
-                    .errorLine("Check these before you rely on it; they may behave differently than before:");
+                    .errorLine("# These may behave differently than before:");
         }
         session.warn(differences);
     }

@@ -1,12 +1,15 @@
 package org.quorate.crmsh.lint;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.quorate.crmsh.lint.MachineFacts.Look;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
+import org.quorate.model.Resource;
 import org.quorate.model.Resource.Primitive;
+import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
 /** Finds missing programs and files, and checks that can never fail. */
@@ -37,7 +40,12 @@ final class ScriptRules {
                 .map(primitive -> PlainParameters.of(primitive).getOrDefault("directory", ""))
                 .filter(directory -> directory.startsWith("/")).map(directory -> directory + "/").toList();
         var rules = new ScriptRules(machine, mounted);
-        configuration.primitives().forEach(rules::check);
+        var templates = new HashSet<ResourceId>();
+        configuration.primitives().stream()
+                .filter(one -> !(configuration.resource(one.id())
+                        .orElse(one) instanceof Resource.Derived derived)
+                        || !derived.params().isEmpty() || templates.add(derived.template()))
+                .forEach(rules::check);
         return rules.findings.stream().distinct().toList();
     }
 

@@ -63,9 +63,9 @@ class KeepalivedCommandTest extends KeepalivedImporting {
         runImport(instance("MASTER", 100, "advert_int 2\n    authentication {\n auth_type PASS\n }"),
                 instance("BACKUP", 100, "advert_int 2\n unicast_src_ip 10.0.0.2\n prioritee 7"));
 
-        assertThat(screen.err).startsWith("note: not needed here: authentication, unicast_src_ip")
+        assertThat(screen.err).startsWith("# not needed here: authentication, unicast_src_ip")
                 .anySatisfy(
-                        line -> assertThat(line).startsWith("note: ").endsWith("failure-detection=7200ms"));
+                        line -> assertThat(line).startsWith("# ").endsWith("failure-detection=7200ms"));
         assertThat(screen.err.getLast()).contains("n2.conf, line 12", "'prioritee'",
                 "did you mean 'priority'?");
     }
