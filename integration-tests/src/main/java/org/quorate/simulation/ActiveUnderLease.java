@@ -17,15 +17,16 @@ final class ActiveUnderLease implements Invariant {
 
     /**
      * Whether a node has had a resource for which it promised nothing, so that only the stored wait limits
-     * it. That is one which a probe finds where none was expected, or in the middle of a live migration.
+     * it. That is one which a probe finds where none was expected, or in the middle of a move.
      */
     private boolean isUnpromised;
 
     @Override
     public void agreed(World world, Agreed entry) {
         isUnpromised |= switch (entry.command()) {
-            case Command.TermsTaken taken ->
-                world.cib() == SimulatedCib.MIGRATING && !taken.unguarded().isEmpty();
+            case Command.TermsTaken taken -> taken.unguarded().stream()
+                    .anyMatch(id -> world.cib() == SimulatedCib.MIGRATING
+                            || entry.before().resource(id).owners().size() > 1);
             case Command.ActionResult _,Command.ActionResults _ -> hasFoundAnOwner(entry);
             default -> false;
         };

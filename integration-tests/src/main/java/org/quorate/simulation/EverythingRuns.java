@@ -7,6 +7,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.simulation.Services.Truth;
+import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Kind;
 
@@ -37,9 +38,9 @@ final class EverythingRuns implements Invariant {
                 continue;
             }
             boolean isPromotable = world.claim(primitive.id()) == Claim.PROMOTE;
-            long running = world.machines().stream().map(Machine::services)
-                    .filter(s -> s.active().get(primitive.id()) == Truth.HONEST
-                            && (!isPromotable || s.isPromoted(primitive.id())))
+            long running = world.machines().stream()
+                    .filter(machine -> runs(state, machine, primitive.id())
+                            && (!isPromotable || machine.services().isPromoted(primitive.id())))
                     .count();
             long wanted = isStopped(state, primitive.id()) ? 0 : 1;
             require(running == wanted, () -> primitive.id() + (isPromotable ? " is promoted " : " runs ")
@@ -48,6 +49,13 @@ final class EverythingRuns implements Invariant {
                             .stream().map(n -> n.presence().toString()).collect(Collectors.joining(" ")));
         }
         requireInstances(world);
+    }
+
+    /** A false "not running" counts only if the cluster has heard it. */
+    private static boolean runs(ClusterState state, Machine machine, ResourceId id) {
+        var truth = machine.services().active().get(id);
+        return truth == Truth.HONEST || (truth == Truth.DENIED
+                && state.resource(id).on(machine.name()).activity() instanceof Activity.Active);
     }
 
     /** Unique clone instances run, as far as there are enough nodes, and one of them is promoted. */

@@ -60,6 +60,7 @@ final class FencedBeforeTakeover implements Invariant {
         if (operation.equals("migrate_to_0") && known != null) {
             // The target may have booted meanwhile.
             machine.world().machines().stream()
+                    .filter(target -> !target.name().equals(machine.name()))
                     .filter(target -> target.services().active().containsKey(new ResourceId(resource)))
                     .forEach(target -> known.add(target.name()));
         }

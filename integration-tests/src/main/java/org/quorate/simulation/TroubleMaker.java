@@ -227,12 +227,9 @@ final class TroubleMaker {
 
     private List<Way> around(Machine machine) {
         var ways = new ArrayList<Way>();
-        for (var other : world.machines()) {
-            if (other != machine) {
-                ways.add(new Way(machine.name(), other.name()));
-                ways.add(new Way(other.name(), machine.name()));
-            }
-        }
+        var self = machine.name();
+        world.machines().stream().map(Machine::name).filter(other -> !other.equals(self))
+                .forEach(other -> ways.addAll(List.of(new Way(self, other), new Way(other, self))));
         return ways;
     }
 
