@@ -165,6 +165,7 @@ class HaresourcesCommandTest {
         var forced = new ShellOptions(Set.of(ShellOptions.Flag.FORCE), ShellOptions.LIMIT, "", null, null);
         assertThat(crm(forced, "import", "haresources", haresources)).isEqualTo(ExitStatus.DONE);
         assertThat(String.join("\n", screen.out)).contains("httpd").doesNotContain("256");
-        assertThat(screen.err).hasSize(3).allMatch(line -> line.startsWith("warning: "));
+        assertThat(screen.err).filteredOn(line -> !line.startsWith("# ")).hasSize(3)
+                .allMatch(line -> line.startsWith("warning: "));
     }
 }

@@ -28,9 +28,11 @@ class ArchitectureTest {
         return List.of(
                 pure("language", SHELL + "language..", "org.quorate.cib.."),
                 pure("imported", SHELL + "language..", SHELL + "imported.."),
-                pure("heartbeat", SHELL + "language..", SHELL + "imported..", SHELL + "heartbeat.."),
+                pure("heartbeat", SHELL + "language..", SHELL + "imported..", SHELL + "lint..",
+                        SHELL + "heartbeat.."),
                 pure("lint", SHELL + "lint.."),
-                pure("keepalived", SHELL + "language..", SHELL + "imported..", SHELL + "keepalived.."),
+                pure("keepalived", SHELL + "language..", SHELL + "imported..", SHELL + "lint..",
+                        SHELL + "keepalived.."),
                 pure("completion", SHELL + "language..", SHELL + "completion.."),
                 noClasses().that().resideOutsideOfPackage(SHELL + "terminal..")
                         .should().dependOnClassesThat().resideInAPackage("org.jline..")
