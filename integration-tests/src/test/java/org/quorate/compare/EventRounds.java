@@ -17,7 +17,8 @@ final class EventRounds {
     private EventRounds() {}
 
     static List<List<EventLane>> all() {
-        return List.of(List.of(fineFigures()), List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()), mishaps());
+        return List.of(List.of(fineFigures()), List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()),
+                mishapsOfNginx(), mishapsOfTheDatabase());
     }
 
     private static EventLane fineFigures() {
@@ -40,7 +41,7 @@ final class EventRounds {
                         HiccupEvents.pausesOfTheOthers(DATABASE, 200, 3000, 30_000)));
     }
 
-    private static List<EventLane> mishaps() {
+    private static List<EventLane> mishapsOfNginx() {
         return List.of(
                 lane(NGINX_WITH_GRACE, Stream.of(HiccupEvents.ofTheServingNode(NGINX_WITH_GRACE, 3000),
                         HiccupEvents.blackouts(3000), HiccupEvents.pausesOfTheOthers(NGINX_WITH_GRACE, 3000),
@@ -52,7 +53,11 @@ final class EventRounds {
                                 OperatorEvents.allShutDown(Duration.ofSeconds(5))))),
                 new EventLane(NGINX,
                         List.of(EquipmentEvents.ownDiskStalls(), EquipmentEvents.diskOfTheDcStalls(),
-                                EquipmentEvents.dcAfterBlackout())),
+                                EquipmentEvents.dcAfterBlackout())));
+    }
+
+    private static List<EventLane> mishapsOfTheDatabase() {
+        return List.of(
                 lane(DATABASE, Stream.of(OperatorEvents.inMaintenance(),
                         List.of(OperatorEvents.notInstalled(), OutageEvents.serverKilled(1),
                                 OutageEvents.plannedMove(1), EquipmentEvents.deviceRefuses()))),
