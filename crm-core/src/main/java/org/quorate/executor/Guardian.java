@@ -6,13 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.ProcessTable.Stat;
 import org.quorate.node.isolation.GuardOrders;
@@ -44,11 +45,15 @@ public final class Guardian implements AutoCloseable {
     private final List<String> command;
     private final OrderFiles files;
     private final Inheritance inheritance;
+    /** When the inherited deadlines were enforced. Empty once this daemon has given its own orders. */
+    private OptionalLong inheritedAt;
     private volatile GuardOrders orders;
     private volatile Process process;
     private volatile boolean closed;
 
-    private Guardian(Path runFolder, List<String> command, OrderFiles files) throws IOException {
+    private Guardian(Path runFolder, List<String> command, OrderFiles files, long startedAt)
+            throws IOException {
+        inheritedAt = OptionalLong.of(startedAt);
         this.runFolder = runFolder;
         this.command = command;
         this.files = files;
@@ -73,26 +78,31 @@ public final class Guardian implements AutoCloseable {
         var self = ProcessTable.stat(ProcessHandle.current().pid())
                 .orElseThrow(() -> new IOException("/proc does not show this process"));
         var files = OrderFiles.inherit(run, self);
-        long now = Posix.bootTime().toNanos();
-        var listed = files.listed().orElse(GuardOrders.NONE);
-        if (files.unlisted() <= now
-                || listed.holds().keySet().stream()
-                        .anyMatch(resource -> listed.isTooLateFor(resource, now))) {
-            LOG.warn(
-                    "an earlier run of the daemon missed a deadline: what was due is paused or "
-                            + "killed");
-            giveUp(command(settings, script, "now"));
-        }
-        if (files.unlisted() <= now) {
-            files.dropUnlisted();
-        }
+        var command = command(settings, script);
+        long now = enforceInherited(files, command, Long.MIN_VALUE);
         var earlier = readNoted(run);
-        var guardian = new Guardian(run, command(settings, script), files);
+        var guardian = new Guardian(run, command, files, now);
         guardian.note();
         // With it, 'quorated guard' starts a guardian when there is no daemon to do so.
         GuardianNotes.write(run.resolve("guardian.command"), guardian.command);
         earlier.filter(OrphanAgents::isThere).ifPresent(stat -> Posix.kill(stat.pid()));
         return guardian;
+    }
+
+    /** Enforces the inherited deadlines if one has passed since that time, and returns the time now. */
+    private static long enforceInherited(OrderFiles files, List<String> command, long since)
+            throws IOException {
+        long now = Posix.bootTime().toNanos();
+        var listed = files.listed().orElse(GuardOrders.NONE);
+        if (files.unlisted() <= now || listed.holds().keySet().stream()
+                .anyMatch(id -> listed.isTooLateFor(id, now) && !listed.isTooLateFor(id, since))) {
+            LOG.warn("an earlier run of the daemon missed a deadline: what was due is paused or killed");
+            giveUp(Stream.concat(command.stream(), Stream.of("now")).toList());
+        }
+        if (files.unlisted() <= now) {
+            files.dropUnlisted();
+        }
+        return now;
     }
 
     /** Records the guardian's process for the daemon's next run. */
@@ -146,8 +156,15 @@ public final class Guardian implements AutoCloseable {
         return inheritance;
     }
 
-    /** Replaces the orders. The guardian obeys the new ones from now on. */
+    /**
+     * Replaces the orders. The guardian obeys the new ones from now on. The first orders leave out what is
+     * overdue, and the guardian may not have woken for that yet.
+     */
     public synchronized void instruct(GuardOrders changed) throws IOException {
+        if (inheritedAt.isPresent()) {
+            enforceInherited(files, command, inheritedAt.getAsLong());
+            inheritedAt = OptionalLong.empty();
+        }
         files.write(changed);
         orders = changed;
     }
@@ -174,15 +191,12 @@ public final class Guardian implements AutoCloseable {
         files.close();
     }
 
-    private static List<String> command(ExecutorSettings settings, Path script, String... more) {
+    private static List<String> command(ExecutorSettings settings, Path script) {
         var cgroups = settings.tracking() == Tracking.CGROUPS
                 ? ResourceCgroups.open(settings.nodeToken()).folder()
                 : Optional.<Path>empty();
-        var command = new ArrayList<>(
-                List.of("setsid", "perl", script.toString(), settings.folders().run().toString(),
-                        settings.nodeToken(), cgroups.map(Path::toString).orElse("-")));
-        command.addAll(List.of(more));
-        return command;
+        return List.of("setsid", "perl", script.toString(), settings.folders().run().toString(),
+                settings.nodeToken(), cgroups.map(Path::toString).orElse("-"));
     }
 
     private static ProcessBuilder builder(List<String> command) {

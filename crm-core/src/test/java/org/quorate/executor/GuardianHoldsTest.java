@@ -185,6 +185,22 @@ class GuardianHoldsTest {
         assertThat(List.of(db, daemon.pid())).allMatch(ExecutorFixture::isAlive);
     }
 
+    @Test
+    void aDeadlineThatPassesWhileTheDaemonStartsIsEnforcedBeforeItsOrdersReplaceIt() throws Exception {
+        endGuardian();
+        var orders = SampleHolds.orders(Duration.ofSeconds(1),
+                Map.of("web", SampleHolds.of(Guard.STOP, ZERO), "db", SampleHolds.of(Guard.STOP, LONG)));
+        files.write(orders);
+        restart();
+        assertThat(new ProcessBuilder("kill", "-STOP", "" + guardian.pid()).start().waitFor()).isZero();
+        await().until(() -> orders.isTooLateFor(new ResourceId("web"), Posix.bootTime().toNanos()));
+
+        guardian.instruct(GuardOrders.NONE);
+
+        assertThat(isAlive(web)).isFalse();
+        assertThat(isAlive(db)).isTrue();
+    }
+
     private long guardianInRunFolder() throws Exception {
         assertThat(new ProcessBuilder("perl", SCRIPT.toString(), run.toString()).start().waitFor()).isZero();
         return Long.parseLong(Files.readString(run.resolve("guardian.stat")).split(" ", 2)[0]);

@@ -51,6 +51,10 @@ final class SimulatedGuardian {
         if (!world.power().isGuarded(machine.name())) {
             return;
         }
+        if (responsible == NOBODY) {
+            collectExpired();
+            enforce();
+        }
         if (!next.holds().equals(orders.holds())) {
             world.trace().add(machine, () -> "guardian: " + HoldText.of(next, machine.clock()));
         }
