@@ -86,6 +86,22 @@ class NotifyTest {
     }
 
     @Test
+    void theLastCallHasTheNewestPriorityEvenIfTheCheckHasStoppedFirst() throws IOException {
+        var clone = new String[]{"shared=vi", "weights=well=-60", "notify=" + script, "name=VI",
+                "CRM_meta_clone_max=2", "CRM_meta_interval=1000"};
+        var well = Files.writeString(node.fakeAttributes().resolve("well"), "0");
+
+        node.agent("Notify", "start", clone);
+        node.agent("Notify", "monitor", clone);
+        Files.delete(well);
+        node.agent("Notify", "stop", clone);
+
+        awaitLines(2);
+        assertThat(Files.readAllLines(heard)).containsExactly("INSTANCE VI BACKUP 100",
+                "INSTANCE VI STOP 40");
+    }
+
+    @Test
     void aScriptNeitherDelaysNorFailsTheAction() throws IOException {
         assertThat(node.agent("Notify", "start", "notify_master=echo $$ >" + heard + "; exec sleep 1000")
                 .status())
