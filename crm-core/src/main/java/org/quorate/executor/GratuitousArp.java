@@ -7,6 +7,7 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 final class GratuitousArp {
 
     private static final Logger LOG = LoggerFactory.getLogger(GratuitousArp.class);
-    static final int ETHERNET_BYTES = 6;
+    private static final int ETHERNET_BYTES = 6;
     private static final int TIMES = 5;
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final short AF_PACKET = 17;
@@ -25,31 +26,45 @@ final class GratuitousArp {
     private static final short REPLY = 2;
     private static final int FRAME = 42;
 
-    private GratuitousArp() {}
+    private final NetworkInterface link;
+    private final byte[] mac;
 
-    /** Announces in the background, if the address is on an Ethernet interface. */
-    static void begin(NodeAddress address) throws SocketException {
-        var link = NetworkInterface.getByName(address.nic());
+    private GratuitousArp(NetworkInterface link, byte[] mac) {
+        this.link = link;
+        this.mac = mac;
+    }
+
+    /** Empty unless that is an Ethernet interface. */
+    static Optional<GratuitousArp> on(String nic) throws SocketException {
+        var link = NetworkInterface.getByName(nic);
         var mac = link == null ? null : link.getHardwareAddress();
-        if (link != null && mac != null && mac.length == ETHERNET_BYTES) {
-            Thread.ofPlatform().name("announce").daemon()
-                    .start(() -> announce(address, link.getIndex(), mac));
-        }
+        return link == null || mac == null || mac.length != ETHERNET_BYTES
+                ? Optional.empty()
+                : Optional.of(new GratuitousArp(link, mac));
+    }
+
+    NetworkInterface link() {
+        return link;
+    }
+
+    /** Announces in the background. */
+    void begin(NodeAddress address) {
+        Thread.ofPlatform().name("announce").daemon().start(() -> announce(address));
     }
 
     /** Takes a second. Stops if the address is removed, so as not to divert traffic from its next owner. */
-    private static void announce(NodeAddress address, int link, byte[] mac) {
+    private void announce(NodeAddress address) {
         int socket = Sockets.open(AF_PACKET);
         try (var arena = Arena.ofConfined()) {
             var place = arena.allocate(20, Integer.BYTES);
             place.asByteBuffer().putShort(2, ETH_P_ARP).order(ByteOrder.nativeOrder()).putShort(0, AF_PACKET)
-                    .putInt(4, link);
+                    .putInt(4, link.getIndex());
             var frame = arena.allocate(FRAME);
             boolean isTold = Sockets.bind(socket, place);
             for (int turn = 0; turn < TIMES && PresentAddresses.now().all().contains(address); turn++) {
                 // Send both a request and a reply, because some devices accept only one kind.
                 for (short operation : new short[]{REQUEST, REPLY}) {
-                    write(frame.asByteBuffer(), operation, mac, address.address());
+                    write(frame.asByteBuffer(), operation, address.address());
                     isTold &= Sockets.send(socket, frame);
                 }
                 Thread.sleep(PAUSE);
@@ -64,7 +79,7 @@ final class GratuitousArp {
         }
     }
 
-    private static void write(ByteBuffer frame, short operation, byte[] mac, InetAddress address) {
+    private void write(ByteBuffer frame, short operation, InetAddress address) {
         byte[] all = {-1, -1, -1, -1, -1, -1};
         var ip = address.getAddress();
         frame.put(all).put(mac).putShort(ETH_P_ARP).putShort(ETHERNET).putShort(ETH_P_IP)

@@ -3,7 +3,6 @@ package org.quorate.executor;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.Set;
@@ -59,12 +58,11 @@ record NativeAddresses(Operations agents) implements Operations {
             return false;
         }
         var prefix = call.parameters().getOrDefault("cidr_netmask", Integer.toString(network.get().prefix()));
-        var link = NetworkInterface.getByName(network.get().nic());
-        var mac = link == null ? null : link.getHardwareAddress();
-        if (link == null || mac == null || mac.length != GratuitousArp.ETHERNET_BYTES || !link.isUp()
-                || !PREFIX.matcher(prefix).matches()) {
+        var arp = GratuitousArp.on(network.get().nic());
+        if (arp.isEmpty() || !arp.get().link().isUp() || !PREFIX.matcher(prefix).matches()) {
             return false;
         }
+        var link = arp.get().link();
         var address = new NodeAddress(ip, Integer.parseInt(prefix), link.getName());
         // The lock ensures that after a cancel the address is either already there or never added.
         synchronized (run) {
@@ -72,7 +70,7 @@ record NativeAddresses(Operations agents) implements Operations {
                 return false;
             }
         }
-        GratuitousArp.begin(address);
+        arp.get().begin(address);
         return true;
     }
 

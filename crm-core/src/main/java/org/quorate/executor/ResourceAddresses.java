@@ -158,7 +158,7 @@ final class ResourceAddresses {
             for (var told : Objects.requireNonNullElse(withdrawn.remove(resource),
                     List.<Rtnetlink.Told>of())) {
                 if (told.address().address() instanceof Inet4Address && Rtnetlink.restore(told)) {
-                    GratuitousArp.begin(told.address());
+                    GratuitousArp.on(told.address().nic()).ifPresent(arp -> arp.begin(told.address()));
                 }
             }
         } catch (IOException e) {
