@@ -20,7 +20,7 @@ final class AgentEnvironment {
     static final String OPEN_FILES = "QUORATE_OPEN_FILES";
     /** Agents set promotion scores with {@code crm_attribute -p} from feature set 3.10.0 on. */
     private static final String FEATURE_SET = "3.19.0";
-    private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private final ExecutorSettings settings;
 

@@ -13,14 +13,13 @@ import org.quorate.agent.check.Finding;
 import org.quorate.agent.check.KeepalivedStops;
 import org.quorate.agent.check.Subject.Habit;
 import org.quorate.agent.check.Subject.Script;
+import org.quorate.model.ShellWord;
 
 /** Runs the scripts of checks like agents: in their own session, killed on timeout, with limited output. */
 record ScriptChecks(AgentLauncher launcher) implements LocalChecks.Commands {
 
     private static final String AS_USER = "exec setpriv --reuid \"$0\" --regid \"$(id -g \"$0\")\""
             + " --init-groups /bin/sh -c \"$1\"";
-    private static final List<String> FOLDERS = List.of("/usr/local/sbin/", "/usr/local/bin/", "/usr/sbin/",
-            "/usr/bin/", "/sbin/", "/bin/");
     /** In bytes. The text travels in one argument, which Linux limits to 128 KiB. */
     private static final int LONGEST = 30_000;
 
@@ -42,17 +41,18 @@ record ScriptChecks(AgentLauncher launcher) implements LocalChecks.Commands {
     private static boolean isMissing(String command) {
         var program = command.split("\\s", 2)[0];
         return program.matches("[\\w./+@-]+")
-                && (program.contains("/") ? Stream.of("") : FOLDERS.stream())
-                        .noneMatch(folder -> Files.isExecutable(Path.of(folder + program)));
+                && (program.contains("/")
+                        ? Stream.of("")
+                        : Stream.of(AgentEnvironment.SYSTEM_PATH.split(":")))
+                        .noneMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 
     /** The script keeps its name and arguments. Its text stays out of the process list. */
     private static String withoutStops(String command) {
         var call = KeepalivedStops.call(command);
         return read(call.file()).flatMap(text -> call.shell().or(() -> KeepalivedStops.shellOf(text))
-                .map(shell -> "export QUORATE_SCRIPT='"
-                        + KeepalivedStops.replacedIn(text).replace("'", "'\\''")
-                        + "'; exec " + shell + " -c 'eval \"$QUORATE_SCRIPT\"' " + call.script()))
+                .map(shell -> "export QUORATE_SCRIPT=" + ShellWord.of(KeepalivedStops.replacedIn(text))
+                        + "; exec " + shell + " -c 'eval \"$QUORATE_SCRIPT\"' " + call.script()))
                 .orElseGet(() -> KeepalivedStops.replacedIn(command));
     }
 

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
+import org.quorate.model.ShellWord;
 
 /** Runs shell commands on nodes: directly on this one, through ssh on the others. */
 final class Hosts {
@@ -20,7 +21,6 @@ final class Hosts {
     static final String HERE = "localhost";
 
     private static final Pattern HOST = Pattern.compile("(\\w[\\w.-]*@)?[\\w:][\\w.:-]*");
-    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+=:,./-]+");
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
 
     private final Session session;
@@ -113,9 +113,7 @@ final class Hosts {
 
     /** Joins words into a shell command line, quoting them as needed. */
     static String line(String... words) {
-        return Arrays.stream(words).map(
-                word -> PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
+        return Arrays.stream(words).map(ShellWord::of).collect(Collectors.joining(" "));
     }
 
     /** A command line that runs {@code crm} or {@code quorated}, from QUORATE_BIN if the host sets it. */

@@ -6,12 +6,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.crmsh.imported.Word;
+import org.quorate.model.ShellWord;
 
 /** Turns the commands of keepalived, which it runs without a shell, into shell commands. */
 final class ScriptCommands {
 
     private static final Pattern WORD = Pattern.compile("(?:[^\\s'\"]++|'[^']*+'|\"[^\"]*+\"|['\"])++");
-    private static final Pattern PLAIN = Pattern.compile("[\\w./:=,+@%-]+");
     private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
     /** A word that makes sense only to a shell. */
     private static final Pattern OPERATOR = Pattern.compile("\\|\\|?|&&?|\\d?[<>].*|&>.*|[^'\"]*;");
@@ -51,7 +51,6 @@ final class ScriptCommands {
     }
 
     private static String quoted(String word) {
-        var bare = QUOTED.matcher(word).replaceAll("$1$2");
-        return PLAIN.matcher(bare).matches() ? bare : "'" + bare.replace("'", "'\\''") + "'";
+        return ShellWord.of(QUOTED.matcher(word).replaceAll("$1$2"));
     }
 }
