@@ -3,12 +3,14 @@ package org.quorate.crmsh.lab;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** Holds the virtual machines' block devices, command files and memory, until the lab closes. */
 final class MachineRoom {
@@ -56,7 +58,7 @@ final class MachineRoom {
     static List<Installed> needs(LabPlan.Init init) {
         var wanted = new ArrayList<>(List.of(new Installed("linux.uml", "user-mode-linux"),
                 new Installed("/usr/lib/uml/modules", "user-mode-linux"), new Installed("insmod", "kmod"),
-                new Installed("losetup", "mount"),
+                new Installed("losetup", "mount"), new Installed("taskset", "util-linux"),
                 new Installed("ip", "iproute2"), new Installed("perl", "perl-base")));
         if (hasWideRegisters()) {
             wanted.addAll(List.of(new Installed("gcc", "gcc"),
@@ -71,9 +73,27 @@ final class MachineRoom {
 
     /** Whether this processor has registers that User Mode Linux does not support. See wide-registers.c. */
     private static boolean hasWideRegisters() {
-        try (var lines = Files.lines(Path.of("/proc/cpuinfo"))) {
-            return lines.filter(line -> line.startsWith("flags")).findFirst().orElse("")
-                    .contains(" amx_tile");
+        return cpuFact("/proc/cpuinfo", "flags").contains(" amx_tile");
+    }
+
+    /**
+     * The one processor that a machine runs on. Each system call in it is a hand-over between two of the
+     * host's processes. On a host that is itself virtual, waking another processor for that can make the
+     * machine several times slower.
+     *
+     * @param allowed the mask of usable processors, in the kernel's hexadecimal form
+     */
+    static int processor(String allowed, int machine) {
+        var mask = new BigInteger(allowed.replace(",", "").strip(), 16);
+        var usable = IntStream.range(0, mask.bitLength()).filter(mask::testBit).toArray();
+        return usable[machine % usable.length];
+    }
+
+    /** The rest of the first line that begins with a name, or nothing. */
+    private static String cpuFact(String file, String name) {
+        try (var lines = Files.lines(Path.of(file))) {
+            return lines.filter(line -> line.startsWith(name)).findFirst()
+                    .map(line -> line.substring(name.length())).orElse("");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -97,7 +117,10 @@ final class MachineRoom {
         var own = ROOM.resolve(place.name());
         var words = new ArrayList<>(
                 List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc", "sh",
-                        "-c", "\"$@\"; exit $?", "sh", "env", "TMPDIR=" + ROOM.resolve("memory")));
+                        "-c", "\"$@\"; exit $?", "sh", "taskset", "--cpu-list",
+                        Integer.toString(
+                                processor(cpuFact("/proc/self/status", "Cpus_allowed:"), place.number())),
+                        "env", "TMPDIR=" + ROOM.resolve("memory")));
         if (hasWideRegisters()) {
             words.add("LD_PRELOAD=" + ROOM.resolve("wide-registers.so"));
         }
