@@ -59,16 +59,15 @@ final class EditValidation {
         warnings.removeAll(new HashSet<>(Validation.unknownNodes(before, members)));
         warnings.addAll(LiveLimits.warnings(after));
         warnings.addAll(added(before, after, DrbdGraces::warnings));
-        warnings.addAll(added(before, after,
-                configuration -> WatchdogGraces.warnings(control.state(), configuration)));
         warnings.addAll(
                 added(before, after, configuration -> GraceNotes.idle(control.state(), configuration)));
         problems.addAll(added(before, after, RoleChecks::problems));
         unreadable(after).ifPresent(problems::add);
         problems.addAll(added(before, after, IdleOptions::of));
         var state = control.state();
-        (risks == Risks.TAKEN ? warnings : problems)
-                .addAll(added(before, after, configuration -> Hazards.grave(state, configuration)));
+        var risky = risks == Risks.TAKEN ? warnings : problems;
+        risky.addAll(added(before, after, configuration -> Hazards.grave(state, configuration)));
+        risky.addAll(added(before, after, configuration -> WatchdogGraces.grave(state, configuration)));
         warnings.addAll(added(before, after, configuration -> Hazards.others(state, configuration)));
         boolean mayLackAgents = isArbiter();
         for (var primitive : after.primitives()) {

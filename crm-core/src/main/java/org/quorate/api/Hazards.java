@@ -25,6 +25,8 @@ import org.quorate.state.Owners;
  */
 final class Hazards {
 
+    static final String FORCE = "; or take the risk with: crm --force configure ...";
+
     private final ClusterState state;
     private final Configuration configuration;
     private final EffectiveAttributes attributes;
@@ -38,9 +40,8 @@ final class Hazards {
     /** The resources that write to shared data. They are accepted only with force. */
     static List<Problem> grave(ClusterState state, Configuration configuration) {
         var hazards = new Hazards(state, configuration);
-        var force = "; or take the risk with: crm --force configure ...";
         return Stream
-                .concat(hazards.of(Claim.PROMOTE, force).stream(), hazards.missingWatchdog(force).stream())
+                .concat(hazards.of(Claim.PROMOTE, FORCE).stream(), hazards.missingWatchdog(FORCE).stream())
                 .toList();
     }
 

@@ -19,8 +19,8 @@ import org.quorate.state.Families;
 import org.quorate.state.Graces;
 
 /**
- * Checks graces against watchdogs. The guardian feeds a watchdog through any grace, so none is refused. But
- * nobody feeds it while the whole machine stands still, which is what a long grace is usually meant for.
+ * Checks graces against watchdogs. The guardian feeds a watchdog through any grace. But nobody feeds it while
+ * the whole machine stands still, which is what a long grace is usually meant for. Force accepts that risk.
  */
 final class WatchdogGraces {
 
@@ -30,7 +30,7 @@ final class WatchdogGraces {
     private WatchdogGraces() {}
 
     /** Names the longest grace above the default, on the member whose watchdog is the hastiest. */
-    static List<Problem> warnings(ClusterState state, Configuration configuration) {
+    static List<Problem> grave(ClusterState state, Configuration configuration) {
         var hastiest = state.nodes().keySet().stream().filter(node -> timeout(state, node).isPositive())
                 .min(Comparator.comparing(node -> timeout(state, node)));
         if (!state.hasGraces() || hastiest.isEmpty()) {
@@ -42,16 +42,18 @@ final class WatchdogGraces {
                 .max(Comparator.comparing(attributes::grace))
                 .filter(longest -> attributes.grace(longest).compareTo(Graces.DEFAULT) > 0
                         && attributes.grace(longest).compareTo(timeout) > 0)
-                .map(longest -> warning(longest, attributes.grace(longest), hastiest.get(), timeout))
+                .map(longest -> problem(longest, attributes.grace(longest), hastiest.get(), timeout))
                 .stream().toList();
     }
 
-    private static Problem warning(Primitive primitive, Duration grace, NodeName node, Duration timeout) {
+    private static Problem problem(Primitive primitive, Duration grace, NodeName node, Duration timeout) {
+        var most = timeout.compareTo(Graces.DEFAULT) > 0 ? timeout : Graces.DEFAULT;
         return new Problem("primitive " + primitive.id(), "grace=" + Durations.text(grace)
-                + " outlasts a silent network, but the watchdog of " + node
-                + " resets a machine that stands still for " + Durations.text(timeout)
-                + "; to outlast such a pause too, use a fence device and 'watchdog = none' in quorated.conf,"
-                + " or 'watchdog = auto " + grace.plusMillis(999).toSeconds() + "s'");
+                + " is too long for the watchdog of " + node
+                + ", which resets a machine that stands still for "
+                + Durations.text(timeout) + "; use grace=" + Durations.text(most) + " or less, or set"
+                + " 'watchdog = auto " + grace.plusMillis(999).toSeconds() + "s' in quorated.conf, or a fence"
+                + " device and 'watchdog = none'" + Hazards.FORCE);
     }
 
     /** What killing does not end, and what must run with it. They share their terms. */

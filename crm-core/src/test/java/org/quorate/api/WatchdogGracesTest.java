@@ -28,14 +28,14 @@ class WatchdogGracesTest {
 
     private static final long ONE_SECOND_WATCHDOG = 2500;
 
-    private static List<Problem> warnings(long resetTakesMillis, String agent, String grace) {
+    private static List<Problem> problems(long resetTakesMillis, String agent, String grace) {
         var traits = new Traits(Kind.NODE, Isolation.GUARDIAN, FeatureLevel.GRACES, Boot.UNKNOWN,
                 Duration.ofMillis(resetTakesMillis));
         var joined = Apply.apply(ClusterState.EMPTY, 1,
                 new Command.NodeJoined(new NodeName("n1"), new Incarnation(1), "a life", traits,
                         Instant.EPOCH));
         var state = Apply.apply(joined.state(), 2, new Command.TurnOnGraces(Instant.EPOCH)).state();
-        return WatchdogGraces.warnings(state,
+        return WatchdogGraces.grave(state,
                 Configuration.EMPTY.withResources(List.of(new Resource.Primitive(new ResourceId("r"),
                         AgentName.ocf("heartbeat", agent), List.of(),
                         List.of(NvSet.of(Map.of("grace", grace))),
@@ -43,18 +43,20 @@ class WatchdogGracesTest {
     }
 
     @Test
-    void aLongGraceOfDataNamesTheTimeoutThatWouldKeepIt() {
-        assertThat(warnings(ONE_SECOND_WATCHDOG, "Filesystem", "40s")).singleElement()
+    void aLongGraceOfDataIsRefusedWithTheValuesThatWouldDo() {
+        assertThat(problems(ONE_SECOND_WATCHDOG, "Filesystem", "40s")).singleElement()
                 .extracting(Problem::message).asString()
-                .contains("the watchdog of n1 resets a machine that stands still for 1s")
-                .endsWith("'watchdog = auto 40s'");
-        assertThat(warnings(80_500, "Filesystem", "40s")).isEmpty();
+                .contains("the watchdog of n1, which resets a machine that stands still for 1s",
+                        "use grace=5s or less", "'watchdog = auto 40s'");
+        assertThat(problems(20_500, "Filesystem", "40s")).singleElement().extracting(Problem::message)
+                .asString().contains("use grace=10s or less");
+        assertThat(problems(80_500, "Filesystem", "40s")).isEmpty();
     }
 
     @Test
     void theDefaultGraceAndWhatArmsNoWatchdogPass() {
-        assertThat(warnings(ONE_SECOND_WATCHDOG, "Filesystem", "5s")).isEmpty();
-        assertThat(warnings(ONE_SECOND_WATCHDOG, "IPaddr2", "40s")).isEmpty();
-        assertThat(warnings(0, "Filesystem", "40s")).isEmpty();
+        assertThat(problems(ONE_SECOND_WATCHDOG, "Filesystem", "5s")).isEmpty();
+        assertThat(problems(ONE_SECOND_WATCHDOG, "IPaddr2", "40s")).isEmpty();
+        assertThat(problems(0, "Filesystem", "40s")).isEmpty();
     }
 }
