@@ -17,13 +17,26 @@ final class EventRounds {
     private EventRounds() {}
 
     static List<List<EventLane>> all() {
-        return List.of(List.of(fineFigures()), List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()),
-                mishapsOfNginx(), mishapsOfTheDatabase());
+        return List.of(List.of(fineFigures()), List.of(gracesOfNginx()), List.of(gracesOfTheDatabase()),
+                List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()), mishapsOfNginx(), mishapsOfTheDatabase());
     }
 
     private static EventLane fineFigures() {
         return new EventLane(NGINX, List.of(IdleCost.event(), OutageEvents.powerLossOfNginx(),
                 OutageEvents.serverKilled(3), OutageEvents.plannedMove(3)));
+    }
+
+    /** A node has 2 s of its grace left to come back in, so other lanes must not take its processors. */
+    private static EventLane gracesOfNginx() {
+        return lane(NGINX_WITH_GRACE, Stream.of(HiccupEvents.ofTheServingNode(NGINX_WITH_GRACE, 3000),
+                HiccupEvents.blackouts(3000), HiccupEvents.pausesOfTheOthers(NGINX_WITH_GRACE, 3000),
+                List.of(HiccupEvents.daemonKilled())));
+    }
+
+    private static EventLane gracesOfTheDatabase() {
+        return lane(DATABASE,
+                Stream.of(List.of(OutageEvents.powerLossOfTheDatabase(), HiccupEvents.daemonKilled()),
+                        HiccupEvents.ofTheServingNode(DATABASE, 3000)));
     }
 
     private static EventLane hiccupsOfNginx() {
@@ -35,17 +48,12 @@ final class EventRounds {
 
     private static EventLane hiccupsOfTheDatabase() {
         return lane(DATABASE,
-                Stream.of(List.of(OutageEvents.powerLossOfTheDatabase(), HiccupEvents.daemonKilled()),
-                        HiccupEvents.ofTheServingNode(DATABASE, 3000),
-                        HiccupEvents.blackouts(200, 3000, 6000, 30_000),
+                Stream.of(HiccupEvents.blackouts(200, 3000, 6000, 30_000),
                         HiccupEvents.pausesOfTheOthers(DATABASE, 200, 3000, 30_000)));
     }
 
     private static List<EventLane> mishapsOfNginx() {
         return List.of(
-                lane(NGINX_WITH_GRACE, Stream.of(HiccupEvents.ofTheServingNode(NGINX_WITH_GRACE, 3000),
-                        HiccupEvents.blackouts(3000), HiccupEvents.pausesOfTheOthers(NGINX_WITH_GRACE, 3000),
-                        List.of(HiccupEvents.daemonKilled()))),
                 lane(NGINX, Stream.of(OperatorEvents.inMaintenance(),
                         List.of(OperatorEvents.notInstalled(), OperatorEvents.addressAddedByHand(),
                                 OperatorEvents.routeOnACutOffNode(), OperatorEvents.restartedByHand(),

@@ -76,9 +76,10 @@ final class PacemakerStack implements Stack {
                 .loggingTo(node.disk().resolve(LOG)));
     }
 
+    /** Kills pacemakerd too. It would otherwise wait for Corosync, and the node would count as running. */
     @Override
     public void killDaemon(LabNode node) throws IOException {
-        var killed = node.exec("sh", "-c", "read -r pid </run/corosync.pid && kill -KILL \"$pid\"");
+        var killed = node.exec("sh", "-c", "kill -KILL $(cat /run/corosync.pid /run/pacemakerd.pid)");
         if (!killed.succeeded()) {
             throw new IOException("no corosync to kill on " + node.name() + ": " + killed.text());
         }

@@ -1,5 +1,4 @@
-# Runs Corosync and Pacemaker in the order of their systemd units. SIGTERM shuts both down; if Corosync dies,
-# Pacemaker exits by itself.
+# Runs Corosync and Pacemaker in the order of their systemd units. SIGTERM shuts both down.
 corosync -f -c /run/disk/corosync.conf &
 corosync=$!
 for _ in $(seq 300); do
@@ -10,6 +9,7 @@ done
 [ -z "${starting_sbd:-}" ] || wait "$starting_sbd"
 PCMK_logfile=/run/disk/pacemaker.log PCMK_logfacility=none pacemakerd &
 pacemaker=$!
+echo "$pacemaker" >/run/pacemakerd.pid
 trap 'kill "$pacemaker"' TERM
 # The first wait also ends when the signal arrives.
 wait "$pacemaker"
