@@ -129,6 +129,10 @@ record Promise(long grace, long runs, long lives, long stops) {
         return duration.flatMap(Durations::parse).map(Duration::toNanos);
     }
 
+    Promise withoutPause() {
+        return new Promise(grace, runs, runs, stops);
+    }
+
     /** What holds while the node may obey either promise. */
     Promise orWeaker(Promise other) {
         return new Promise(Math.min(grace, other.grace), Math.min(runs, other.runs),

@@ -68,7 +68,7 @@ final class Promises {
                 if (status != null && !status.isMember() && status.incarnation().equals(incarnation)) {
                     endLeaseBy(machine.world().agenda().now());
                 }
-                review((known, _, promise) -> known.promise = known.promise.orWeaker(promise));
+                review(this::weaken);
             }
             case NodeEvent.LeaseHeld held -> endLeaseBy(endOf(held));
             case NodeEvent.LeaseEnded _,NodeEvent.DeclaredLost _ ->
@@ -154,6 +154,12 @@ final class Promises {
                 && machine.world().claim(resource) == Claim.PROMOTE
                 && !machine.services().isPromoted(resource)
                 && Promise.isUnmanaged(applied.configuration(), resource) ? Promise.UNTOUCHED : Promise.NONE;
+    }
+
+    /** Another possible owner rules a pause out, also for a resource that is about to be unmanaged. */
+    private void weaken(Kept known, List<PossibleOwner> owners, Promise promise) {
+        var weaker = known.promise.orWeaker(promise);
+        known.promise = owners.isEmpty() || isSoleOwner(known.resource) ? weaker : weaker.withoutPause();
     }
 
     private void renew(Kept known, List<PossibleOwner> owners, Promise promise) {
