@@ -34,7 +34,7 @@ final class MonitorResults {
         }
         var isPromotedByOthers = isUnexpectedlyPromoted(state, known, changed);
         var next = next(state, known, changed,
-                isPromotedByOthers ? Role.PROMOTED : Results.roleBefore(known));
+                isPromotedByOthers ? Role.PROMOTED : role(state, known, changed));
         var owned = isPromotedByOthers
                 ? Owners.promoted(state, changed.resource(),
                         new PossibleOwner(changed.node(), changed.incarnation(),
@@ -53,7 +53,14 @@ final class MonitorResults {
     private static boolean isUnexpectedlyPromoted(ClusterState state, ResourceOnNode known,
             Command.MonitorChanged changed) {
         return Claims.isOwnedWherePromoted(state, changed.resource()) && Results.isPromoted(changed.result())
-                && Results.roleBefore(known) != Role.PROMOTED;
+                && role(state, known, changed) != Role.PROMOTED;
+    }
+
+    /** The role that a monitor expects. Between a refresh and its probe, only its own last result tells. */
+    private static Role role(ClusterState state, ResourceOnNode known, Command.MonitorChanged changed) {
+        var last = known.operations().get(changed.operation());
+        return state.hasGraces() && known.activity() instanceof Activity.Unknown && last != null
+                && Results.isPromoted(last) ? Role.PROMOTED : Results.roleBefore(known);
     }
 
     /**
@@ -104,7 +111,7 @@ final class MonitorResults {
 
     private static ResourceOnNode next(ClusterState state, ResourceOnNode known,
             Command.MonitorChanged changed, Role found) {
-        var role = Results.roleBefore(known);
+        var role = role(state, known, changed);
         var operation = changed.operation();
         var recorded = known.withOperation(operation, withDigestOf(known, changed));
         // With its digest, a failure stops counting when the definition changes.

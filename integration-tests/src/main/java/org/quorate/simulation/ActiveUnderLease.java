@@ -4,6 +4,7 @@ import java.util.List;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 import org.quorate.state.Command;
+import org.quorate.state.OtherOwner;
 
 /**
  * No at-most-one resource stays active or promoted beyond its machine's lease, budget, drift margin and
@@ -26,7 +27,8 @@ final class ActiveUnderLease implements Invariant {
         isUnpromised |= switch (entry.command()) {
             case Command.TermsTaken taken -> taken.unguarded().stream()
                     .anyMatch(id -> world.cib() == SimulatedCib.MIGRATING
-                            || entry.before().resource(id).owners().size() > 1);
+                            || entry.before().resource(id).owners().size() > 1
+                            || OtherOwner.isAnyElsewhere(entry.before(), id, taken.node()));
             case Command.ActionResult _,Command.ActionResults _ -> hasFoundAnOwner(entry);
             default -> false;
         };

@@ -200,8 +200,10 @@ class SeedsSimulationTest {
             "2612413835, 2+1",
             // A deadline passed while a daemon started. Its first orders came before the guardian woke.
             "2612601374, 3",
-            // Simulator bug: a node that missed a move was promised a pause beside another possible owner.
-            "2612905625, 2+1",
+            // A promoted instance failed between a refresh and its probe, and was taken for unpromoted.
+            "2612916245, 2+1",
+            // Simulator bugs: a pause, and a deadline, were promised beside another possible owner.
+            "2612905625, 2+1", "2612916569, 2+1",
             // Simulator bugs: a lease outlived its incarnation; a restart lengthened the quorum-grace; a new
             // voter was not upgraded; a resource that was found unexpectedly had a promise.
             "2612302387, 2+1", "2612304061, 2+1", "2612308073, 2+1", "2612301778, 3"})
