@@ -137,6 +137,7 @@ final class ActionStarter {
      * Whether a ready action may start now.
      * <ul>
      * <li>With graces every action waits for a lease, and none disturbs a pause or a release.
+     * <li>Nothing is brought up until what was paused runs again, because it may depend on that.
      * <li>A stop or demote waits for a running promote.
      * <li>A claim of an at-most-one resource waits for the lease rules.
      * <li>A probe waits for a lease. This incarnation will own what it finds, and must release that when the
@@ -151,6 +152,9 @@ final class ActionStarter {
                 && Claims.isExclusive(step.cluster(), run.resource()));
         if ((needsLease && !step.holdsLease())
                 || step.holds().of(run.resource()).filter(hold -> !isAllowedBy(hold, run)).isPresent()) {
+            return false;
+        }
+        if ((Calls.bringsUp(run.task()) || run.task() == Task.PROMOTE) && PauseSteps.areUnderWay(step)) {
             return false;
         }
         if (run.isProbe()) {

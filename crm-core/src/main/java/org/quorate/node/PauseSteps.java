@@ -73,6 +73,12 @@ final class PauseSteps {
         step.add(new NodeEffect.Resume(starts));
     }
 
+    /** Whether this incarnation has paused a resource that does not run again yet. */
+    static boolean areUnderWay(NodeStep step) {
+        return step.holds().all().values().stream().anyMatch(hold -> !hold.isHeldOver()
+                && hold.stage() != Stage.RUNNING && !hold.stage().isEnding());
+    }
+
     private static boolean isToBeResumed(Hold hold) {
         return hold.stage() == Stage.PAUSED && !hold.isHeldOver();
     }
