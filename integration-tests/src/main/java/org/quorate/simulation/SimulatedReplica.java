@@ -44,6 +44,7 @@ final class SimulatedReplica {
     }
 
     private static final long REQUEST_TIMEOUT = 1_000_000_000L;
+    private static final long CANDIDACY_POLL = 10_000_000L;
 
     private final NodeName self;
     private final Disk disk;
@@ -114,8 +115,15 @@ final class SimulatedReplica {
         return new LogEnd(disk.termAt(disk.lastIndex()), disk.lastIndex());
     }
 
+    /** Like {@code LeaderChanges}, this first waits for a candidacy of Raft's own to fail. */
     void stand(NodeName silentLeader, long term) {
-        if (role == Role.FOLLOWER
+        stand(silentLeader, term, disk.term, agenda.now() + REQUEST_TIMEOUT);
+    }
+
+    private void stand(NodeName silentLeader, long term, long askedIn, long until) {
+        if (role == Role.CANDIDATE && agenda.now() < until) {
+            life.in(CANDIDACY_POLL, () -> stand(silentLeader, term, askedIn, until));
+        } else if (role == Role.FOLLOWER && disk.term == askedIn
                 && (leader == null || (silentLeader.equals(leader) && term == disk.term))) {
             stand(Ballot.VOTE);
         }

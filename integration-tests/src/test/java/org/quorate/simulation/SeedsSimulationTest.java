@@ -200,6 +200,8 @@ class SeedsSimulationTest {
             "2612413835, 2+1",
             // A deadline passed while a daemon started. Its first orders came before the guardian woke.
             "2612601374, 3",
+            // The best voters had their turns while their pre-votes, lost in a blackout, were still open.
+            "2612916852, 3",
             // The lease returned while a resource was being paused, and its dependent was started at once.
             "2612917711, 2+1",
             // A promoted instance failed between a refresh and its probe, and was taken for unpromoted.

@@ -24,6 +24,9 @@ final class LeaderChanges {
     private static final Duration TRANSFER_LIMIT = Duration.ofMillis(700);
     private static final Duration REST_LIMIT = Duration.ofMillis(500);
     private static final Duration REST_POLL = Duration.ofMillis(1);
+    /** As long as a request for a vote may take. */
+    private static final Duration CANDIDACY_LIMIT = Duration.ofSeconds(1);
+    private static final Duration CANDIDACY_POLL = Duration.ofMillis(10);
 
     private final NodeName self;
     private final RaftServer server;
@@ -78,6 +81,9 @@ final class LeaderChanges {
      * for this is refused after any failed election, so this calls the method behind it.
      */
     void stand(NodeName silentLeader, long term) {
+        if (!awaitOwnCandidacy()) {
+            return;
+        }
         try {
             var change = division.getClass().getDeclaredMethod("changeToCandidate", boolean.class);
             change.setAccessible(true);
@@ -94,6 +100,22 @@ final class LeaderChanges {
         } catch (ReflectiveOperationException | RuntimeException e) {
             LOG.info("this node does not stand for election: {}", e.getCause() == null ? e : e.getCause());
         }
+    }
+
+    /**
+     * Waits until a candidacy that Ratis began by itself has failed. Its requests may have been lost just
+     * before the network returned, and this node's turn would then pass unused.
+     *
+     * @return false if another election has begun meanwhile
+     */
+    private boolean awaitOwnCandidacy() {
+        var info = division.getInfo();
+        long term = info.getCurrentTerm();
+        long until = System.nanoTime() + CANDIDACY_LIMIT.toNanos();
+        while (info.isCandidate() && System.nanoTime() - until < 0) {
+            LockSupport.parkNanos(CANDIDACY_POLL.toNanos());
+        }
+        return info.getCurrentTerm() == term;
     }
 
     /** Ratis shuts down a candidate that is not a peer. */
