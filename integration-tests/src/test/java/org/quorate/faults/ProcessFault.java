@@ -32,11 +32,7 @@ sealed interface ProcessFault extends Fault {
         @Override
         public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
             for (int time = 0; time < times; time++) {
-                if (!test.cluster().isUp(victim)) {
-                    test.startDaemon(victim);
-                    test.await("the daemon is back", ClusterUnderTest.RECOVERY,
-                            () -> test.cluster().status(victim).isPresent());
-                }
+                bringBack(test, victim);
                 test.cluster().daemon(victim).signal("KILL");
                 test.cluster().daemon(victim).waitFor(GONE);
             }
@@ -109,11 +105,7 @@ sealed interface ProcessFault extends Fault {
         @Override
         public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
             for (int time = 0; time < times; time++) {
-                if (!test.cluster().isUp(victim)) {
-                    test.startDaemon(victim);
-                }
-                test.await("the daemon is back", ClusterUnderTest.RECOVERY,
-                        () -> test.cluster().status(victim).isPresent());
+                bringBack(test, victim);
                 Fault.sh(victim, "kill -9 " + guardian(victim));
                 Fault.sh(victim, MARKED);
                 test.cluster().daemon(victim).signal("KILL");
@@ -129,6 +121,16 @@ sealed interface ProcessFault extends Fault {
     }
 
     Duration AGAIN = Duration.ofSeconds(5);
+
+    /** Acts as a supervisor. A guardian kills a daemon that starts too late to meet an inherited deadline. */
+    private static void bringBack(ClusterUnderTest test, LabNode node) {
+        test.await("the daemon is back", ClusterUnderTest.RECOVERY, () -> {
+            if (!test.cluster().isUp(node)) {
+                test.startDaemon(node);
+            }
+            return test.cluster().status(node).isPresent();
+        });
+    }
 
     /** The guardian's pid in its node's namespace. */
     private static String guardian(LabNode node) throws IOException {
