@@ -87,7 +87,7 @@ final class EventTable {
         Function<EventOutcome, String> silence = outcome -> Optional.ofNullable(outcome.silence())
                 .map(EventOutcome::seconds).orElse("not measured");
         return List.of(
-                "| default settings, Debian's agents, two cores ([method](docs/measurements.md)) | Quorate"
+                "| default settings, Debian's agents, two cores ([tables](docs/comparison.md)) | Quorate"
                         + " | Pacemaker |",
                 "|---|---|---|",
                 headline("outage of an address and nginx when their node dies",
