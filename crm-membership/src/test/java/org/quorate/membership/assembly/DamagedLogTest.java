@@ -96,6 +96,11 @@ class DamagedLogTest {
         return find("log_inprogress_.*").getLast();
     }
 
+    /** One character for each byte, to find a command in. The other entries vary with timing. */
+    private static String text(Path log) throws IOException {
+        return Files.readString(log, StandardCharsets.ISO_8859_1);
+    }
+
     private ThrowingCallable start() {
         return () -> cluster.start("n1");
     }
@@ -116,7 +121,7 @@ class DamagedLogTest {
     void aTruncatedLogIsDetected() throws IOException, LogStartFailed {
         crashAfter(30);
         var log = open();
-        DiskEdits.truncate(log, DiskEdits.written(log) / 2);
+        DiskEdits.truncate(log, text(log).indexOf("line 15x"));
 
         refuses("the log is truncated", log.resolveSibling(""));
     }
@@ -127,7 +132,7 @@ class DamagedLogTest {
         var log = open();
         long size = Files.size(log);
         // Zeros from the start of an entry would look like a truncated log, so they begin inside one.
-        DiskEdits.truncate(log, Files.readString(log, StandardCharsets.ISO_8859_1).indexOf("line 15x"));
+        DiskEdits.truncate(log, text(log).indexOf("line 15x"));
         DiskEdits.truncate(log, size);
 
         refuses("the log is damaged", log);
@@ -156,7 +161,8 @@ class DamagedLogTest {
         crashAfter(5);
         var log = open();
         var whole = Files.readAllBytes(log);
-        int end = DiskEdits.written(log);
+        // What follows the last command may not be applied yet, and may then be lost.
+        int end = text(log).lastIndexOf(LONG) + LONG.length();
         for (int at = 0; at < end; at += 37) {
             DiskEdits.flip(log, at);
             int where = at;
@@ -293,7 +299,7 @@ class DamagedLogTest {
     void aTornLastEntryIsTolerated() throws IOException, LogStartFailed {
         crashAfter(5);
         var log = open();
-        int end = DiskEdits.written(log);
+        int end = DiskEdits.written(log, HEADER);
         var bytes = Files.readAllBytes(log);
         var torn = Arrays.copyOf(bytes, end + 20);
         System.arraycopy(bytes, HEADER, torn, end, 20);

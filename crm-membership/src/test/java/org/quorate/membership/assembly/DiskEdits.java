@@ -5,6 +5,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 
 /** Copies, deletes and damages the files of a test cluster. */
 final class DiskEdits {
@@ -42,12 +43,17 @@ final class DiskEdits {
         }
     }
 
-    /** The end of the data. Zeros follow up to the preallocated size. */
-    static int written(Path file) throws IOException {
+    /**
+     * The end of a segment's entries, each a varint length, a body and a checksum. Zeros follow them, but a
+     * checksum may end in one too.
+     */
+    static int written(Path file, int header) throws IOException {
         var bytes = Files.readAllBytes(file);
-        int end = bytes.length;
-        while (end > 0 && bytes[end - 1] == 0) {
-            end--;
+        var entries = CodedInputStream.newInstance(bytes, header, bytes.length - header);
+        int end = header;
+        while (end < bytes.length && bytes[end] != 0) {
+            entries.skipRawBytes(entries.readRawVarint32() + Integer.BYTES);
+            end = header + entries.getTotalBytesRead();
         }
         return end;
     }
