@@ -14,6 +14,7 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.NvSet;
 import org.quorate.model.ResourceId;
+import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
@@ -146,9 +147,13 @@ final class Operator {
         submit(by, attribute(node, "standby", "off"));
     }
 
+    /** The services, and the fence devices whose stop has failed. */
     private List<ResourceId> resources() {
-        return world.log().newest().configuration().primitives().stream()
-                .filter(primitive -> !primitive.isFenceDevice()).map(primitive -> primitive.id()).toList();
+        var state = world.log().newest();
+        return state.configuration().primitives().stream()
+                .filter(primitive -> !primitive.isFenceDevice() || state.resource(primitive.id()).nodes()
+                        .values().stream().anyMatch(on -> on.activity() instanceof Activity.StopFailed))
+                .map(primitive -> primitive.id()).toList();
     }
 
     private Command attribute(NodeName node, String name, String value) {

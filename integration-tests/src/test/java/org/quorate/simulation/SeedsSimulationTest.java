@@ -206,6 +206,8 @@ class SeedsSimulationTest {
             "2612917711, 2+1",
             // A promoted instance failed between a refresh and its probe, and was taken for unpromoted.
             "2612916245, 2+1",
+            // Simulator bug: the operator never cleaned up after the failed stop of a fence device.
+            "2613015171, 2+1",
             // Simulator bugs: a pause, and a deadline, were promised beside another possible owner.
             "2612905625, 2+1", "2612916569, 2+1",
             // Simulator bugs: a lease outlived its incarnation; a restart lengthened the quorum-grace; a new
