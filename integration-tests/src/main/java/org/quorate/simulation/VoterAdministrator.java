@@ -143,6 +143,11 @@ final class VoterAdministrator {
         patient++;
         if (patient % ATTEMPTS_BEFORE_CONFIRM == 0 && !machine.disk().canBegin()) {
             requireThatItMayStillRun(node);
+            if (!machine.services().owned().isEmpty()) {
+                // A service can migrate to a machine without a daemon. Only a reboot makes the word true.
+                machine.crash();
+                machine.boot();
+            }
             world.operator().confirmDead(node);
         }
         if (patient % ATTEMPTS_BEFORE_REMOVAL == 0) {

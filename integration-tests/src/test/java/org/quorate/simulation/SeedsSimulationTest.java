@@ -236,6 +236,8 @@ class SeedsSimulationTest {
             "2612270556, 3",
             // While the DC decided, actions ran that it dropped. It then stopped a group in no order.
             "2612273184, 3",
+            // Simulator bug: the operator confirmed a target dead without turning it off.
+            "2613018600, 3",
             // Simulator bugs: a target that was off was an owner; a withdrawn promise still counted.
             "2612275386, 3", "2612268411, 2+1"})
     void whatASeedWithMigrationOnceFoundStaysMended(long seed, String shape) {
