@@ -200,6 +200,8 @@ class SeedsSimulationTest {
             "2612413835, 2+1",
             // A deadline passed while a daemon started. Its first orders came before the guardian woke.
             "2612601374, 3",
+            // A node missed the state that gave its paused resource back. After a refresh it stayed paused.
+            "2613035836, 3",
             // The best voters had their turns while their pre-votes, lost in a blackout, were still open.
             "2612916852, 3",
             // The lease returned while a resource was being paused, and its dependent was started at once.

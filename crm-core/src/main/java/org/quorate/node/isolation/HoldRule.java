@@ -96,10 +96,20 @@ public final class HoldRule {
     private boolean isGivenBack(ResourceId id, Hold hold, Activity activity) {
         return switch (hold.stage()) {
             case PAUSING, PAUSED, RESUMING ->
-                activity instanceof Activity.Active && !OtherOwner.isAnyElsewhere(cluster, id, held.node());
+                (activity instanceof Activity.Active || isReportForgotten(id, hold, activity))
+                        && !OtherOwner.isAnyElsewhere(cluster, id, held.node());
             case RUNNING, RELEASING, KILLED, RELEASED ->
                 !hold.guard().hasDeadline() || !OtherOwner.isAnyElsewhere(cluster, id, held.node());
         };
+    }
+
+    /**
+     * Whether a refresh has erased this incarnation's report, and another would give the resource back. That
+     * probe cannot be awaited: it may follow a monitor, which does not run in a pause.
+     */
+    private boolean isReportForgotten(ResourceId id, Hold hold, Activity activity) {
+        return activity instanceof Activity.Unknown && hold.follows() == Follows.LEASE
+                && Graces.mayGiveBack(cluster, id, held.node());
     }
 
     /** Whether a resource that is held over can never be given back, so that the node must release it. */
