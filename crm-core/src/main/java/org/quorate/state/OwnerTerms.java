@@ -64,7 +64,7 @@ public record OwnerTerms(Duration takeoverWait, Duration grace, boolean wasUnbou
 
     /** The terms that a later incarnation takes over at {@code index}, with another wait. */
     OwnerTerms inherited(Duration wait, long index) {
-        return new OwnerTerms(wait, grace, wasUnbound, newest, index, Duration.ZERO, false);
+        return new OwnerTerms(wait, grace, wasUnbound, newest, index, Duration.ZERO, isForfeited);
     }
 
     OwnerTerms withWait(Duration wait) {

@@ -168,6 +168,7 @@ class GracesTest {
         story.ended(1, 0);
 
         assertThat(story.activity("db", "n1")).isInstanceOf(Activity.Failing.class);
+        assertThat(Graces.mayGiveBack(story.state(), r("db"), n("n1"))).as("to a later probe").isFalse();
     }
 
     @Test
