@@ -290,6 +290,12 @@ public final class ClusterUnderTest implements AutoCloseable {
         var words = new StringBuilder();
         for (var node : lab().nodes()) {
             words.append("\n--- ").append(node.name()).append('\n').append(cluster.logTail(node, 15));
+            if (node instanceof MachineNode machine) {
+                var kernel = machine.kernelLog();
+                words.append(machine.isAlive() ? "\nThe machine is on:\n" : "\nThe machine is off:\n")
+                        .append(String.join("\n",
+                                kernel.subList(Math.max(0, kernel.size() - 15), kernel.size())));
+            }
         }
         return words.toString();
     }
