@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
@@ -28,6 +29,7 @@ public final class Pauses {
     /** The limits of the wait for the kernel to confirm a freeze. */
     private static final Duration SHORTEST_FREEZE = Duration.ofMillis(20);
     private static final Duration LONGEST_FREEZE = Duration.ofSeconds(1);
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
 
     /** What a kill found. */
     public record Killed(int processes, int addresses) {}
@@ -95,16 +97,28 @@ public final class Pauses {
         try {
             paused.add(resource);
             records.add(resource);
-            boolean isFrozen = cgroups.freeze(resource, timeToFreeze(resource));
+            var limit = timeToFreeze(resource);
+            long until = System.nanoTime() + limit.toNanos();
+            boolean isFrozen = cgroups.freeze(resource, limit);
             // Only now is it certain that no agent adds an address any more.
             traces.withdrawAddresses(resource);
             return isFrozen
-                    ? processes.escaped(resource)
+                    ? escaped(resource, until)
                             .map(pid -> "process " + pid + " is outside its control group")
                     : Optional.of("the kernel did not confirm the freeze in time");
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** A process that stays outside. A monitor that is just being started or killed is outside briefly. */
+    private Optional<Long> escaped(String resource, long until) {
+        var outside = processes.escaped(resource);
+        while (outside.isPresent() && System.nanoTime() - until < 0) {
+            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            outside = processes.escaped(resource);
+        }
+        return outside;
     }
 
     /** Half of the time until the guardian acts. The other half is for killing. */
