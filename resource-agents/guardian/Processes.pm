@@ -10,6 +10,8 @@ use strict;
 use warnings;
 use Files qw(entries lines name_of put those_of);
 use constant ROUNDS => 20;
+# How long a killed agent may take to end, in ms.
+use constant ENDING_LIMIT => 5;
 
 my ($run, $token, $cgroups);
 
@@ -173,15 +175,29 @@ sub is_frozen {
     return scalar grep { $_ eq 'frozen 1' } lines("$cgroups/$resource/cgroup.events");
 }
 
-# Those of the resources that have a process outside their control group.
+# Those of the resources that have a process outside their control group. An agent that was just killed has left
+# its group a moment before it is gone, so the search is repeated if all such processes end that soon.
 sub escaped {
+    my %outside = outside(@_);
+    for (1 .. ENDING_LIMIT) {
+        last if !%outside;
+        select(undef, undef, undef, 0.001);
+        next if grep { stat_of($_) } keys %outside;
+        %outside = outside(@_);
+        last;
+    }
+    return values %outside;
+}
+
+# The processes of the resources that are outside their control group, as pairs of pid and resource.
+sub outside {
     my %meant = map { $_ => 1 } @_;
     my %inside;
     for my $resource (keys %meant) {
         $inside{$_} = $resource for members("$cgroups/$resource");
     }
     my $owners = owners(sub { $meant{ $_[0] } }, \&noted_services, \%inside);
-    return map { $owners->{$_} } grep { ($inside{$_} // '') ne $owners->{$_} } keys %$owners;
+    return map { $_ => $owners->{$_} } grep { ($inside{$_} // '') ne $owners->{$_} } keys %$owners;
 }
 
 1;
