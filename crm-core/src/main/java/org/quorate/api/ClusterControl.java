@@ -10,6 +10,7 @@ import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.membership.NodeName;
+import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Owners;
@@ -82,6 +83,14 @@ public interface ClusterControl extends ClusterView {
      * @param limit how long the caller waits; the restart continues afterwards
      */
     CompletionStage<Departure> restart(Duration limit);
+
+    /** What {@link #forceQuorum} would do now. */
+    ForcedQuorum forcedQuorum();
+
+    /**
+     * Makes this node the only voter, unless the outcome has a refusal. A stalled disk holds the stage up.
+     */
+    CompletionStage<ForcedQuorum> forceQuorum(String user);
 
     /** The outcome of a submitted command. */
     sealed interface Answer {

@@ -2,12 +2,16 @@ package org.quorate.api;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.api.EditValidation.Risks;
 import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdits;
@@ -18,7 +22,9 @@ import org.quorate.model.Secrets;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Outcome;
+import org.quorate.state.Owners;
 import org.quorate.state.SameParameters;
+import org.quorate.state.Stopgaps;
 import org.quorate.state.TermsChanges;
 import org.quorate.state.VersionedConfiguration;
 
@@ -32,6 +38,7 @@ final class EditCalls {
     private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
     private static final long ANY_VERSION = -1;
+    private static final long POLL_MS = 20;
 
     private final ClusterControl control;
     private final InstantSource clock;
@@ -64,9 +71,7 @@ final class EditCalls {
                     cib.version(), edits);
             switch (submitting.said(command)) {
                 case Outcome.Accepted(var index) -> {
-                    return Reply.ok(Reply.fields().put("version", cib.version() + 1).put("index", index)
-                            .put("warnings",
-                                    ConfigurationJson.problems(withUnconfirmed(judged.warnings(), index))));
+                    return accepted(cib, index, judged.warnings());
                 }
                 case Outcome.Duplicate() -> {
                     return Reply.ok(Reply.fields().put("duplicate", true).put("version", cib.version() + 1));
@@ -78,6 +83,33 @@ final class EditCalls {
                 }
             }
         }
+    }
+
+    private Reply accepted(VersionedConfiguration before, long index, List<Problem> found)
+            throws InterruptedException {
+        var pair = PairChecks.of(control);
+        var after = control.state().configuration();
+        var warnings = new ArrayList<>(withUnconfirmed(found, index));
+        var narrowed = pair.narrowed(before.current(), after);
+        for (var node : narrowed.isEmpty() ? Set.<NodeName>of() : Stopgaps.dataNodes(control.state())) {
+            if (!hasApplied(node, index)) {
+                warnings.add(
+                        new Problem("node " + node, "has not applied this change, and until then may start "
+                                + PairNotes.names(narrowed) + " without a majority"));
+            }
+        }
+        return Reply.ok(Reply.fields().put("version", before.version() + 1).put("index", index)
+                .put("warnings", ConfigurationJson.problems(warnings))
+                .putUnlessEmpty("notes", Json.texts(pair.notes(before.current(), after))));
+    }
+
+    /** A node reports what it has applied with its heartbeats, which end no wait for a change. */
+    private boolean hasApplied(NodeName node, long index) throws InterruptedException {
+        var limit = Owners.timings(control.state().configuration()).failureDetection().plus(CATCH_UP);
+        for (long left = limit.toMillis(); left > 0 && !control.hasApplied(node, index); left -= POLL_MS) {
+            Thread.sleep(POLL_MS);
+        }
+        return control.hasApplied(node, index);
     }
 
     private List<Problem> withUnconfirmed(List<Problem> warnings, long index) {

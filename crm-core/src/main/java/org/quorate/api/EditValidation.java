@@ -69,6 +69,10 @@ final class EditValidation {
         risky.addAll(added(before, after, configuration -> Hazards.grave(state, configuration)));
         risky.addAll(added(before, after, configuration -> WatchdogGraces.grave(state, configuration)));
         warnings.addAll(added(before, after, configuration -> Hazards.others(state, configuration)));
+        var pair = PairChecks.of(control);
+        problems.addAll(added(before, after, PairChecks::problems));
+        problems.addAll(pair.absentees(before, after));
+        warnings.addAll(added(before, after, pair::warnings));
         boolean mayLackAgents = isArbiter();
         for (var primitive : after.primitives()) {
             boolean isNew = !before.primitive(primitive.id()).equals(Optional.of(primitive))

@@ -60,6 +60,7 @@ final class Routes {
         routes.put("POST", "/v1/cluster/restart", nodes::restart);
         routes.put("POST", "/v1/cluster/graces", nodes::graces);
         routes.put("POST", "/v1/cluster/voters", voters::change);
+        routes.put("POST", "/v1/cluster/force-quorum", new ForceQuorumCall(control)::answer);
         new HistoryCalls(control, control.history(), clock).addTo(routes);
         return routes;
     }

@@ -19,6 +19,7 @@ import org.quorate.model.QuorumLoss;
 import org.quorate.state.Action;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Owners;
+import org.quorate.state.Pairs;
 import org.quorate.state.Progress.Ending;
 import org.quorate.state.Work;
 import org.quorate.transition.Readiness;
@@ -80,6 +81,7 @@ final class StatusJson {
         snapshot.alone().ifPresent(alone -> fields.put("lastKnown", alone.since().toString()));
         return fields.put("leaseRemaining", Durations.text(quorum.leaseRemaining()))
                 .put("voters", list(quorum.voters(), this::voter))
+                .putUnlessEmpty("pair", Json.of(Pairs.isPair(snapshot.state())))
                 .putUnlessEmpty("settling", Json.of(!snapshot.state().voters().haveSettled()))
                 .putUnlessEmpty("awaited", list(snapshot.state().voters().awaited(), VotersJson::json))
                 .done();
@@ -160,6 +162,7 @@ final class StatusJson {
         snapshot.decision().notes().forEach(note -> notes.add(control.words(note)));
         notes.addAll(control.notes());
         notes.addAll(GraceNotes.of(snapshot.state()));
+        notes.addAll(PairNotes.of(snapshot));
         if (isLogWaiting()) {
             notes.add("results or changes have waited " + snapshot.view().heard().logWaited().toSeconds()
                     + " s for the log, so this status may be out of date; check the disks of the voters");

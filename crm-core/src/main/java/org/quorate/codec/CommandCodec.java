@@ -10,6 +10,7 @@ import org.quorate.model.EnumWords;
 import org.quorate.state.Command;
 import org.quorate.state.Failures;
 import org.quorate.state.SameParameters;
+import org.quorate.state.Warrant;
 
 /**
  * Encodes commands for the log. Equal commands have equal bytes. Unknown top-level fields are ignored, and
@@ -78,6 +79,12 @@ public final class CommandCodec {
                     .put("life", life).put("calls", list(calls, InquiryJson::json)).done();
             case Command.InquiryAnswered(var id, var objections, var at) -> fields("inquiry-answered", at)
                     .put("id", id).put("objections", list(objections, InquiryJson::json)).done();
+            case Command.FormPair(var atSetUp, var at) ->
+                fields("form-pair", at).put("atSetUp", list(atSetUp, VotersJson::json)).done();
+            case Command.WentAlone went -> fields("went-alone", went.at()).put("node", went.node().value())
+                    .put("warrant", EnumWords.word(went.warrant())).put("how", went.how())
+                    .put("epoch", Long.toString(went.epoch())).put("baseVersion", went.baseVersion())
+                    .put("atSetUp", list(went.atSetUp(), VotersJson::json)).done();
             case Command.VotersSettled(var version, var at) ->
                 fields("voters-settled", at).put("version", version).done();
         };
@@ -182,6 +189,11 @@ public final class CommandCodec {
                 new Command.Inquiry(in.text("id"), in.text("life"), in.list("calls", InquiryJson::call), at);
             case "inquiry-answered" ->
                 new Command.InquiryAnswered(in.text("id"), in.list("objections", InquiryJson::objection), at);
+            case "form-pair" -> new Command.FormPair(in.list("atSetUp", VotersJson::voter), at);
+            case "went-alone" -> new Command.WentAlone(Values.node(in, "node"),
+                    in.field("warrant").word(Warrant.class), in.text("how"),
+                    VotersJson.epoch(in.field("epoch")),
+                    in.whole("baseVersion"), in.list("atSetUp", VotersJson::voter), at);
             case "voters-settled" -> new Command.VotersSettled(in.whole("version"), at);
             default -> asked(in, at);
         };

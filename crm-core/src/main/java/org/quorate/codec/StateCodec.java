@@ -39,6 +39,8 @@ public final class StateCodec {
     public static final int FORMAT = 1;
     /** The format of a state with graces. A release that would not wait for them must refuse it. */
     private static final int FORMAT_OF_GRACES = 2;
+    /** The format of a pair, and of a log that one voter has continued alone. */
+    private static final int FORMAT_OF_PAIRS = 3;
 
     private static final Set<String> KNOWN = Set.of("format", "position", "cib", "nodes", "resources",
             "progress",
@@ -91,13 +93,20 @@ public final class StateCodec {
         if (state.hasGraces()) {
             position.put("gracesSince", state.position().gracesSince());
         }
-        return object().put("format", state.hasGraces() ? FORMAT_OF_GRACES : FORMAT)
+        return object().put("format", format(state))
                 .put("position", position.done())
                 .put("cib", json(state.cib())).put("nodes", nodes.done()).put("resources", resources.done())
                 .put("progress", TransitionJson.json(state.progress()))
                 .put("fencings", list(state.fencings(), StateCodec::json))
                 .put("keys", texts(state.keys().keys()))
                 .putUnlessEmpty("voters", VotersJson.json(state.voters()));
+    }
+
+    private static int format(ClusterState state) {
+        if (state.voters().isBeyondGraces()) {
+            return FORMAT_OF_PAIRS;
+        }
+        return state.hasGraces() ? FORMAT_OF_GRACES : FORMAT;
     }
 
     private static Json json(VersionedConfiguration cib) {
@@ -155,8 +164,8 @@ public final class StateCodec {
     }
 
     private static void checkFormat(JsonAt format) {
-        if (format.whole() != FORMAT && format.whole() != FORMAT_OF_GRACES) {
-            throw format.wrong("this version reads format " + FORMAT + " or " + FORMAT_OF_GRACES + ", not "
+        if (format.whole() < FORMAT || format.whole() > FORMAT_OF_PAIRS) {
+            throw format.wrong("this version reads format " + FORMAT + " to " + FORMAT_OF_PAIRS + ", not "
                     + format.whole());
         }
     }

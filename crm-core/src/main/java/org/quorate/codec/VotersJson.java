@@ -4,8 +4,10 @@ import static org.quorate.codec.Json.list;
 import static org.quorate.codec.Json.object;
 import static org.quorate.codec.Json.texts;
 
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.membership.Lineage;
 import org.quorate.membership.NodeName;
 import org.quorate.model.EnumWords;
 import org.quorate.state.NodeStatus.Kind;
@@ -22,14 +24,22 @@ public final class VotersJson {
         if (voters.equals(Voters.NONE)) {
             return Json.nothing();
         }
-        var retired = object();
-        voters.retired().forEach((name, number) -> retired.put(name.value(), number));
+
         return object().put("version", voters.version())
                 .put("listed", list(voters.listed().values(), VotersJson::json))
                 .putUnlessEmpty("former", texts(voters.former()))
                 .putUnlessEmpty("awaited", list(voters.awaited(), VotersJson::json))
-                .putUnlessEmpty("retired", retired.done()).put("changedAt", voters.changedAt().toString())
-                .done();
+                .putUnlessEmpty("retired", json(voters.retired()))
+                .put("changedAt", voters.changedAt().toString())
+                .putUnlessEmpty("pairRules", Json.of(voters.hasPairRules()))
+                .putUnlessEmpty("epochs", texts(voters.lineage().epochs()))
+                .putUnlessEmpty("expelled", json(voters.lineage().expelled())).done();
+    }
+
+    private static Json json(SortedMap<NodeName, Integer> numbers) {
+        var fields = object();
+        numbers.forEach((name, number) -> fields.put(name.value(), number));
+        return fields.done();
     }
 
     private static Json json(Voters.Listed listed) {
@@ -61,17 +71,29 @@ public final class VotersJson {
         for (var each : in.list("listed", VotersJson::listed)) {
             listed.put(each.voter().name(), each);
         }
-        var retired = new TreeMap<NodeName, Integer>();
-        in.maybe("retired").ifPresent(at -> {
+        return new Voters(in.whole("version"), listed, new TreeSet<>(in.list("former", Values::node)),
+                in.list("awaited", VotersJson::voter), numbers(in, "retired"),
+                in.field("changedAt").instant(),
+                in.flag("pairRules", false),
+                new Lineage(in.list("epochs", VotersJson::epoch), numbers(in, "expelled")));
+    }
+
+    /** An epoch is written as text, because many JSON readers round numbers of 64 bits. */
+    static long epoch(JsonAt in) {
+        return in.as(Long::valueOf);
+    }
+
+    private static SortedMap<NodeName, Integer> numbers(JsonAt in, String field) {
+        var numbers = new TreeMap<NodeName, Integer>();
+        in.maybe(field).ifPresent(at -> {
             for (var name : at.names()) {
                 if (!NodeName.isValid(name)) {
                     throw at.wrong("'" + name + "' is not a node name");
                 }
-                retired.put(new NodeName(name), at.count(name));
+                numbers.put(new NodeName(name), at.count(name));
             }
         });
-        return new Voters(in.whole("version"), listed, new TreeSet<>(in.list("former", Values::node)),
-                in.list("awaited", VotersJson::voter), retired, in.field("changedAt").instant());
+        return numbers;
     }
 
     private static Voters.Listed listed(JsonAt in) {

@@ -60,6 +60,11 @@ final class AttributeKeeper implements AttributePublisher, AutoCloseable {
         }
     }
 
+    /** The last reported values. An empty one is to be removed. */
+    synchronized SortedMap<String, String> wanted() {
+        return new TreeMap<>(wanted);
+    }
+
     /** Submits the values that differ from the state. Call it after each state change. */
     synchronized void update() {
         var now = state.get();

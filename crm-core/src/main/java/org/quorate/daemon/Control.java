@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -35,10 +36,12 @@ import org.quorate.membership.Submission;
 import org.quorate.model.Printable;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
+import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Reason;
+import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Voter;
 
 /** Implements {@link ClusterControl} for this daemon. */
@@ -59,13 +62,17 @@ final class Control implements ClusterControl {
     private final AtomicLong revision = new AtomicLong(1);
     private final List<Waiting> waiting = new ArrayList<>();
     private final DecisionCache decisions = new DecisionCache(System::nanoTime);
-    private final QuorumLossRecord.Self self;
+    private final Alone alone;
     private final AtomicReference<QuorumLossRecord> quorumLoss = new AtomicReference<>(QuorumLossRecord.NONE);
 
     /** The parts of the daemon that the control uses. */
     record Parts(ReplicatedState replicated, Membership membership, Agents agents, Inbox inbox,
             CompletionStage<String> ended, VoterAddresses places, Supplier<Punctuality> punctuality,
-            QuorumLossRecord.Self self) {}
+            Alone alone) {}
+
+    /** This node while it has no quorum, and the resources that it serves by itself meanwhile. */
+    record Alone(QuorumLossRecord.Self self, PairKeeper pair,
+            Supplier<SortedMap<ResourceId, ResourceOnNode>> served) {}
 
     /** This node's agents, the vault for their secrets, the way to ask other nodes' agents, and pausing. */
     record Agents(AgentCatalog installed, Vault vault, InquiryDesk inquiries, Pauses pauses) {}
@@ -85,7 +92,7 @@ final class Control implements ClusterControl {
         ended = parts.ended();
         places = parts.places();
         punctuality = parts.punctuality();
-        self = parts.self();
+        alone = parts.alone();
     }
 
     /** Signals that the status has changed. */
@@ -134,7 +141,17 @@ final class Control implements ClusterControl {
 
     @Override
     public NoQuorumView alone() {
-        return quorumLoss.get().of(state(), self);
+        return quorumLoss.get().of(state(), alone.self()).serving(settings.node(), alone.served().get());
+    }
+
+    @Override
+    public ForcedQuorum forcedQuorum() {
+        return alone.pair().preview();
+    }
+
+    @Override
+    public CompletionStage<ForcedQuorum> forceQuorum(String user) {
+        return alone.pair().force(user);
     }
 
     @Override
@@ -157,6 +174,7 @@ final class Control implements ClusterControl {
     public List<String> notes() {
         var notes = new ArrayList<>(ClusterControl.super.notes());
         pauses.obstacle().flatMap(why -> PauseNote.of(state(), settings.node(), why)).ifPresent(notes::add);
+        notes.addAll(alone.pair().notes());
         return notes;
     }
 

@@ -29,7 +29,6 @@ import org.quorate.membership.setup.ClusterKey;
 import org.quorate.node.LocalState;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.MembershipFacts;
-import org.quorate.state.NodeStatus;
 import org.quorate.state.Owners;
 import org.quorate.state.Voters;
 import org.slf4j.Logger;
@@ -58,6 +57,7 @@ final class Daemon implements AutoCloseable {
     private final Effects effects;
     private final Loop loop;
     private final DcLoop dc;
+    private final PairKeeper pair;
     private final Control control;
     private final ApiServer api;
     private final Optional<RoleServer> roles;
@@ -120,22 +120,29 @@ final class Daemon implements AutoCloseable {
         loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
         dc = new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock());
         guardian.keep(loop::mustEnd);
+        var identity = new QuorumLossRecord.Self(self.name(), self.life(), self.traits().boot());
+        pair = pairKeeper(identity, toLoop);
         control = new Control(settings, new Control.Parts(replicated, membership,
                 new Control.Agents(executor.catalog(), vault, inquiries, executor.pauses()), toLoop,
                 effects.ended(), places,
                 this::punctuality,
-                new QuorumLossRecord.Self(self.name(), self.life(), self.traits().boot())), history);
+                new Control.Alone(identity, pair, loop::served)), history);
         inbox.set(event -> {
             control.follow(event);
             loop.offer(event);
         });
+        startThreads();
+        api = ApiServer.start(settings.folders().socket(), settings.access().callers(), control);
+        roles = roleServer();
+    }
+
+    private void startThreads() {
         listener.set(new Wired());
         listener().changed();
         dc.offer(new DcEvent.LeadershipChanged(membership.log().leadership()));
         loop.start();
         dc.start();
-        api = ApiServer.start(settings.folders().socket(), settings.access().callers(), control);
-        roles = roleServer();
+        pair.start();
     }
 
     private Optional<RoleServer> roleServer() throws IOException {
@@ -190,25 +197,16 @@ final class Daemon implements AutoCloseable {
     }
 
     private LocalState.Self self() {
-        var arbiter = settings.peers().get(settings.node());
-        var kind = arbiter == null ? NodeStatus.Kind.NODE : VoterAddresses.kind(arbiter.role());
         return new LocalState.Self(settings.node(), life,
-                new NodeStatus.Traits(kind, isolation(), Version.FEATURE_LEVEL, BootNames.read(),
-                        watchdog.notice().orElse(java.time.Duration.ZERO)),
-                guardian.inheritance(), executor.pauses().obstacle().isEmpty()
+                OwnTraits.of(settings, watchdog, guardian, detection.atStart()), guardian.inheritance(),
+                executor.pauses().obstacle().isEmpty()
                         ? LocalState.Pausing.POSSIBLE
                         : LocalState.Pausing.IMPOSSIBLE);
     }
 
-    /** Without graces a watchdog counts only if it resets the machine within the isolation budget. */
-    private NodeStatus.Isolation isolation() {
-        var takes = watchdog.notice();
-        if (takes.isPresent() && detection.atStart().suitsReset(takes.get())) {
-            return NodeStatus.Isolation.WATCHDOG;
-        }
-        takes.ifPresent(late -> LOG.info("the watchdog may take {} ms; it is relied on once graces are on",
-                late.toMillis()));
-        return guardian.isRunning() ? NodeStatus.Isolation.GUARDIAN : NodeStatus.Isolation.NONE;
+    private PairKeeper pairKeeper(QuorumLossRecord.Self self, Inbox toLoop) {
+        return new PairKeeper(self, new PairKeeper.Parts(replicated, membership, places, attributes, effects,
+                new JoinRecord(settings.folders().run(), self.boot()), toLoop));
     }
 
     private Punctuality punctuality() {
@@ -242,6 +240,7 @@ final class Daemon implements AutoCloseable {
     public void close() throws IOException {
         roles.ifPresent(RoleServer::close);
         api.close();
+        pair.close();
         voterKeeper.close();
         attributes.close();
         membership.close();
@@ -261,7 +260,7 @@ final class Daemon implements AutoCloseable {
         private Voters announcedVoters = Voters.NONE;
 
         private final MembershipRouter router = new MembershipRouter(settings.node(), replicated, history,
-                new MembershipRouter.Receivers(loop, dc, control, voterKeeper, effects));
+                new MembershipRouter.Receivers(loop, dc, control, voterKeeper, pair, effects));
 
         /**
          * Called by the log's thread, and once by the starting thread. The two may race, so each call reads
@@ -276,6 +275,7 @@ final class Daemon implements AutoCloseable {
                 membership.heartbeatPeers(places.heartbeats(newest));
             }
             voterKeeper.update();
+            pair.update();
             attributes.update();
             detection.update(Owners.timings(newest.configuration()));
             membership.watch(MembershipFacts.members(newest));

@@ -15,7 +15,9 @@ import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
+import org.quorate.agent.FenceOrder;
 import org.quorate.agent.FenceOutcome;
+import org.quorate.decision.StopgapPlan;
 import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
@@ -55,6 +57,8 @@ final class Effects {
     /** The calls of the recurring monitors, by ticket. */
     private final ConcurrentMap<Long, AgentCall> monitors = new ConcurrentHashMap<>();
     private final ConcurrentMap<Long, ActionId> questions = new ConcurrentHashMap<>();
+    /** Who waits for each fencing that is no action of a transition, by ticket. */
+    private final ConcurrentMap<Long, Consumer<FenceOutcome>> shots = new ConcurrentHashMap<>();
     /** {@link #LONGEST_GUARD} minus the time left when the guardian's deadline was extended. */
     private final RecentWorst guardUsed;
 
@@ -131,6 +135,10 @@ final class Effects {
             case NodeEffect.Resume(var starts) -> starts.forEach(this::resume);
             case NodeEffect.Kill(var resource) -> parts.isolator().kill(resource);
             case NodeEffect.Examine examine -> parts.endings().examine(examine);
+            case NodeEffect.Decide(var question) -> Thread.ofPlatform().name("quorate-stopgap").daemon()
+                    .uncaughtExceptionHandler(Crash::end).start(() -> parts.inbox()
+                            .accept(new NodeEvent.Decided(StopgapPlan.of(question, Instant.now()))));
+            case NodeEffect.Announce(var resource) -> parts.executor().announce(resource.value());
             case NodeEffect.Exit(var why) -> ended.complete(why);
             case NodeEffect.WakeAt _,NodeEffect.Say _ ->
                 throw new IllegalStateException("done by the loop");
@@ -218,6 +226,14 @@ final class Effects {
                         new FenceOutcome.NotInstalled(fence.device() + " is no longer a fence device")));
     }
 
+    /** Runs a fence device outside any transition. Returns what cancels that. Thread-safe. */
+    Runnable fence(FenceOrder order, Consumer<FenceOutcome> then) {
+        long ticket = lastTicket.incrementAndGet();
+        shots.put(ticket, then);
+        parts.executor().fencing().fence(ticket, order);
+        return () -> parts.executor().fencing().cancel(ticket);
+    }
+
     /** Handles the result of an agent. Thread-safe. */
     void agentEnded(AgentResult result) {
         var running = actions.remove(result.ticket());
@@ -251,6 +267,7 @@ final class Effects {
     }
 
     void fenced(long ticket, FenceOutcome outcome) {
+        Optional.ofNullable(shots.remove(ticket)).ifPresent(shooter -> shooter.accept(outcome));
         var running = actions.remove(ticket);
         if (running == null) {
             return;

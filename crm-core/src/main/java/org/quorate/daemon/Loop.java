@@ -4,15 +4,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.heartbeat.RealTime;
+import org.quorate.model.ResourceId;
+import org.quorate.node.LocalState;
 import org.quorate.node.NodeController;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
-import org.quorate.node.LocalState;
 import org.quorate.node.Now;
+import org.quorate.node.Stopgap;
+import org.quorate.state.ResourceOnNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +34,7 @@ final class Loop implements AutoCloseable {
     private final BootClock clock;
     private final AtomicBoolean stateWaits = new AtomicBoolean();
     private final EventThread<News> thread;
-    private LocalState local;
+    private volatile LocalState local;
 
     /** An input of the loop. */
     private sealed interface News {
@@ -99,6 +104,11 @@ final class Loop implements AutoCloseable {
         if (!events.isEmpty()) {
             step(events);
         }
+    }
+
+    /** What this node knows of the resources that it serves without a majority. Thread-safe. */
+    SortedMap<ResourceId, ResourceOnNode> served() {
+        return local.stopgap().map(Stopgap::known).orElseGet(TreeMap::new);
     }
 
     /** The loop's scheduling priority. Thread-safe. */

@@ -29,7 +29,8 @@ final class MembershipRouter {
     private boolean isQuorate;
 
     /** The parts that react to membership events. */
-    record Receivers(Loop loop, DcLoop dc, Control control, VoterKeeper voterKeeper, Effects effects) {}
+    record Receivers(Loop loop, DcLoop dc, Control control, VoterKeeper voterKeeper, PairKeeper pair,
+            Effects effects) {}
 
     MembershipRouter(NodeName self, ReplicatedState replicated, HistoryStore history, Receivers to) {
         this.self = self;
@@ -56,6 +57,7 @@ final class MembershipRouter {
                 if (!isQuorate) {
                     isQuorate = true;
                     to.control().quorate(true);
+                    to.pair().update();
                     record(HistoryEvent.Kind.QUORUM_HELD, " has quorum");
                 }
             }
@@ -64,6 +66,7 @@ final class MembershipRouter {
                 to.loop().offer(new NodeEvent.LeaseEnded(mine, why));
                 isQuorate = false;
                 to.control().quorate(false);
+                to.pair().update();
                 record(HistoryEvent.Kind.QUORUM_LOST, " has no quorum, its lease ended: " + why);
             }
             case MembershipEvent.DeclaredLost(var mine) -> to.loop().offer(new NodeEvent.DeclaredLost(mine));
@@ -71,6 +74,7 @@ final class MembershipRouter {
                 LOG.info("leadership {}", leadership);
                 to.dc().offer(new DcEvent.LeadershipChanged(leadership));
                 to.voterKeeper().update();
+                to.pair().update();
                 to.control().touch();
             }
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->

@@ -172,7 +172,9 @@ final class SetUp {
                 Files.writeString(setup.folder(node).resolve("quorated.conf"), settings(node));
             }
             out.println("cluster " + cluster + " (" + id + "): " + peers.keySet() + " under " + folder);
-            SetUpCheck.note(peers.size()).ifPresent(note -> err.println("quorated setup: note: " + note));
+            SetUpCheck
+                    .note(peers.size(), peers.values().stream().anyMatch(peer -> peer.startsWith("arbiter")))
+                    .ifPresent(note -> err.println("quorated setup: note: " + note));
             out.println(
                     "Copy " + folder + "/NODE to each node as /etc/quorate, then there: crm cluster start");
             return 0;

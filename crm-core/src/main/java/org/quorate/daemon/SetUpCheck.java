@@ -154,15 +154,16 @@ final class SetUpCheck {
     }
 
     /** Says how many failures this number of voters tolerates. */
-    static Optional<String> note(int voters) {
+    static Optional<String> note(int voters, boolean hasArbiter) {
         if (voters == 1) {
             return Optional.of("only one node: there is no failover");
         }
         if (voters == 2) {
-            return Optional
-                    .of("two voters: when one is gone the other one stops its "
-                            + "services, because it cannot know whether it is the one "
-                            + "that was cut off; add a third node, or an --arbiter");
+            return Optional.of(hasArbiter
+                    ? "one node and an arbiter: the node stops its services when the arbiter is gone; add a "
+                            + "node"
+                    : "two machines: an address with exclusivity=at-least-one fails over as it is; data "
+                            + "fails over only with a fence device or an --arbiter");
         }
         if (voters > Voters.MOST) {
             return Optional

@@ -66,7 +66,9 @@ final class VoterKeeper implements AutoCloseable {
     /** Does the next step, and says how long to wait before the one after it. */
     private Duration step() {
         var duty = VoterDuty.next(replicated.current().voters(), membership.log().peers(),
-                new VoterDuty.Seen(membership.votersSettled(), membership.votersAnswering()), Instant.now());
+                new VoterDuty.Seen(membership.votersSettled(), membership.votersAnswering(),
+                        membership.replica().kin()),
+                Instant.now());
         return switch (duty) {
             case VoterDuty.Nothing() -> LOOK_EVERY;
             case VoterDuty.Waits(var why) -> {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.membership.HostPort;
@@ -34,10 +35,17 @@ public sealed interface VoterDuty {
      *
      * @param settled the newest version of the voter list that is known to have settled
      * @param answering the listed voters that answer this node
+     * @param kin the nodes that are heard, and whose logs can be continued with this one
      */
-    record Seen(long settled, SortedSet<NodeName> answering) {
+    record Seen(long settled, SortedSet<NodeName> answering, SortedSet<NodeName> kin) {
+
+        /** For a log in its first epoch, of which every node is kin. */
+        public Seen(long settled, SortedSet<NodeName> answering) {
+            this(settled, answering, answering);
+        }
 
         public Seen {
+            kin = Collections.unmodifiableSortedSet(new TreeSet<>(kin));
             answering = Collections.unmodifiableSortedSet(new TreeSet<>(answering));
         }
     }
@@ -78,9 +86,23 @@ public sealed interface VoterDuty {
                     ? new Propose(new Command.VotersSettled(voters.version(), now))
                     : new Nothing();
         }
-        return voters.awaited().isEmpty()
-                ? new Nothing()
-                : takeIn(voters, peers, seen.answering(), now);
+        return nextToCome(voters, peers, seen.kin())
+                .map(awaited -> takeIn(voters, awaited, peers, seen.answering(), now))
+                .orElseGet(Nothing::new);
+    }
+
+    /**
+     * A node that a sole voter has left behind may have gone on alone too, so it gets no entry before it was
+     * heard. Of several, one that is off must not hold up the others.
+     */
+    private static Optional<Voter> nextToCome(Voters voters, SortedSet<LogPeer> peers,
+            SortedSet<NodeName> kin) {
+        boolean needsNoWord = voters.lineage().epochs().isEmpty()
+                || (voters.listed().size() > 1 && voters.awaited().size() == 1);
+        return voters.awaited().stream().filter(voter -> peers.containsAll(peers(List.of(voter)))).findFirst()
+                .or(() -> voters.awaited().stream()
+                        .filter(voter -> needsNoWord || kin.contains(voter.name()))
+                        .findFirst());
     }
 
     /**
@@ -91,9 +113,8 @@ public sealed interface VoterDuty {
      * <p>The new node cannot replace a missing voter. It votes for no leader until the change of replicas
      * reaches it, and its heartbeat answers count only once it is in the list.
      */
-    private static VoterDuty takeIn(Voters voters, SortedSet<LogPeer> peers, SortedSet<NodeName> answering,
-            Instant now) {
-        var awaited = voters.awaited().getFirst();
+    private static VoterDuty takeIn(Voters voters, Voter awaited, SortedSet<LogPeer> peers,
+            SortedSet<NodeName> answering, Instant now) {
         var answer = new TreeSet<>(answering);
         answer.retainAll(voters.names());
         int larger = voters.names().size() + 1;

@@ -190,6 +190,11 @@ public final class LocalExecutor implements AutoCloseable {
         return pauses;
     }
 
+    /** Announces a resource's IPv4 addresses again, in the background. */
+    public void announce(String resource) {
+        Thread.ofVirtual().name("announce").start(() -> traces.announceAddresses(resource));
+    }
+
     /** Ends the recurring monitors of a resource, as its stop would. */
     public void endMonitors(String resource) {
         monitors.end(resource);

@@ -166,6 +166,19 @@ final class ResourceAddresses {
         }
     }
 
+    /** Announces the IPv4 addresses of a resource, as far as they are still here. */
+    void announce(String resource) {
+        try {
+            for (var address : brought.getOrDefault(resource, Set.of())) {
+                if (address.address() instanceof Inet4Address) {
+                    GratuitousArp.on(address.nic()).ifPresent(arp -> arp.begin(address));
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("addresses not announced resource={} why=\"{}\"", resource, e.getMessage());
+        }
+    }
+
     /** Whether the resource needs addresses to run. */
     boolean has(AgentCall call) {
         return address(call).isPresent() || brought.containsKey(call.resource());

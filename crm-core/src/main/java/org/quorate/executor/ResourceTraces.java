@@ -127,6 +127,10 @@ final class ResourceTraces {
         addresses.withdraw(resource);
     }
 
+    void announceAddresses(String resource) {
+        addresses.announce(resource);
+    }
+
     void restoreAddresses(String resource) {
         addresses.restore(resource);
     }

@@ -23,6 +23,7 @@ import org.quorate.state.Progress;
 import org.quorate.state.Refusals;
 import org.quorate.state.Transition;
 import org.quorate.state.VoterChange;
+import org.quorate.state.Warrant;
 import org.quorate.state.Work;
 
 /** Turns a log entry into events. Every node applies the same log, so every node gets the same events. */
@@ -87,6 +88,8 @@ public final class EntryEvents {
                     "voters: " + words(change.change()) + ", by " + who(change.origin()))
                     .on(change.change().voter()));
             case Command.VoterAdmitted admitted -> node(admitted.voter(), "votes from now on");
+            case Command.FormPair _ -> routine("the two nodes are a pair: one can go on alone");
+            case Command.WentAlone went -> wentAlone(went);
             case Command.Inquiry _ -> routine("a node is asked to validate resources");
             case Command.InquiryAnswered _ -> routine("a node has validated resources");
             case Command.VotersSettled _ -> routine("the change of voters has settled");
@@ -104,6 +107,17 @@ public final class EntryEvents {
         var detection = Owners.timings(entry.before().configuration()).failureDetection();
         events.add(event(Kind.NODE_LOST, text).on(lost.node())
                 .with(Fact.UNNOTICED, Durations.text(detection)));
+    }
+
+    private void wentAlone(Command.WentAlone went) {
+        for (var other : entry.after().voters().awaited()) {
+            if (went.warrant() != Warrant.OUT) {
+                events.add(event(Kind.NODE_LOST, "node " + other.name() + " is off: "
+                        + (went.warrant() == Warrant.FENCED ? "fenced with " : "") + went.how())
+                        .on(other.name()));
+            }
+        }
+        node(went.node(), "goes on as the only voter");
     }
 
     private void forgotten(Command.Forget forget) {

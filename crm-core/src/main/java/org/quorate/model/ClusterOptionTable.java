@@ -23,6 +23,8 @@ final class ClusterOptionTable {
                     "How long a node may be silent before it is declared lost; lease times derive from it"),
             new Option("quorum-grace", List.of(), new Time(Duration.ZERO, Duration.ofMinutes(10)), "60s",
                     "How long a node without quorum keeps resources that are paused or need fencing"),
+            new Option("two-node", List.of(), new Truth(), "",
+                    "Whether one of two voters may fence the other and go on alone; on in a new cluster"),
             new Option("dc-version", List.of(), new Text(), "",
                     "Set by the cluster: the version of the DC"),
             new Option("cluster-infrastructure", List.of(), new Text(), "",

@@ -68,6 +68,8 @@ final class ResourceOptionTable {
                     "How long it is left alone on a silent node; 0 by default if killing ends it"),
             new Option("on-lease-loss", List.of(), new Choice(List.of("pause", "stop")), "pause",
                     "What a silent node does after the grace with a resource that can be paused"),
+            new Option("observer", List.of(), new Truth(), "false",
+                    "Checks: on two nodes, one that misses its peer acts only while an observer answers"),
             new Option("data-loss", List.of(), new Choice(List.of("allow", "ask", "refuse")), "allow",
                     "Clones: whether to promote a node that lacks transactions another node has"),
             new Option("globally-unique", List.of(), new Truth(), "",

@@ -40,13 +40,19 @@ final class ActionStarter {
         var actions = step.state.actions();
         var ready = Readiness.ready(step.cluster(), step.self(), mine, actions.succeeded(), actions.failed());
 
+        // Nothing is brought up until what was paused runs again, because it may depend on that.
+        boolean isPausing = !ready.isEmpty() && PauseSteps.areUnderWay(step);
         for (var action : urgentFirst(ready)) {
-            if (!step.state.actions().hasSeen(action.id())) {
+            if (!step.state.actions().hasSeen(action.id()) && !(isPausing && bringsUp(action.work()))) {
                 consider(step, action);
 
             }
         }
 
+    }
+
+    private static boolean bringsUp(Work work) {
+        return work instanceof Run run && (Calls.bringsUp(run.task()) || run.task() == Task.PROMOTE);
     }
 
     private static List<Action> urgentFirst(List<Action> actions) {
@@ -137,7 +143,6 @@ final class ActionStarter {
      * Whether a ready action may start now.
      * <ul>
      * <li>With graces every action waits for a lease, and none disturbs a pause or a release.
-     * <li>Nothing is brought up until what was paused runs again, because it may depend on that.
      * <li>A stop or demote waits for a running promote.
      * <li>A claim of an at-most-one resource waits for the lease rules.
      * <li>A probe waits for a lease. This incarnation will own what it finds, and must release that when the
@@ -154,12 +159,11 @@ final class ActionStarter {
                 || step.holds().of(run.resource()).filter(hold -> !isAllowedBy(hold, run)).isPresent()) {
             return false;
         }
-        if ((Calls.bringsUp(run.task()) || run.task() == Task.PROMOTE) && PauseSteps.areUnderWay(step)) {
-            return false;
-        }
+
         if (run.isProbe()) {
             return hasRoomForProbe(step, action) && step.holdsLease()
-                    && !isBeingPromoted(step, run.resource());
+                    && !isBeingPromoted(step, run.resource())
+                    && !Reunion.holdsBack(step, run.resource());
         }
         if (run.task() == Task.DEMOTE || run.task() == Task.STOP) {
             return !isBeingPromoted(step, run.resource());

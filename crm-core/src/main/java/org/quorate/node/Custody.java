@@ -6,20 +6,22 @@ import java.util.TreeMap;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
+import org.quorate.state.Work.Task;
 import org.quorate.state.ActionId;
 import org.quorate.state.Frozen;
+import org.quorate.state.Work;
 
 /**
  * What this node holds. Unlike its actions, this outlasts an incarnation.
  *
  * @param base the anchor of the holds that follow the lease; {@link GuardOrders#NO_BASE} outside the cluster
  * @param parameters the parameters with which earlier incarnations started what is held over
- * @param runningOn the actions of earlier incarnations that bring a resource up, and may still run
+ * @param runningOn the actions of earlier incarnations that may still run
  * @param examined the log index of the state whose terms were last examined; negative until the answer
  */
 public record Custody(long base, SortedMap<ResourceId, Hold> all,
         SortedMap<ResourceId, SortedMap<String, String>> parameters,
-        SortedMap<ActionId, ResourceId> runningOn,
+        SortedMap<ActionId, Work.Run> runningOn,
         long examined) {
 
     static final Custody NONE = new Custody(GuardOrders.NO_BASE, new TreeMap<>(), new TreeMap<>(),
@@ -45,10 +47,23 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
         return new GuardOrders(isNeeded ? base : GuardOrders.NO_BASE, all);
     }
 
-    /** Whether a release has not ended yet. */
+    /** Whether a release, or a stop or demote of an earlier incarnation, has not ended yet. */
     boolean isReleasing() {
-        return all.values().stream()
+        return runningOn.values().stream().anyMatch(Custody::bringsDown) || all.values().stream()
                 .anyMatch(hold -> hold.stage() == Hold.Stage.RELEASING || hold.stage() == Hold.Stage.KILLED);
+    }
+
+    static boolean bringsDown(Work.Run run) {
+        return run.task() == Task.STOP || run.task() == Task.DEMOTE;
+    }
+
+    Custody ended(ActionId action) {
+        if (!runningOn.containsKey(action)) {
+            return this;
+        }
+        var others = new TreeMap<>(runningOn);
+        others.remove(action);
+        return new Custody(base, all, parameters, others, examined);
     }
 
     Custody with(SortedMap<ResourceId, Hold> changed) {
@@ -59,7 +74,8 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
         keptParameters.keySet().retainAll(changed.keySet());
         var keptActions = new TreeMap<>(runningOn);
         keptActions.values()
-                .removeIf(id -> Optional.ofNullable(changed.get(id)).filter(Hold::isHeldOver).isEmpty());
+                .removeIf(run -> Optional.ofNullable(changed.get(run.resource())).filter(Hold::isHeldOver)
+                        .isEmpty());
         return new Custody(base, changed, keptParameters, keptActions, examined);
     }
 

@@ -112,8 +112,8 @@ final class HoldUpdates {
         parameters.putAll(step.state.actions().started());
         var runningOn = new TreeMap<>(before.runningOn());
         begun(step).forEach((id, run) -> {
-            if (run.task() != Task.STOP && run.task() != Task.DEMOTE && !run.isRecurring()) {
-                runningOn.put(id, run.resource());
+            if (!run.isRecurring()) {
+                runningOn.put(id, run);
             }
         });
         step.hold(new Custody(GuardOrders.NO_BASE, holds, parameters, runningOn, 0));

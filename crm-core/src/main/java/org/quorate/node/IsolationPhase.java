@@ -151,9 +151,10 @@ final class IsolationPhase {
                     _ -> new TreeMap<>()).put(id, hold);
             changed.put(id, hold.in(hold.stage() == Stage.PAUSED ? Stage.KILLED : Stage.RELEASING));
         });
-        step.holds().runningOn().forEach((action, id) -> {
-            var hold = holds.get(id);
-            if (step.cluster().hasGraces() && hold != null && hold.guard().hasDeadline()) {
+        step.holds().runningOn().forEach((action, run) -> {
+            var hold = holds.get(run.resource());
+            if (step.cluster().hasGraces() && !Custody.bringsDown(run) && hold != null
+                    && hold.guard().hasDeadline()) {
                 step.add(new NodeEffect.KillAction(action));
             }
         });

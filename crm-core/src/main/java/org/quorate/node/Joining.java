@@ -27,7 +27,8 @@ final class Joining {
         if (known != null && known.incarnation().equals(tried)
                 && known.life().equals(step.state.self().life())
                 && known.isMember()) {
-            step.state = step.state.withPhase(new Phase.In(tried, joining.intent()));
+            step.state = step.state.withPhase(new Phase.In(tried, joining.intent()))
+                    .probingFrom(Reunion.patienceEnd(step, known));
             step.say("joined node=" + step.self() + " incarnation=" + tried);
             return;
         }

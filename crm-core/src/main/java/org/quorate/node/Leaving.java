@@ -17,6 +17,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
+import org.quorate.state.Pairs;
 import org.quorate.state.TermsChanges;
 
 /**
@@ -134,7 +135,8 @@ public final class Leaving {
     private static boolean isVoteNeeded(NodeStep step, NodeStatus known) {
         var cluster = step.cluster();
         var voters = cluster.voters().areKnown() ? cluster.voters().names() : cluster.nodes().keySet();
-        boolean awaitsStragglers = step.now.wall().isBefore(known.since().plus(STRAGGLERS));
+        boolean awaitsStragglers = !Pairs.isPair(cluster)
+                && step.now.wall().isBefore(known.since().plus(STRAGGLERS));
         int staying = 0;
         boolean carries = false;
         for (var node : cluster.nodes().entrySet()) {

@@ -3,6 +3,7 @@ package org.quorate.node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
@@ -38,7 +39,8 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
 
     public static LocalState initial(Self self) {
         return new LocalState(self, new Phase.Joining(Incarnation.NONE, 0), ClusterState.EMPTY,
-                new Clocks(LeaseClock.NONE, Custody.NONE, GraceTimers.NONE), LocalActions.NONE,
+                new Clocks(LeaseClock.NONE, Custody.NONE, GraceTimers.NONE, 0, Optional.empty()),
+                LocalActions.NONE,
                 new TreeMap<>(), Outbox.EMPTY, new Counters(0, 0));
     }
 
@@ -183,8 +185,15 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
      * @param lease the last known lease
      * @param holds what may run here, with its deadlines
      * @param graces the timers of the nodes that are away
+     * @param probesFrom until when at-least-one resources are not probed here; see {@link Reunion}
+     * @param stopgap present while the node serves without a majority
      */
-    public record Clocks(LeaseClock lease, Custody holds, GraceTimers graces) {}
+    public record Clocks(LeaseClock lease, Custody holds, GraceTimers graces, long probesFrom,
+            Optional<Stopgap> stopgap) {}
+
+    public Optional<Stopgap> stopgap() {
+        return clocks.stopgap();
+    }
 
     public LeaseClock lease() {
         return clocks.lease();
@@ -217,15 +226,23 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
     }
 
     LocalState withHolds(Custody changed) {
-        return with(new Clocks(lease(), changed, graces()));
+        return with(new Clocks(lease(), changed, graces(), clocks.probesFrom(), stopgap()));
     }
 
     LocalState withGraces(GraceTimers changed) {
-        return with(new Clocks(lease(), holds(), changed));
+        return with(new Clocks(lease(), holds(), changed, clocks.probesFrom(), stopgap()));
     }
 
     LocalState withLease(LeaseClock changed) {
-        return with(new Clocks(changed, holds(), graces()));
+        return with(new Clocks(changed, holds(), graces(), clocks.probesFrom(), stopgap()));
+    }
+
+    LocalState probingFrom(long bootNanos) {
+        return with(new Clocks(lease(), holds(), graces(), bootNanos, stopgap()));
+    }
+
+    LocalState withStopgap(Optional<Stopgap> changed) {
+        return with(new Clocks(lease(), holds(), graces(), clocks.probesFrom(), changed));
     }
 
     LocalState withPhase(Phase changed) {

@@ -6,6 +6,7 @@ import java.util.List;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.state.ClusterState;
 import org.quorate.state.Owners;
 
 /**
@@ -46,6 +47,7 @@ public final class NodeController {
         PauseSteps.resume(step);
         Leaving.advance(step);
         Restarting.advance(step);
+        StopgapSteps.advance(step);
         ActionStarter.advance(step);
         HoldUpdates.refresh(step);
         TermsConfirmation.advance(step);
@@ -61,15 +63,7 @@ public final class NodeController {
 
     private static void react(NodeStep step, NodeEvent event) {
         switch (event) {
-            case NodeEvent.Applied(var cluster) -> {
-                if (Joining.isDeclaredLost(step, cluster)) {
-                    IsolationPhase.lost(step, "the cluster has declared this node lost");
-                }
-                step.apply(cluster);
-                step.state = step.state.withLease(step.state.lease().under(lease(step)));
-                Reports.settle(step);
-                Monitors.dropUnwanted(step);
-            }
+            case NodeEvent.Applied(var cluster) -> applied(step, cluster);
             case NodeEvent.LeaseHeld(var mine, var until, var lease) -> {
                 if (mine.equals(step.mine()) || mine.equals(Joining.tried(step))) {
                     var held = new LeaseClock(mine, until - lease.toNanos(), until);
@@ -87,8 +81,17 @@ public final class NodeController {
                     IsolationPhase.lost(step, "a voter says that this node is lost");
                 }
             }
-            case NodeEvent.ActionEnded ended -> Reports.actionEnded(step, ended);
-            case NodeEvent.MonitorReported reported -> Monitors.reported(step, reported);
+            case NodeEvent.ActionEnded ended -> {
+                step.state = step.state.withHolds(step.holds().ended(ended.action()));
+                Reports.actionEnded(step, ended);
+                StopgapSteps.actionEnded(step, ended);
+            }
+            case NodeEvent.MonitorReported reported -> {
+                Monitors.reported(step, reported);
+                StopgapSteps.monitorReported(step, reported);
+            }
+            case NodeEvent.Unheard unheard -> StopgapSteps.unheard(step, unheard);
+            case NodeEvent.Decided decided -> StopgapSteps.decided(step, decided);
             case NodeEvent.TakeoverCleared(var action, var question) -> {
                 var asked = step.state.actions().questions().get(action);
                 if (asked != null && asked.question() == question) {
@@ -107,6 +110,18 @@ public final class NodeController {
             case NodeEvent.Woken _ -> {
             }
         }
+    }
+
+    private static void applied(NodeStep step, ClusterState cluster) {
+        if (Joining.isDeclaredLost(step, cluster)) {
+            IsolationPhase.lost(step, "the cluster has declared this node lost");
+        }
+        var before = step.cluster();
+        step.apply(cluster);
+        step.state = step.state.withLease(step.state.lease().under(lease(step)));
+        Reports.settle(step);
+        Monitors.dropUnwanted(step);
+        Reunion.announce(step, before);
     }
 
     /** The lease length in this node's state. The membership layer may briefly use another. */

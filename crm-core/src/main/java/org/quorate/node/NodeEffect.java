@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.quorate.agent.AgentCall;
+import org.quorate.decision.StopgapPlan;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.model.ResourceId;
@@ -94,6 +95,12 @@ public sealed interface NodeEffect {
                     .toList();
         }
     }
+
+    /** Decide on another thread, because that can take long. Answer with {@link NodeEvent.Decided}. */
+    record Decide(StopgapPlan.Question question) implements NodeEffect {}
+
+    /** Tell the neighbours again that the resource's addresses are here. */
+    record Announce(ResourceId resource) implements NodeEffect {}
 
     /** Wake the controller at that time. This replaces an earlier request. */
     record WakeAt(long bootNanos) implements NodeEffect {}

@@ -3,8 +3,10 @@ package org.quorate.node;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import org.quorate.agent.AgentOutcome;
+import org.quorate.decision.StopgapPlan;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Timings;
 import org.quorate.model.ResourceId;
@@ -83,6 +85,22 @@ public sealed interface NodeEvent {
             unguarded = Frozen.of(unguarded);
         }
     }
+
+    /**
+     * A report on a node that has no lease. It is repeated while that lasts.
+     *
+     * @param isCutOff whether no majority has answered for so long that the node should serve by itself
+     * @param attributes what its own checks say, which the log may lack; an empty value removes one
+     */
+    record Unheard(boolean isCutOff, SortedMap<String, String> attributes) implements NodeEvent {
+
+        public Unheard {
+            attributes = Frozen.of(attributes);
+        }
+    }
+
+    /** The answer to {@link NodeEffect.Decide}. */
+    record Decided(StopgapPlan plan) implements NodeEvent {}
 
     /** The administrator asked for a clean shutdown of this node. */
     record LeaveAsked() implements NodeEvent {}

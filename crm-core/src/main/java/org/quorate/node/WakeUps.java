@@ -17,7 +17,7 @@ final class WakeUps {
         var state = step.state;
         var now = step.now;
         var times = Stream.of(retries(state), joining(state), holds(step), leaving(state, now),
-                state.graces().wakeUps())
+                state.graces().wakeUps(), StopgapSteps.wakeUps(state))
                 .flatMapToLong(stream -> stream);
         var first = times.min();
         return first.isPresent()

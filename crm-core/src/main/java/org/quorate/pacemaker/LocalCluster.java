@@ -31,7 +31,7 @@ public record LocalCluster(ClusterState state, NodeName self, String dc, Quorum 
         var nodes = new TreeSet<NodeName>();
         state.configuration().nodes().forEach(node -> nodes.add(node.name()));
         state.nodes().forEach((name, status) -> {
-            if (status.isMember() || state.voters().allow(name)) {
+            if (status.isMember() || state.voters().allow(name) || state.voters().awaited(name).isPresent()) {
                 nodes.add(name);
             }
         });

@@ -60,6 +60,8 @@ public final class Apply {
             case Command.ClearRequests clear -> Requests.clear(state, clear);
             case Command.ChangeVoters change -> VoterChanges.asked(state, change);
             case Command.VoterAdmitted admitted -> VoterChanges.admitted(state, admitted);
+            case Command.FormPair form -> Pairs.formed(state, form);
+            case Command.WentAlone went -> Pairs.wentAlone(state, went);
             case Command.Inquiry _,Command.InquiryAnswered _ -> Applied.noted(state);
             case Command.VotersSettled settled -> VoterChanges.settled(state, settled);
         };

@@ -211,6 +211,33 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * Turns the rules of a pair on. Nodes below {@link FeatureLevel#PAIRS} cannot read it.
+     *
+     * @param atSetUp the voters from the settings, used while the log has no voter list
+     */
+    record FormPair(List<Voter> atSetUp, Instant at) implements Command {
+
+        public FormPair {
+            atSetUp = List.copyOf(atSetUp);
+        }
+    }
+
+    /**
+     * A voter has made itself the only one. This is the first command of a new epoch.
+     *
+     * @param how the device that has fenced the peer, or the operator who has confirmed that it is off
+     * @param baseVersion the version of the voter list before it, so that it counts once
+     * @param atSetUp the voters from the settings, used while the log has no voter list
+     */
+    record WentAlone(NodeName node, Warrant warrant, String how, long epoch, long baseVersion,
+            List<Voter> atSetUp, Instant at) implements Command {
+
+        public WentAlone {
+            atSetUp = List.copyOf(atSetUp);
+        }
+    }
+
     /** The replica of the awaited voter is complete: it votes from now on. */
     record VoterAdmitted(long baseVersion, NodeName voter, int number, Instant at) implements Command {}
 

@@ -33,8 +33,10 @@ public final class FeatureLevel {
     public static final int LAYOUTS = 7;
     /** Graces and pauses. They are used only once they are {@link ClusterState#hasGraces turned on}. */
     public static final int GRACES = 8;
+    /** The rules of a pair, and going on alone. */
+    public static final int PAIRS = 9;
     /** The highest level that this version supports. */
-    public static final int NEWEST = GRACES;
+    public static final int NEWEST = PAIRS;
 
     private FeatureLevel() {}
 
@@ -59,6 +61,14 @@ public final class FeatureLevel {
         return counting(state).entrySet().stream()
                 .filter(node -> node.getValue().traits().featureLevel() < level)
                 .map(node -> node.getKey()).toList();
+    }
+
+    /** The level that a node needs to join. */
+    static int inUse(ClusterState state) {
+        if (state.voters().isBeyondGraces()) {
+            return PAIRS;
+        }
+        return state.hasGraces() ? GRACES : neededFor(state.configuration());
     }
 
     /** The level that a configuration requires of every node. */

@@ -30,8 +30,13 @@ public final class Graces {
     /** Whether graces should be turned on unasked: no node has run an earlier release with resources. */
     public static boolean areDue(ClusterState state) {
         return !state.hasGraces() && !state.nodes().isEmpty() && FeatureLevel.of(state) >= FeatureLevel.GRACES
-                && (state.cib().version() == 0
-                        || state.nodes().values().stream().allMatch(node -> node.incarnation().value() == 1));
+                && isNew(state);
+    }
+
+    /** Whether nothing was ever configured, or no daemon was ever restarted. */
+    public static boolean isNew(ClusterState state) {
+        return state.cib().version() == 0
+                || state.nodes().values().stream().allMatch(node -> node.incarnation().value() == 1);
     }
 
     static Applied turnedOn(ClusterState state) {
@@ -80,13 +85,24 @@ public final class Graces {
         if (!state.hasGraces() || !isAway(state, node)) {
             return Optional.empty();
         }
-        var beforeFencing = NvSet.unconditional(state.configuration().rscDefaults(), "grace")
-                .flatMap(Durations::parse).map(Graces::withinLimits).orElse(DEFAULT);
+        var beforeFencing = beforeFencing(state);
         return state.resources().values().stream().flatMap(status -> status.owners().stream())
                 .filter(owner -> owner.node().equals(node)).map(PossibleOwner::terms)
                 .flatMap(terms -> Stream.of(terms.grace(), beforeFencing)
                         .filter(end -> end.compareTo(terms.silence()) > 0))
                 .min(Duration::compareTo);
+    }
+
+    private static Duration beforeFencing(ClusterState state) {
+        return NvSet.unconditional(state.configuration().rscDefaults(), "grace").flatMap(Durations::parse)
+                .map(Graces::withinLimits).orElse(DEFAULT);
+    }
+
+    /** The silence after which a node may be fenced: the longest of all its graces. */
+    public static Duration longest(ClusterState state, NodeName node) {
+        return state.resources().values().stream().flatMap(status -> status.owners().stream())
+                .filter(owner -> owner.node().equals(node)).map(owner -> owner.terms().grace())
+                .reduce(beforeFencing(state), TakeoverWaits::longer);
     }
 
     private static boolean isAway(ClusterState state, NodeName node) {

@@ -20,8 +20,12 @@ public final class Maintenance {
 
     /** Whether the resource is unmanaged, or it, the node or the cluster is in maintenance. */
     public static boolean leavesAlone(ClusterState state, ResourceOptions options, NodeName node) {
-        return options.control() != Control.MANAGED
-                || OptionCatalog.isOn(state.configuration(), "maintenance-mode") || isOn(state, node);
+        return options.control() != Control.MANAGED || covers(state, node);
+    }
+
+    /** Whether the node or the whole cluster is in maintenance. */
+    public static boolean covers(ClusterState state, NodeName node) {
+        return OptionCatalog.isOn(state.configuration(), "maintenance-mode") || isOn(state, node);
     }
 
     /**

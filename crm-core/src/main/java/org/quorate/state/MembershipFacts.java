@@ -28,7 +28,9 @@ public final class MembershipFacts {
         var list = voters.areKnown()
                 ? voters.list(longestHold(state))
                 : VoterList.settled(Voters.AT_SET_UP, atSetUp);
-        return new Standings(state.position().index(), nodes, list, Owners.timings(state.configuration()));
+        var awaited = new TreeSet<>(voters.awaited().stream().map(Voter::name).toList());
+        return new Standings(state.position().index(), nodes, list, Owners.timings(state.configuration()),
+                awaited, voters.lineage());
     }
 
     /**

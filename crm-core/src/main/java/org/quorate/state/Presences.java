@@ -30,7 +30,7 @@ final class Presences {
             return Applied.refused(state, "node " + joined.node(),
                     "the next incarnation is " + next + ", not " + joined.incarnation());
         }
-        var needed = state.hasGraces() ? FeatureLevel.GRACES : FeatureLevel.neededFor(state.configuration());
+        var needed = FeatureLevel.inUse(state);
         if (joined.traits().featureLevel() < needed) {
             return Applied.refused(state, "node " + joined.node(),
                     "runs a version that does not understand what is configured (feature level "

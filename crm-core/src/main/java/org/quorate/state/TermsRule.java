@@ -38,6 +38,8 @@ final class TermsRule {
     private final Families together;
     private final boolean isQuorumGivenUp;
     private final boolean takeoverNeedsPowerOff;
+    /** In a pair waiting proves nothing, and a dead peer must not stop the survivor's resources. */
+    private final boolean isPair;
     private final Map<Family, Need> needs = new HashMap<>();
 
     /** The at-most-one resources that must run together on a node, named by the first. */
@@ -65,6 +67,7 @@ final class TermsRule {
         this.state = state;
         attributes = new EffectiveAttributes(state.configuration(), at);
         together = new Families(state.configuration());
+        isPair = Pairs.keepsEverything(state);
         isQuorumGivenUp = Graces.isQuorumGivenUp(state);
         takeoverNeedsPowerOff = OptionCatalog.isOn(state.configuration(), "fencing-enabled")
                 && !FabricFencing.isUsed(state.configuration(), attributes);
@@ -116,7 +119,7 @@ final class TermsRule {
             return Guard.UNMANAGED;
         }
         var policy = QuorumLoss.of(state.configuration());
-        if (policy.isKeeping()) {
+        if (policy.isKeeping() || isPair) {
             return Guard.KEEP;
         }
         var isolation = isolation(primitive.id(), node);
@@ -160,7 +163,7 @@ final class TermsRule {
             more = more.plus(Command.NodeRestarting.WINDOW);
         }
         var wait = TakeoverWaits.takeoverWait(state, id).plus(Timings.withDrift(more));
-        boolean isEndless = guard == Guard.FENCING || guard == Guard.UNMANAGED
+        boolean isEndless = isPair || guard == Guard.FENCING || guard == Guard.UNMANAGED
                 || wait.compareTo(PossibleOwner.FOR_EVER) > 0;
         return new Terms(guard, grace, stopTime, isEndless ? PossibleOwner.FOR_EVER : wait);
     }

@@ -25,9 +25,7 @@ final class VoterChanges {
     private VoterChanges() {}
 
     static Applied asked(ClusterState state, Command.ChangeVoters asked) {
-        var voters = state.voters().areKnown()
-                ? state.voters()
-                : Voters.atSetUp(asked.atSetUp(), asked.at());
+        var voters = state.voters().or(asked.atSetUp(), asked.at());
         var from = asked.atSetUp().isEmpty() && !state.voters().areKnown()
                 ? List.of(problem("voters", "neither the log nor the settings say who votes"))
                 : unready(voters, asked);
@@ -90,13 +88,17 @@ final class VoterChanges {
 
     private static Applied removed(ClusterState state, Voters voters, Command.ChangeVoters asked,
             NodeName name) {
-        if (voters.awaited(name).isPresent()) {
-            return Applied.noted(state.withVoters(voters.awaitingNobody()));
+        var awaited = voters.awaited(name);
+        if (awaited.isPresent()) {
+            var owning = ownership(state, name);
+            return owning.isEmpty()
+                    ? Applied.noted(state.withVoters(voters.notAwaiting(awaited.get())))
+                    : Applied.refused(state, owning);
         }
         var problems = removalProblems(state, voters, name);
         problems.addAll(tooFew(voters, name));
         return problems.isEmpty()
-                ? Applied.noted(state.withVoters(voters.without(voter(voters, name), asked.at())))
+                ? Applied.noted(Pairs.afterChange(state, voters.without(voter(voters, name), asked.at())))
                 : Applied.refused(state, problems);
     }
 
@@ -153,17 +155,21 @@ final class VoterChanges {
             problems.add(problem("voter " + name,
                     "is a member of the cluster; stop it first: crm cluster stop, typed on " + name));
         }
+        problems.addAll(ownership(state, name));
+        return problems;
+    }
+
+    private static List<Problem> ownership(ClusterState state, NodeName name) {
         var owned = state.resources().entrySet().stream()
                 .filter(entry -> entry.getValue().owners().stream()
                         .anyMatch(owner -> owner.node().equals(name)))
                 .filter(entry -> Claims.isExclusive(state, entry.getKey()))
                 .map(entry -> entry.getKey().value()).toList();
-        if (!owned.isEmpty()) {
-            problems.add(problem("voter " + name, "may still run " + String.join(", ", owned)
-                    + ": wait until that runs elsewhere, or, if it is off for certain, type"
-                    + " crm node confirm-dead " + name));
-        }
-        return problems;
+        return owned.isEmpty()
+                ? List.of()
+                : List.of(problem("voter " + name, "may still run " + String.join(", ", owned)
+                        + ": wait until that runs elsewhere, or, if it is off for certain, type"
+                        + " crm node confirm-dead " + name));
     }
 
     private static List<Problem> tooFew(Voters voters, NodeName name) {
@@ -223,7 +229,7 @@ final class VoterChanges {
                     + admitted.number() + " by version " + admitted.baseVersion() + " of the list");
         }
         return voters.haveSettled()
-                ? Applied.noted(state.withVoters(voters.admitted(awaited.get(), admitted.at())))
+                ? Applied.noted(Pairs.afterChange(state, voters.admitted(awaited.get(), admitted.at())))
                 : Applied.refused(state, "voters", "the last change has not settled yet");
     }
 

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.membership.Lineage;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.VoterList;
 
@@ -23,12 +24,14 @@ import org.quorate.membership.VoterList;
  *     then counts as version 1
  * @param listed the current voters
  * @param former the names in the previous list; empty when the last change has settled
- * @param awaited at most one new voter
+ * @param awaited the nodes that are to become voters: one, or all that a forced quorum has left behind
  * @param retired the highest number ever used by each name that is neither listed nor awaited
  * @param changedAt when the list last changed
+ * @param hasPairRules whether two data nodes without a third voter are a {@link Pairs pair}; never unset
  */
 public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet<NodeName> former,
-        List<Voter> awaited, SortedMap<NodeName, Integer> retired, Instant changedAt) {
+        List<Voter> awaited, SortedMap<NodeName, Integer> retired, Instant changedAt,
+        boolean hasPairRules, Lineage lineage) {
 
     public static final Voters NONE = new Voters(0, new TreeMap<>(), new TreeSet<>(), List.of(),
             new TreeMap<>(), Instant.EPOCH);
@@ -53,8 +56,24 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         retired = Frozen.of(retired);
     }
 
+    /** A list of a cluster that has never been a pair, in its first epoch. */
+    public Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet<NodeName> former,
+            List<Voter> awaited, SortedMap<NodeName, Integer> retired, Instant changedAt) {
+        this(version, listed, former, awaited, retired, changedAt, false, Lineage.NONE);
+    }
+
+    /** This list, or that of the settings while the log has none. */
+    public Voters or(Collection<Voter> ofSettings, Instant at) {
+        return areKnown() ? this : atSetUp(ofSettings, at);
+    }
+
+    /** Whether only daemons of {@link FeatureLevel#PAIRS} can read this. */
+    public boolean isBeyondGraces() {
+        return hasPairRules || !lineage.equals(Lineage.NONE);
+    }
+
     /** The initial voter list, from the settings. */
-    static Voters atSetUp(Collection<Voter> voters, Instant at) {
+    private static Voters atSetUp(Collection<Voter> voters, Instant at) {
         var listed = new TreeMap<NodeName, Listed>();
         voters.forEach(voter -> listed.put(voter.name(), new Listed(voter, 0)));
         return new Voters(AT_SET_UP, listed, new TreeSet<>(), List.of(), new TreeMap<>(), at);
@@ -101,24 +120,33 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         return new VoterList(version, since, former, settleWait);
     }
 
+    /** Awaits that voter, in place of an earlier one of its name. */
     Voters awaiting(Voter voter) {
-        return new Voters(version, listed, former, List.of(voter), retired, changedAt);
+        var all = new ArrayList<>(awaitedBut(voter.name()));
+        all.add(voter);
+        return new Voters(version, listed, former, all, retired, changedAt, hasPairRules, lineage);
     }
 
-    /** Drops the awaited voter. Its number is not used again. */
-    Voters awaitingNobody() {
+    private List<Voter> awaitedBut(NodeName name) {
+        return awaited.stream().filter(voter -> !voter.name().equals(name)).toList();
+    }
+
+    /** Drops an awaited voter. Its number is not used again. */
+    Voters notAwaiting(Voter voter) {
         var used = new TreeMap<>(retired);
-        awaited.forEach(voter -> used.put(voter.name(), voter.number()));
-        return new Voters(version, listed, former, List.of(), used, changedAt);
+        used.put(voter.name(), voter.number());
+        return new Voters(version, listed, former, awaitedBut(voter.name()), used, changedAt, hasPairRules,
+                lineage);
     }
 
-    /** The next list, with the awaited voter added. */
+    /** The next list, with an awaited voter added. */
     Voters admitted(Voter voter, Instant at) {
         var next = new TreeMap<>(listed);
         next.put(voter.name(), new Listed(voter, version + 1));
         var used = new TreeMap<>(retired);
         used.remove(voter.name());
-        return new Voters(version + 1, next, names(), List.of(), used, at);
+        return new Voters(version + 1, next, names(), awaitedBut(voter.name()), used, at, hasPairRules,
+                lineage);
     }
 
     /** The next list, with that voter removed. */
@@ -127,10 +155,34 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         next.remove(voter.name());
         var used = new TreeMap<>(retired);
         used.put(voter.name(), voter.number());
-        return new Voters(version + 1, next, names(), awaited, used, at);
+        return new Voters(version + 1, next, names(), awaited, used, at, hasPairRules, lineage);
     }
 
     Voters settled() {
-        return new Voters(version, listed, new TreeSet<>(), awaited, retired, changedAt);
+        return new Voters(version, listed, new TreeSet<>(), awaited, retired, changedAt, hasPairRules,
+                lineage);
+    }
+
+    Voters withPairRules() {
+        return new Voters(version, listed, former, awaited, retired, changedAt, true, lineage);
+    }
+
+    /**
+     * The next list, in which that voter is alone and awaits the others. It needs no time to settle, because
+     * the others hold nothing under the old one.
+     */
+    Voters alone(Voter sole, Command.WentAlone went) {
+        var leftBehind = new TreeMap<NodeName, Integer>();
+        var others = new ArrayList<Voter>();
+        for (var other : all().stream().filter(voter -> !voter.equals(sole)).toList()) {
+            if (went.warrant() == Warrant.FORCED) {
+                leftBehind.put(other.name(), other.number());
+            }
+            others.add(went.warrant() == Warrant.FORCED ? other.numbered(other.number() + 1) : other);
+        }
+        var next = new TreeMap<NodeName, Listed>();
+        next.put(sole.name(), listed.getOrDefault(sole.name(), new Listed(sole, version + 1)));
+        return new Voters(version + 1, next, new TreeSet<>(), others, retired, went.at(), hasPairRules,
+                lineage.next(went.epoch(), leftBehind));
     }
 }

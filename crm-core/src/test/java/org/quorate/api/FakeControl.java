@@ -32,6 +32,7 @@ import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Vitals;
 import org.quorate.model.AgentName;
 import org.quorate.model.ResourceId;
+import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.Activity;
 import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
@@ -41,6 +42,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Voter;
+import org.quorate.state.Warrant;
 
 /** An in-process daemon that applies commands with the real code, without a log. */
 final class FakeControl implements ClusterControl {
@@ -244,6 +246,23 @@ final class FakeControl implements ClusterControl {
     @Override
     public CompletionStage<Departure> restart(Duration limit) {
         return CompletableFuture.completedFuture(new Departure.Left());
+    }
+
+    /** What forcing the quorum does. */
+    ForcedQuorum forcing = new ForcedQuorum(Warrant.FORCED, List.of(voter("n2", 2), voter("n3", 3)),
+            Optional.empty());
+    /** Who has forced it. */
+    final List<String> forcedBy = new ArrayList<>();
+
+    @Override
+    public ForcedQuorum forcedQuorum() {
+        return forcing;
+    }
+
+    @Override
+    public CompletionStage<ForcedQuorum> forceQuorum(String user) {
+        forcedBy.add(user);
+        return CompletableFuture.completedFuture(forcing);
     }
 
     @Override

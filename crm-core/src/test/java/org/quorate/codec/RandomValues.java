@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.quorate.membership.Incarnation;
+import org.quorate.membership.Lineage;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
@@ -48,6 +49,7 @@ import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
+import org.quorate.state.Warrant;
 import org.quorate.state.Work;
 
 /** Generates random values from a seed. They use few names, so that references often match. */
@@ -77,7 +79,8 @@ final class RandomValues {
         var listed = new TreeMap<NodeName, Voters.Listed>();
         some(this::voter).forEach(voter -> listed.put(voter.name(), new Voters.Listed(voter, number())));
         return new Voters(number() + 1, listed, new TreeSet<>(some(this::node)), some(this::voter),
-                map(this::node, () -> random.nextInt(1, 9)), instant());
+                map(this::node, () -> random.nextInt(1, 9)), instant(), random.nextBoolean(),
+                new Lineage(some(random::nextLong), map(this::node, () -> random.nextInt(1, 9))));
     }
 
     private Voter voter() {
@@ -125,7 +128,10 @@ final class RandomValues {
                     ? new Command.ClearRequests(text(), id(), instant())
                     : new Command.SetFailcount(text(), id(), node(), text(), random.nextInt(9), instant());
             case 13 -> new Command.VoterAdmitted(number(), node(), random.nextInt(1, 9), instant());
-            case 14 -> new Command.VotersSettled(number(), instant());
+            case 14 -> one(new Command[]{new Command.VotersSettled(number(), instant()),
+                    new Command.FormPair(some(this::voter), instant()),
+                    new Command.WentAlone(node(), one(Warrant.values()), text(), random.nextLong(), number(),
+                            some(this::voter), instant())});
             case 15 -> new Command.ChangeVoters(text(), instant(), origin(), number() - 1, some(this::voter),
                     voterChange());
             default -> new Command.ConfirmDead(text(), node(), incarnation(), origin(), instant());

@@ -46,9 +46,9 @@ class StateCodecTest {
 
     @Test
     void refusesAFormatItDoesNotKnow() {
-        assertThatThrownBy(() -> StateCodec.decode("{\"format\":3}".getBytes(UTF_8)))
+        assertThatThrownBy(() -> StateCodec.decode("{\"format\":4}".getBytes(UTF_8)))
                 .isInstanceOf(CodecException.class)
-                .hasMessage("format: this version reads format 1 or 2, not 3");
+                .hasMessage("format: this version reads format 1 to 3, not 4");
     }
 
     @Test

@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +19,7 @@ import org.quorate.membership.BootClock;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Lease;
+import org.quorate.membership.LocalReplica;
 import org.quorate.membership.Membership;
 import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
@@ -123,6 +124,11 @@ class JoinGateTest {
         @Override
         public BootClock clock() {
             return System::nanoTime;
+        }
+
+        @Override
+        public LocalReplica replica() {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -86,7 +86,8 @@ class SetUpTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"n1=10.0.0.1 | there is no failover",
-            "n1=10.0.0.1 n2=10.0.0.2 | two voters: when one is gone the other one stops its services",
+            "n1=10.0.0.1 n2=10.0.0.2 | two machines: an address with exclusivity=at-least-one fails over as "
+                    + "it is",
             "n1=10.0.0.1 n2=10.0.0.2 n3=10.0.0.3 n4=10.0.0.4 | "
                     + "4 voters: they tolerate no more failures than 3"})
     void explainsTheFaultToleranceOfTheVoterCount(String nodes, String note) {

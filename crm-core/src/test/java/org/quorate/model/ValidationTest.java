@@ -207,7 +207,7 @@ class ValidationTest {
                 assertThat(option.meaning()).as(option.name()).isNotEmpty();
             }
         }
-        assertThat(OptionCatalog.PROPERTIES.options()).hasSize(50);
+        assertThat(OptionCatalog.PROPERTIES.options()).hasSize(51);
     }
 
     private static Configuration of(List<Resource> resources, List<Constraint> constraints) {

@@ -14,6 +14,8 @@ public interface Membership extends AutoCloseable {
 
     AgreedLog log();
 
+    LocalReplica replica();
+
     /** Sets the incarnation for which this node requests its lease. The previous lease ends. */
     void incarnation(Incarnation mine);
 

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The membership part of the replicated state at one log index.
@@ -12,10 +13,17 @@ import java.util.TreeMap;
  *     this value reflects; -1 before the first
  * @param nodes the standing of every node that ever joined
  * @param list the voters
- * @param timings the timings in force in this state
+  * @param timings the timings in force in this state
+ * @param awaited the nodes that are to become voters
  */
 public record Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nodes, VoterList list,
-        Timings timings) {
+        Timings timings, SortedSet<NodeName> awaited, Lineage lineage) {
+
+    /** A log in its first epoch that awaits no voter. */
+    public Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nodes, VoterList list,
+            Timings timings) {
+        this(appliedIndex, nodes, list, timings, new TreeSet<>(), Lineage.NONE);
+    }
 
     /** Uses the default timings and a settled voter list. */
     public Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nodes, long votersVersion,
@@ -25,6 +33,7 @@ public record Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nod
 
     public Standings {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+        awaited = Collections.unmodifiableSortedSet(new TreeSet<>(awaited));
     }
 
     public long votersVersion() {

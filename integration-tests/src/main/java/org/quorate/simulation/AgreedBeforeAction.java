@@ -3,12 +3,17 @@ package org.quorate.simulation;
 import java.util.HashMap;
 import java.util.Map;
 import org.quorate.agent.AgentCall;
+import org.quorate.model.Claim;
+import org.quorate.model.ResourceId;
 import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 import org.quorate.state.Work;
 
-/** Every action that changes a resource was agreed by a majority, and every action has a reason. */
+/** Every action on an at-most-one resource was agreed by a majority, and every action has a reason. */
 final class AgreedBeforeAction implements Invariant {
+
+    /** No transition of a log has a number as high as those of a node that serves by itself. */
+    static final long PRIVATE = 1L << 32;
 
     private final Map<ActionId, Work> adopted = new HashMap<>();
 
@@ -26,6 +31,12 @@ final class AgreedBeforeAction implements Invariant {
 
     @Override
     public void begins(Machine machine, ActionId action, AgentCall call) {
+        if (action.transition() >= PRIVATE) {
+            var resource = new ResourceId(call.resource());
+            require(machine.world().claim(resource) == Claim.NOTHING,
+                    () -> machine + " runs " + call.action().word() + " " + resource + " without a majority");
+            return;
+        }
         var work = adopted.get(action);
         require(work instanceof Work.Run run && run.node().equals(machine.name())
                 && run.resource().value().equals(call.resource())

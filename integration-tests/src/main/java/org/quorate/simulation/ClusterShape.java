@@ -10,7 +10,7 @@ import org.quorate.state.NodeStatus.Kind;
 /** The number of data nodes and arbiters in a cluster. */
 enum ClusterShape {
 
-    THREE("3", 3, 0), FIVE("5", 5, 0), SEVEN("7", 7, 0), TWO_AND_ARBITER("2+1", 2, 1);
+    THREE("3", 3, 0), FIVE("5", 5, 0), SEVEN("7", 7, 0), TWO_AND_ARBITER("2+1", 2, 1), TWO("2", 2, 0);
 
     private final String word;
     private final int nodes;

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
@@ -14,6 +15,8 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.MembershipFacts;
 import org.quorate.state.Owners;
+import org.quorate.state.Pairs;
+import org.quorate.state.Voter;
 
 /** The commands that any machine has applied. Caches their results and passes them to the invariants. */
 final class CommittedLog {
@@ -61,6 +64,14 @@ final class CommittedLog {
     /** The voters of the newest list. */
     SortedSet<NodeName> newestVoters() {
         return newest.voters().areKnown() ? newest.voters().names() : world.voters();
+    }
+
+    /** Those voters, and the node of a pair that is out and returns by itself. */
+    SortedSet<NodeName> expectedVoters() {
+        var names = new TreeSet<>(newestVoters());
+        newest.voters().awaited().stream().filter(_ -> Pairs.isPair(newest)).map(Voter::name)
+                .forEach(names::add);
+        return names;
     }
 
     Standings standings(ClusterState state) {

@@ -3,12 +3,14 @@ package org.quorate.simulation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
 
 /** The persistent state of one log replica. It survives a power loss. */
 final class Disk {
@@ -25,6 +27,9 @@ final class Disk {
     /** The state at an index. It replaces all entries up to that index. */
     record Snapshot(long index, long term, ClusterState state, SortedMap<NodeName, Integer> peers) {}
 
+    /** A command that must be the first after that index. */
+    record WarrantRecord(long index, Command.WentAlone command) {}
+
     /** The replica number. It is incremented each time the machine returns as a new voter. */
     int number = 1;
     long term;
@@ -39,6 +44,9 @@ final class Disk {
     /** A lower bound of the commit index. A restarted daemon replays this far before it hears any peer. */
     long replayTo;
     Health health = Health.WELL;
+    /** The last decision to go on alone. */
+    @Nullable
+    WarrantRecord warrant;
     /** The maximum duration of a write, in nanoseconds. */
     long slowestWrite;
     /** No write completes before this time. */
@@ -64,6 +72,7 @@ final class Disk {
         term = 0;
         votedFor = null;
         snapshot = null;
+        warrant = null;
         entries.clear();
         configurations.clear();
         configurations.put(0L, Collections.emptySortedMap());
@@ -118,6 +127,25 @@ final class Disk {
         if (entry.content() instanceof Entry.Peers(var peers)) {
             configurations.put(lastIndex(), peers);
         }
+    }
+
+    /** The commands after that index. */
+    SortedMap<Long, Command> commandsAfter(long index) {
+        var commands = new TreeMap<Long, Command>();
+        for (long next = Math.max(index, purged) + 1; next <= lastIndex(); next++) {
+            if (entry(next).content() instanceof Entry.Ordered ordered) {
+                commands.put(next, ordered.command());
+            }
+        }
+        return commands;
+    }
+
+    /** Records the warrant, and makes this the only replica from the entry after {@code last} on. */
+    void goAlone(NodeName self, long last, Command.WentAlone command) {
+        truncateFrom(last + 1);
+        warrant = new WarrantRecord(last, command);
+        term++;
+        add(new Entry(term, new Entry.Peers(new TreeMap<>(Map.of(self, number)))));
     }
 
     void truncateFrom(long index) {

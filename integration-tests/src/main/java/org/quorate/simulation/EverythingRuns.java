@@ -17,7 +17,7 @@ final class EverythingRuns implements Invariant {
     @Override
     public void atRest(World world) {
         for (var machine : world.machines()) {
-            if (!world.log().newestVoters().contains(machine.name())) {
+            if (!world.log().expectedVoters().contains(machine.name())) {
                 continue;
             }
             var living = machine.daemon();

@@ -12,6 +12,7 @@ import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OtherOwner;
+import org.quorate.state.Warrant;
 import org.quorate.state.Work;
 
 /** The things that have happened in a run and that justify stopping a service. */
@@ -91,6 +92,8 @@ final class Excuses {
                     .filter(action -> !state.progress().hasEnded(action))
                     .forEach(action -> adopted(state, action.work()));
             case Command.ConfirmDead dead -> fenced(dead.node());
+            case Command.WentAlone went when went.warrant() != Warrant.OUT ->
+                state.voters().awaited().forEach(other -> fenced(other.name()));
             case Command.NodeLost _ -> mayMove |= world.hasRoles(SimulatedCib.DB);
             case Command.NodeLeaving _,Command.ChangeVoters _ -> mayMove = true;
             default -> {

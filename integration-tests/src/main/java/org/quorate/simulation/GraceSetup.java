@@ -46,8 +46,11 @@ record GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedSet<Node
     }
 
     static ConfigurationEdit quorumGrace(long millis) {
-        return new ConfigurationEdit.SetValues(Section.PROPERTIES,
-                NvSet.of(Map.of("quorum-grace", millis + "ms")));
+        return property("quorum-grace", millis + "ms");
+    }
+
+    static ConfigurationEdit property(String name, String value) {
+        return new ConfigurationEdit.SetValues(Section.PROPERTIES, NvSet.of(Map.of(name, value)));
     }
 
     GraceSetup with(ConfigurationEdit option) {

@@ -43,6 +43,9 @@ interface Invariant {
     /** Called before a frozen service wakes. */
     default void thaws(Machine machine, ResourceId resource) {}
 
+    /** Called before one node of a pair asks a device to turn the other off. */
+    default void shoots(Machine machine, Machine target) {}
+
     /** Called when a machine loses power. */
     default void off(Machine machine) {}
 

@@ -96,7 +96,7 @@ final class LogApplier {
         }
     }
 
-    private void applyLater() {
+    void applyLater() {
         if (lag == 0) {
             applyCommitted();
         } else {
@@ -106,7 +106,7 @@ final class LogApplier {
     }
 
     private void applyCommitted() {
-        while (applied < committed) {
+        while (applied < committed && !replica.isClosed()) {
             applied++;
             var content = disk.entry(applied).content();
             switch (content) {
@@ -139,7 +139,9 @@ final class LogApplier {
             host.send(from, new LogMessage.Offered(call, new Answer.Agreed(known)));
         } else if (waiting.containsKey(call)) {
             waiting.put(call, from);
-        } else if (!host.hasContact()) {
+        } else if (host.pendingWarrant()
+                .map(first -> !(content instanceof Entry.Ordered ordered && ordered.command().equals(first)))
+                .orElse(!host.hasContact())) {
             host.send(from, new LogMessage.Offered(call,
                     new Answer.NotTaken("this leader has no contact to a majority of voters")));
         } else {

@@ -13,7 +13,8 @@ final class LongestGrace {
     private final World world;
     private long configured;
     private long planned;
-    private boolean wasUnmanaged;
+    /** Whether a resource was unmanaged, or the cluster was a pair. */
+    private boolean isUnlimited;
 
     LongestGrace(World world) {
         this.world = world;
@@ -27,6 +28,10 @@ final class LongestGrace {
         if (!state.hasGraces() || state.configuration().primitives().isEmpty()) {
             return;
         }
+        if (state.voters().hasPairRules()) {
+            isUnlimited = true;
+            configured = Math.max(configured, Promise.beforeFencing(state.configuration()));
+        }
         if (Promise.isQuorumGivenUp(state, world)) {
             planned = Math.max(planned, Promise.quorumGrace(state.configuration()) + STOPPING
                     + Command.NodeRestarting.WINDOW.toNanos());
@@ -36,7 +41,7 @@ final class LongestGrace {
                 world.machines().forEach(machine -> configured = Math.max(configured,
                         Promise.grace(state.configuration(), resource, machine)));
                 if (Promise.isUnmanaged(state.configuration(), resource)) {
-                    wasUnmanaged = true;
+                    isUnlimited = true;
                 }
             }
         }
@@ -49,7 +54,7 @@ final class LongestGrace {
 
     /** Like {@link #ofAnyResource}, and what restarts, shutdowns and maintenance have added. */
     long withPlannedWork() {
-        return wasUnmanaged ? Promise.FOR_EVER : ofAnyResource() + planned;
+        return isUnlimited ? Promise.FOR_EVER : ofAnyResource() + planned;
     }
 
     /** The longest that one change of voters may wait for terms, or for a restart that never ends. */

@@ -32,6 +32,8 @@ final class Machine {
     private @Nullable SimulatedDaemon daemon;
     private int lives;
     private int boots = 1;
+    /** The boot in which a daemon last applied its own join. */
+    private int joinedIn;
     private boolean powered = true;
     private boolean unplugged;
     private boolean staysDown;
@@ -285,6 +287,14 @@ final class Machine {
 
     Boot currentBoot() {
         return new Boot("machine of " + name, "boot " + boots);
+    }
+
+    void noteJoin() {
+        joinedIn = boots;
+    }
+
+    boolean hasJoined() {
+        return joinedIn == boots;
     }
 
     boolean isPowered() {

@@ -19,6 +19,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Outcome;
+import org.quorate.state.Pairs;
 
 /** The simulated administrator. Records which writes were acknowledged. */
 final class Operator {
@@ -129,7 +130,9 @@ final class Operator {
                 continue;
             }
             var known = daemon.state().nodes().get(node);
-            if (known != null) {
+            if (Pairs.isPair(daemon.state())) {
+                daemon.life().run(daemon.pair()::force);
+            } else if (known != null) {
                 submit(machine.name(), new Command.ConfirmDead(key(), node, known.incarnation(), ORIGIN,
                         machine.clock().wall()));
             }

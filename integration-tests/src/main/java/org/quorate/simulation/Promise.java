@@ -52,6 +52,9 @@ record Promise(long grace, long runs, long lives, long stops) {
         var family = world.cib().family(resource);
         long grace = family.stream().mapToLong(member -> grace(configuration, member, machine)).max()
                 .orElse(0);
+        if (isPair(state)) {
+            return new Promise(grace, FOR_EVER, FOR_EVER, FOR_EVER);
+        }
         long quorumGrace = quorumGrace(configuration);
         boolean isKillable = family.stream().noneMatch(world.power()::isUnkillable);
         if (!world.power().isGuarded(machine.name())
@@ -65,6 +68,13 @@ record Promise(long grace, long runs, long lives, long stops) {
                         && isSettled(state, member, machine));
         return new Promise(grace, runs, isPaused ? Math.max(runs, quorumGrace) : runs,
                 isKillable ? runs : runs + STOP_BEFORE_RESET);
+    }
+
+    /** Whether at most two data nodes vote under the rules of a pair, and one is not alone for good. */
+    static boolean isPair(ClusterState state) {
+        var voters = state.voters();
+        return voters.hasPairRules() && voters.all().size() > 1 && voters.names().size() <= 2
+                && voters.names().stream().allMatch(name -> name.value().startsWith("n"));
     }
 
     static boolean isUnmanaged(Configuration configuration, ResourceId resource) {

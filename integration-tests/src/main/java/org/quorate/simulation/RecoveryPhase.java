@@ -55,7 +55,7 @@ final class RecoveryPhase {
             if (living != null) {
                 living.sender().resultsLate(0);
             }
-            if (!world.log().newestVoters().contains(machine.name())) {
+            if (!world.log().expectedVoters().contains(machine.name())) {
                 continue;
             }
             if (machine.disk().canBegin()) {
@@ -68,12 +68,22 @@ final class RecoveryPhase {
         world.disturbedUntil(calm);
         world.voterAdmin().hurry();
         world.agenda().in(2 * LOOK_EVERY, this::look);
+        if (world.log().newest().voters().hasPairRules()) {
+            keepPowered();
+        }
+    }
+
+    /** Shots that overlap, or land late, leave a machine of a pair off until somebody turns it on. */
+    private void keepPowered() {
+        world.log().expectedVoters().stream().map(world::machine).filter(machine -> machine.disk().canBegin())
+                .forEach(Machine::boot);
+        world.agenda().in(4 * LOOK_EVERY, this::keepPowered);
     }
 
     private void look() {
         endMaintenance();
         boolean all = world.machines().stream()
-                .allMatch(m -> !world.log().newestVoters().contains(m.name()) || isStayingMember(m));
+                .allMatch(m -> !world.log().expectedVoters().contains(m.name()) || isStayingMember(m));
         long now = world.agenda().now();
         if (stayingMember().isPresent() && (all || now >= calm + PATIENCE)) {
             watchedUntil = scenario.seed() % LONGER_ONE_IN == 0 ? calm + WATCHED_LONGER : now + WATCHED;

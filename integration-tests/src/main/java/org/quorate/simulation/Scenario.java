@@ -38,9 +38,9 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     static Scenario draw(long seed, ClusterShape shape, long drift) {
-        return new GraceDraw(Dice.of(~seed * 53 + shape.machines().size()),
-                withDefaultGraces(seed, shape, drift))
-                .draw();
+        var scenario = new GraceDraw(Dice.of(~seed * 53 + shape.machines().size()),
+                withDefaultGraces(seed, shape, drift)).draw();
+        return shape == ClusterShape.TWO ? new PairDraw(Dice.of(~seed * 61), scenario).draw() : scenario;
     }
 
     /** Like {@link #draw}, but without the set-ups and troubles of {@link GraceDraw}. */

@@ -1,6 +1,7 @@
 package org.quorate.simulation;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
@@ -11,6 +12,9 @@ import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
 import org.quorate.membership.lease.Step;
 import org.quorate.node.NodeEffect;
+import org.quorate.pair.PairEffect;
+import org.quorate.pair.PairEvent;
+import org.quorate.pair.Sight;
 import org.quorate.state.Applied;
 import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
@@ -79,6 +83,34 @@ public class Seams {
     /** Extra commands that a DC might propose, for the exhaustive search, which has no DC. */
     public List<Command> extraProposals(ClusterState newest) {
         return List.of();
+    }
+
+    /** What the pair's controller is shown. */
+    public Sight seen(Site by, Sight sight) {
+        return sight;
+    }
+
+    public PairEvent heard(Site by, PairEvent event) {
+        return event;
+    }
+
+    /** An effect that the pair's controller requests; empty to drop it. */
+    public Optional<PairEffect> wanted(Site by, PairEffect effect) {
+        return Optional.of(effect);
+    }
+
+    /** The last entry of its log that a node keeps when it goes on alone. */
+    public long takenAlong(Site by, long lastIndex) {
+        return lastIndex;
+    }
+
+    public boolean replicaStaysOpen() {
+        return false;
+    }
+
+    /** Whether a fence device answers before it has turned its target off. */
+    public boolean devicesAnswerEarly() {
+        return false;
     }
 
     public boolean guardianSparesTheDaemon() {

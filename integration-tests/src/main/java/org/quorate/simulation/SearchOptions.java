@@ -14,7 +14,7 @@ import java.util.List;
 record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration limit, boolean replay,
         int threads, int migratingOneIn) {
 
-    static final String USAGE = "--seeds N [--from SEED] [--nodes 3|5|7|2+1] [--migrating N] | --minutes M"
+    static final String USAGE = "--seeds N [--from SEED] [--nodes 2|3|5|7|2+1] [--migrating N] | --minutes M"
             + " | --replay SEED --nodes SHAPE [--migrating N]";
 
     SearchOptions {
@@ -40,7 +40,7 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
                     migrating = (int) Math.min(number(arguments[i], value), Integer.MAX_VALUE);
                 case "--nodes" -> shapes.add(ClusterShape.of(value).orElseThrow(
                         () -> new IllegalArgumentException(
-                                "--nodes is one of 3, 5, 7 and 2+1, not '" + value + "'")));
+                                "--nodes is one of 2, 3, 5, 7 and 2+1, not '" + value + "'")));
                 case "--minutes" -> {
                     limit = Duration.ofMinutes(number(arguments[i], value));
                     seeds = Long.MAX_VALUE;

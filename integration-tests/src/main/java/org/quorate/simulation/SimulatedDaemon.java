@@ -2,6 +2,7 @@ package org.quorate.simulation;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.dc.DcEvent;
@@ -36,10 +37,12 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
     private final EventLoops loops;
     private final SimulatedEffects performer;
     private final SimulatedVoterKeeper keeper = new SimulatedVoterKeeper(this);
+    private final SimulatedPairKeeper pair;
     private ClusterState state = ClusterState.EMPTY;
     private long commandIndex = -1;
     private long calls;
     private boolean wired;
+    private boolean isQuorate;
 
     SimulatedDaemon(Machine machine, Life life, Inheritance inheritance) {
         this.machine = machine;
@@ -58,6 +61,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
                 LocalState.initial(new LocalState.Self(machine.name(), machine.name() + "-" + life.number(),
                         machine.traits(), inheritance, pausing)),
                 DcState.initial(machine.name()), performer);
+        pair = new SimulatedPairKeeper(this);
     }
 
     void begin() {
@@ -65,6 +69,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         wired = true;
         changed();
         heartbeats.post(new HeartbeatEvent.LogApplied(commandIndex, log.applier().applied()));
+        offerWarrant();
         offerToken();
         machine.world().seams().begun(this);
     }
@@ -159,6 +164,20 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         return state;
     }
 
+    SimulatedPairKeeper pair() {
+        return pair;
+    }
+
+    @Override
+    public Optional<Command> pendingWarrant() {
+        return Optional.ofNullable(machine.disk().warrant).filter(warrant -> commandIndex <= warrant.index())
+                .map(Disk.WarrantRecord::command);
+    }
+
+    void offerWarrant() {
+        pendingWarrant().ifPresent(command -> submit(command, TOKEN_LIMIT, _ -> offerWarrant()));
+    }
+
     private void offerToken() {
         var call = new Call(machine.name(), life.number(), ++calls);
         submitter.offer(call, new Entry.Token(call), TOKEN_LIMIT, answer -> {
@@ -230,6 +249,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         if (wired) {
             life.in(0, heartbeats::look);
             life.in(0, keeper::look);
+            pair.update();
         }
     }
 
@@ -248,15 +268,22 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         heartbeats.post(new HeartbeatEvent.Watch(machine.world().log().members(state)));
         loops.stateChanged();
         keeper.look();
+        pair.update();
     }
 
     private void onMembershipEvent(MembershipEvent event) {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
                 machine.recordLeaseEnd(mine, until);
+                if (!isQuorate) {
+                    isQuorate = true;
+                    pair.update();
+                }
                 loops.offer(new NodeEvent.LeaseHeld(mine, until, lease));
             }
             case MembershipEvent.LeaseEnded(var mine, var why) -> {
+                isQuorate = false;
+                pair.update();
                 machine.world().happened(FaultEffect.LEASE_ENDED);
                 machine.world().trace().add(machine, () -> "lease of " + mine + " ended: " + why);
                 loops.offer(new NodeEvent.LeaseEnded(mine, why));

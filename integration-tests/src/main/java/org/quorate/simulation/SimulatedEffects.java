@@ -7,6 +7,7 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.dc.DcEvent;
+import org.quorate.decision.StopgapPlan;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.model.ResourceId;
 import org.quorate.node.JoinConditions;
@@ -24,6 +25,7 @@ final class SimulatedEffects {
     private static final long LIMIT = 30_000_000_000L;
     private static final long BRIEF_LIMIT = 3_000_000_000L;
     private static final long LOOK_EVERY = 10_000_000L;
+    private static final long DECIDING = 5_000_000L;
 
     private final SimulatedDaemon daemon;
     private final Machine machine;
@@ -93,6 +95,12 @@ final class SimulatedEffects {
                 starts.forEach(start -> isolator.resume(start, this::isTooLate));
             case NodeEffect.Kill(var resource) -> isolator.kill(resource);
             case NodeEffect.Examine(var basedOn, var resources) -> isolator.examine(basedOn, resources);
+            case NodeEffect.Decide(var question) -> {
+                var plan = StopgapPlan.of(question, machine.clock().wall());
+                daemon.life().in(DECIDING, () -> daemon.loops().offer(new NodeEvent.Decided(plan)));
+            }
+            case NodeEffect.Announce(var resource) ->
+                machine.world().trace().add(machine, () -> "announces " + resource);
             case NodeEffect.Exit(var why) -> machine.exit(why);
             case NodeEffect.Say(var line) -> machine.world().trace().add(machine, () -> line);
             case NodeEffect.WakeAt _ ->

@@ -49,12 +49,29 @@ final class SimulatedPowerSwitch {
 
     /** Power-cycles a machine and reports the outcome once. */
     void reboot(ResourceId device, Machine target, Duration timeout, Consumer<AgentOutcome> told) {
+        request(device, target, timeout, told, () -> turnOn(target));
+    }
+
+    /** Turns a machine off, and reports the outcome once. */
+    void turnOff(ResourceId device, Machine target, Duration timeout, Consumer<AgentOutcome> told) {
+        if (world.seams().devicesAnswerEarly()) {
+            answer(0, timeout.toNanos(), told);
+        }
+        request(device, target, timeout, told, () -> {});
+    }
+
+    void turnOn(Machine target) {
+        world.agenda().in(dice.millis(200, 1200), target::boot);
+    }
+
+    private void request(ResourceId device, Machine target, Duration timeout, Consumer<AgentOutcome> told,
+            Runnable whenOff) {
         long limit = timeout.toNanos();
         var shown = faults.getOrDefault(device, Map.of()).keySet().stream().findFirst();
-        world.trace().add(device, () -> "is to reboot " + target + shown.map(f -> ", " + f).orElse(""));
+        world.trace().add(device, () -> "is to fence " + target + shown.map(f -> ", " + f).orElse(""));
         if (shown.isEmpty()) {
             long acts = dice.millis(20, 200);
-            act(target, acts);
+            act(target, acts, whenOff);
             answer(acts + dice.millis(5, 100), limit, told);
             return;
         }
@@ -64,16 +81,16 @@ final class SimulatedPowerSwitch {
                     () -> told.accept(new AgentOutcome.Exited(ExitCode.ERROR, "cannot", "")));
             case REQUEST_LOST -> answer(Long.MAX_VALUE, limit, told);
             case ANSWER_LOST -> {
-                act(target, dice.millis(20, 200));
+                act(target, dice.millis(20, 200), whenOff);
                 answer(Long.MAX_VALUE, limit, told);
             }
             case ANSWERS_LATE -> {
-                act(target, dice.millis(20, 200));
+                act(target, dice.millis(20, 200), whenOff);
                 answer(dice.millis(2500, 8500), limit, told);
             }
             case SLOW -> {
                 long acts = dice.millis(500, 12_000);
-                act(target, acts);
+                act(target, acts, whenOff);
                 answer(acts + dice.millis(5, 100), limit, told);
             }
         }
@@ -85,11 +102,11 @@ final class SimulatedPowerSwitch {
                 : new AgentOutcome.TimedOut(Duration.ofNanos(limit), "")));
     }
 
-    private void act(Machine target, long after) {
+    private void act(Machine target, long after, Runnable whenOff) {
         world.agenda().in(after, () -> {
             world.trace().add(target, () -> "is switched off");
             target.crash();
-            world.agenda().in(dice.millis(200, 1200), target::boot);
+            whenOff.run();
         });
     }
 }

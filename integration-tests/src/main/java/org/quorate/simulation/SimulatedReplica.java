@@ -13,6 +13,7 @@ import org.quorate.membership.lease.LogEnd;
 import org.quorate.simulation.Entry.Content;
 import org.quorate.simulation.LogMessage.Ballot;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 
 /** One Raft replica of the simulated log, for one life of its daemon: elections and the follower's side. */
@@ -25,6 +26,9 @@ final class SimulatedReplica {
 
         /** Whether this leader has had recent contact with a majority. */
         boolean hasContact();
+
+        /** The command with which this node goes on alone, until it is applied. */
+        Optional<Command> pendingWarrant();
 
         Outcome apply(long index, Entry.Ordered ordered);
 
@@ -62,6 +66,7 @@ final class SimulatedReplica {
     private long leaderHeardAt;
     private long elections;
     private boolean hasKnownLeader;
+    private boolean isClosed;
 
     SimulatedReplica(Machine machine, World world, Life life, ReplicaHost host) {
         this.self = machine.name();
@@ -92,6 +97,32 @@ final class SimulatedReplica {
         awaitLeader();
     }
 
+    /** Acknowledges and applies nothing any more. */
+    void close() {
+        isClosed = true;
+        elections++;
+        follow(null);
+    }
+
+    void open() {
+        isClosed = false;
+        hasKnownLeader = false;
+        follow(null);
+        applier.applyLater();
+        awaitLeader();
+        if (isSole()) {
+            stand(Ballot.VOTE);
+        }
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    private boolean isSole() {
+        return disk.warrant != null && disk.peers().keySet().equals(Set.of(self));
+    }
+
     Leadership leadership() {
         var known = leader;
         if (role == Role.LEADER) {
@@ -112,7 +143,7 @@ final class SimulatedReplica {
     }
 
     LogEnd end() {
-        return new LogEnd(disk.termAt(disk.lastIndex()), disk.lastIndex());
+        return isClosed ? LogEnd.EMPTY : new LogEnd(disk.termAt(disk.lastIndex()), disk.lastIndex());
     }
 
     /** Like {@code LeaderChanges}, this first waits for a candidacy of Raft's own to fail. */
@@ -130,7 +161,7 @@ final class SimulatedReplica {
     }
 
     void resign() {
-        if (role == Role.LEADER) {
+        if (role == Role.LEADER && host.pendingWarrant().isEmpty()) {
             follow(null);
             awaitLeader();
         }
@@ -140,7 +171,10 @@ final class SimulatedReplica {
     boolean admits(LogMessage.Letter letter) {
         boolean isMine = letter.toNumber() == 0 || letter.toNumber() == disk.number;
         int known = replication.numberOf(letter.from());
-        return isMine && (known == 0 || letter.fromNumber() >= known);
+        boolean isShutOut = isSole() && (letter.message() instanceof LogMessage.VoteAsked
+                || letter.message() instanceof LogMessage.Append
+                || letter.message() instanceof LogMessage.Install);
+        return isMine && !isClosed && !isShutOut && (known == 0 || letter.fromNumber() >= known);
     }
 
     void receive(NodeName from, LogMessage message) {
@@ -181,7 +215,7 @@ final class SimulatedReplica {
     }
 
     private void stand(Ballot kind) {
-        if (!isPeer(self)) {
+        if (!isPeer(self) || isClosed) {
             return;
         }
         role = Role.CANDIDATE;

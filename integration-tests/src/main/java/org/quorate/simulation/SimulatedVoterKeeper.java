@@ -9,6 +9,7 @@ import org.quorate.membership.HostPort;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.LogPeer;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.lease.HeartbeatState;
 
 /** Completes a change of voters while its daemon leads the log, as the real daemon does. */
 final class SimulatedVoterKeeper {
@@ -44,7 +45,7 @@ final class SimulatedVoterKeeper {
         }
         var heartbeats = daemon.heartbeats().state();
         var seen = new VoterDuty.Seen(daemon.machine().world().seams().votersSettled(daemon, heartbeats),
-                heartbeats.votersAnswering(daemon.boot()));
+                heartbeats.votersAnswering(daemon.boot()), heard(heartbeats));
         var duty = VoterDuty.next(daemon.state().voters(), peers(daemon.log().peers()), seen, daemon.wall());
         switch (duty) {
             case VoterDuty.Nothing _,VoterDuty.Waits _ -> look();
@@ -62,6 +63,13 @@ final class SimulatedVoterKeeper {
                 look();
             }
         }
+    }
+
+    /** No simulated node has a rival, because no operator lies. */
+    private SortedSet<NodeName> heard(HeartbeatState heartbeats) {
+        var heard = new TreeMap<>(heartbeats.view(daemon.boot()).heard());
+        heard.values().removeIf(age -> age.compareTo(daemon.standings().timings().failureDetection()) > 0);
+        return heard.navigableKeySet();
     }
 
     /** The log address of a simulated voter. */

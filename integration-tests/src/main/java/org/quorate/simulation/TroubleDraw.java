@@ -77,7 +77,7 @@ final class TroubleDraw {
         if (dice.chance(25)) {
             int changes = 1 + dice.below(3);
             for (int i = 0; i < changes; i++) {
-                if (losses == 0 || dice.chance(35)) {
+                if (losses <= 0 || dice.chance(35)) {
                     troubles.add(new Trouble.VoterComes(when(), length(), dice.pick(SPARES)));
                 } else {
                     losses--;

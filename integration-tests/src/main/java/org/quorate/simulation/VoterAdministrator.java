@@ -159,7 +159,7 @@ final class VoterAdministrator {
     /**
      * Checks that a lost voter is no longer a possible owner once all its resources have long been running
      * elsewhere. Otherwise its replacement would wait forever. Resources that may run on several nodes keep
-     * it as an owner, but block nothing.
+     * it as an owner, but block nothing. The source of a migration may need fencing.
      */
     private void requireThatItMayStillRun(NodeName node) {
         var newest = world.log().newest();
@@ -168,7 +168,8 @@ final class VoterAdministrator {
             return;
         }
         var owned = newest.resources().entrySet().stream().filter(
-                entry -> entry.getValue().owners().stream().anyMatch(owner -> owner.node().equals(node)))
+                entry -> entry.getValue().owners().stream()
+                        .anyMatch(owner -> owner.node().equals(node) && !owner.requiresFencing()))
                 .filter(entry -> MetaAttributes.exclusivity(newest.configuration(),
                         entry.getKey()) == Exclusivity.AT_MOST_ONE)
                 .toList();
@@ -246,7 +247,7 @@ final class VoterAdministrator {
                 answer -> world.trace().add("op", () -> change + " " + answer)));
     }
 
-    private List<Voter> atSetUp() {
+    List<Voter> atSetUp() {
         var voters = new ArrayList<Voter>();
         world.voters().forEach(name -> voters.add(new Voter(name, world.machine(name).kind(), 1,
                 SimulatedVoterKeeper.place(name), links(name))));

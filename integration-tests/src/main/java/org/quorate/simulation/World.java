@@ -147,6 +147,11 @@ final class World {
         return happenings;
     }
 
+    void shoots(Machine machine, Machine target) {
+        invariants.forEach(invariant -> invariant.shoots(machine, target));
+        excuses.asked();
+    }
+
     void off(Machine machine) {
         invariants.forEach(invariant -> invariant.off(machine));
     }
@@ -252,6 +257,9 @@ final class World {
     void begins(Machine machine, ActionId action, AgentCall call) {
         invariants.forEach(invariant -> invariant.begins(machine, action, call));
         excuses.begins(machine, call);
+        if (action.transition() >= AgreedBeforeAction.PRIVATE && call.action() == AgentAction.START) {
+            excuses.asked();
+        }
         if (activates(call)) {
             troubleMaker.moment(Moment.STARTS, machine);
         }

@@ -149,6 +149,11 @@ public final class ClusterUnderTest implements AutoCloseable {
         var said = crm(another(node), "cluster", "replace", node.name());
         var line = said.text().lines().map(String::strip).filter(each -> each.startsWith("quorated rejoin"))
                 .findFirst().orElseThrow(() -> new AssertionError("no command for the node: " + said.text()));
+        rejoin(node, line);
+    }
+
+    /** Types a {@code quorated rejoin} command on the node. */
+    void rejoin(LabNode node, String line) throws IOException {
         var words = new ArrayList<>(List.of(line.split(" ", -1)));
         words.set(0, cluster.home().resolve("bin").resolve(words.getFirst()).toString());
         words.addAll(List.of("--settings", cluster.folder(node).resolve("quorated.conf").toString()));

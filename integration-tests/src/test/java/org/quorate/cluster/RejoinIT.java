@@ -85,6 +85,53 @@ class RejoinIT {
                 .contains("none of 2 voters can be removed");
     }
 
+    @Test
+    @Order(4)
+    void aPairGetsAThirdVoterAgain() throws IOException {
+        assertThat(test.status().field("quorum").flag("pair", false)).isTrue();
+        var third = test.node("n3");
+
+        test.crm(test.node("n1"), "cluster", "add", "n3", third.address() + ":7480",
+                third.address() + ":7481");
+        test.rejoin(third, "quorated rejoin --number 2");
+        test.mend();
+
+        awaitNoChangeUnderWay();
+        assertThat(test.status().field("quorum").flag("pair", false)).isFalse();
+    }
+
+    @Test
+    @Order(5)
+    void theLastOfThreeForcesTheQuorumAndTheOthersAreToldTheWayIn() throws IOException {
+        var last = test.another(test.active("kept"));
+        var gone = test.lab().nodes().stream().filter(node -> !node.equals(last)).toList();
+        for (var node : gone) {
+            node.kill9();
+        }
+        test.await("the quorum can be forced", ClusterUnderTest.RECOVERY,
+                () -> test.cluster().crm(last, "cluster", "force-quorum").text().contains("are lost"));
+        assertThat(test.cluster().crm(last, "cluster", "force-quorum", "other").text()).contains("is called "
+                + "'test'");
+
+        var said = test.crm(last, "cluster", "force-quorum", "test").text();
+
+        test.awaitView("kept runs on the last node", ClusterUnderTest.RECOVERY,
+                view -> view.isQuorate() && last.name().equals(view.places().get("kept")));
+        for (var node : gone.reversed()) {
+            node.revive();
+            assertThat(test.startDaemon(node).waitFor(ClusterUnderTest.RECOVERY)).as(test.log(node))
+                    .hasValue(1);
+            assertThat(test.cluster().logTail(node, 5)).contains("quorated rejoin");
+            var way = said.lines().filter(line -> line.startsWith(node.name())).findFirst().orElseThrow();
+            test.rejoin(node, way.substring(way.lastIndexOf("quorated rejoin")));
+            test.startDaemon(node);
+            test.awaitView(node.name() + " is "
+                    + "back", ClusterUnderTest.RECOVERY, view -> view.isMember(node.name()));
+        }
+        awaitNoChangeUnderWay();
+        assertThat(test.active("kept")).isEqualTo(last);
+    }
+
     private void awaitNoChangeUnderWay() {
         test.await("the change of voters has settled", Duration.ofSeconds(20), () -> {
             var quorum = test.status().field("quorum");

@@ -208,6 +208,14 @@ class SeedsSimulationTest {
             "2612917711, 2+1",
             // A promoted instance failed between a refresh and its probe, and was taken for unpromoted.
             "2612916245, 2+1",
+            // A lost node came back while a takeover waited. Its stops were ordered after that takeover.
+            "2613219311, 2+1",
+            // A node that was to restart learned that it was lost, and exited during a demote.
+            "2613222203, 2+1",
+            // A new voter was never taken in after a node had gone on alone, because nobody greeted it.
+            "6, 2",
+            // Simulator bug: the lost source of a migration needs fencing before it is replaced.
+            "2613235557, 2+1",
             // Simulator bug: the operator never cleaned up after the failed stop of a fence device.
             "2613015171, 2+1",
             // Simulator bugs: a pause, and a deadline, were promised beside another possible owner.
@@ -238,6 +246,8 @@ class SeedsSimulationTest {
             "2612270556, 3",
             // While the DC decided, actions ran that it dropped. It then stopped a group in no order.
             "2612273184, 3",
+            // A lost node came back while a takeover waited. Its stops were ordered after that takeover.
+            "2613209042, 3",
             // Simulator bug: the operator confirmed a target dead without turning it off.
             "2613018600, 3",
             // Simulator bugs: a target that was off was an owner; a withdrawn promise still counted.

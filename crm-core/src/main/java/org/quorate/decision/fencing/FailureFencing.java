@@ -14,6 +14,7 @@ import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.rules.ResourceOptions.Control;
 import org.quorate.state.Activity;
+import org.quorate.state.Pairs;
 import org.quorate.state.Reason;
 import org.quorate.state.Refusals;
 import org.quorate.state.Work;
@@ -88,7 +89,7 @@ record FailureFencing(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, Str
         };
     }
 
-    /** A fenced node counts as gone, because it may not come back. */
+    /** A fenced node counts as gone, because it may not come back. One node of a pair can go on alone. */
     private static boolean keepsMajority(Situation situation, Collection<NodeName> going,
             Collection<NodeName> more) {
         var state = situation.state();
@@ -99,6 +100,6 @@ record FailureFencing(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, Str
                 .map(node -> node.getKey())
                 .filter(node -> voters.contains(node) && !going.contains(node) && !more.contains(node))
                 .count();
-        return 2 * staying > voters.size();
+        return Pairs.isPair(state) ? staying > 0 : 2 * staying > voters.size();
     }
 }

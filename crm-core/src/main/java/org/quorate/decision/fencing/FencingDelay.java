@@ -51,7 +51,7 @@ final class FencingDelay {
     /**
      * Adds the priorities of healthy resources on members, and of resources that lost nodes may still run.
      */
-    private static void add(ClusterState state, EffectiveAttributes attributes,
+    static void add(ClusterState state, EffectiveAttributes attributes,
             Map<NodeName, Integer> priorities) {
         for (var primitive : state.configuration().instances()) {
             int priority = attributes.options(primitive).priority().value();

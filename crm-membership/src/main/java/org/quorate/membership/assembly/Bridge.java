@@ -1,6 +1,7 @@
 package org.quorate.membership.assembly;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
@@ -14,6 +15,7 @@ import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.ratis.LogListener;
 import org.quorate.membership.ratis.RatisAgreedLog;
+import org.quorate.membership.ratis.ReopeningLog;
 
 /**
  * Connects the log and the heartbeats, which depend on each other. Events that arrive before both exist are
@@ -29,19 +31,21 @@ final class Bridge implements LogListener, LogControl {
     private final AtomicReference<HeartbeatEvent.@Nullable LogApplied> applied = new AtomicReference<>();
     private final AtomicReference<HeartbeatEvent.@Nullable TokenAgreed> token = new AtomicReference<>();
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
-    private volatile @Nullable RatisAgreedLog log;
+    private final Epochs epochs;
+    private volatile @Nullable ReopeningLog log;
     private volatile @Nullable Heartbeats heartbeats;
     private volatile @Nullable Heartbeats memory;
     private volatile boolean closing;
     private volatile Leadership warmed = new Leadership.NoLeader();
     private volatile long warmedAt;
 
-    Bridge(Timings timings, BootClock clock) {
+    Bridge(Timings timings, BootClock clock, Epochs epochs) {
+        this.epochs = epochs;
         this.timings = timings;
         this.clock = clock;
     }
 
-    void connect(RatisAgreedLog startedLog, Heartbeats startedHeartbeats) {
+    void connect(ReopeningLog startedLog, Heartbeats startedHeartbeats) {
         log = startedLog;
         heartbeats = startedHeartbeats;
         handOver(startedHeartbeats);
@@ -137,62 +141,61 @@ final class Bridge implements LogListener, LogControl {
     }
 
     @Override
+    public boolean isEstranged(NodeName node, int number) {
+        return epochs.isEstranged(node, number);
+    }
+
+    @Override
     public boolean hasContact() {
         var known = heartbeats;
         return known != null && clock.nanos() < known.state().contactUntil(timings);
     }
 
+    private Optional<RatisAgreedLog> open() {
+        var known = log;
+        return known == null || closing ? Optional.empty() : known.open();
+    }
+
     @Override
     public Leadership leadership() {
-        var known = log;
-        if (known == null || closing) {
+        var known = open();
+        if (known.isEmpty()) {
             return new Leadership.NoLeader();
         }
-        var now = known.leadership();
+        var now = known.get().leadership();
         if (now instanceof Leadership.Follows
                 && (!now.equals(warmed) || clock.nanos() - warmedAt > WARM_EVERY.toNanos())) {
             warmed = now;
             warmedAt = clock.nanos();
-            Thread.ofVirtual().start(known::warm);
+            Thread.ofVirtual().start(known.get()::warm);
         }
         return now;
     }
 
     @Override
     public LogEnd logEnd() {
-        var known = log;
-        return known == null || closing ? LogEnd.EMPTY : known.logEnd();
+        return open().map(RatisAgreedLog::logEnd).orElse(LogEnd.EMPTY);
     }
 
     @Override
     public void stand(NodeName silentLeader, long term) {
-        var known = log;
-        if (known != null && !closing) {
-            known.stand(silentLeader, term);
-        }
+        open().ifPresent(known -> known.stand(silentLeader, term));
     }
 
     @Override
     public void handOver(NodeName to) {
-        var known = log;
-        if (known != null && !closing) {
-            known.handOver(to);
-        }
+        open().ifPresent(known -> known.handOver(to));
     }
 
     @Override
     public void resign(String why) {
-        var known = log;
-        if (known != null && !closing) {
-            known.resign(why);
+        if (!epochs.isWarrantPending()) {
+            open().ifPresent(known -> known.resign(why));
         }
     }
 
     @Override
     public void reconnect(NodeName node) {
-        var known = log;
-        if (known != null && !closing) {
-            known.reconnect(node);
-        }
+        open().ifPresent(known -> known.reconnect(node));
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.membership.BootClock;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Lease;
+import org.quorate.membership.LocalReplica;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Membership;
 import org.quorate.membership.MembershipEvent;
@@ -34,7 +35,9 @@ import org.quorate.membership.heartbeat.ReplicaProgress;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.ratis.LogSettings;
 import org.quorate.membership.ratis.RatisAgreedLog;
+import org.quorate.membership.ratis.ReopeningLog;
 import org.quorate.membership.ratis.StoredLog;
+import org.quorate.membership.ratis.WarrantFile;
 import org.quorate.membership.setup.Advice;
 import org.quorate.membership.setup.ClusterKey;
 import org.quorate.membership.setup.VoterMarker;
@@ -48,10 +51,13 @@ public final class MembershipAssembly implements Membership {
 
     private final BootClock clock;
     private final Bridge bridge;
-    private final RatisAgreedLog log;
+    private final ReopeningLog log;
+    private final Epochs epochs;
     private final Heartbeats heartbeats;
 
-    private MembershipAssembly(BootClock clock, Bridge bridge, RatisAgreedLog log, Heartbeats heartbeats) {
+    private MembershipAssembly(BootClock clock, Bridge bridge, ReopeningLog log, Heartbeats heartbeats,
+            Epochs epochs) {
+        this.epochs = epochs;
         this.clock = clock;
         this.bridge = bridge;
         this.log = log;
@@ -72,13 +78,22 @@ public final class MembershipAssembly implements Membership {
         var key = ClusterKey.read(settings.security(), marker.cluster().toString());
         var progress = ReplicaProgress.open(settings.dataFolder(), marker.number(), stored.last());
         var clock = new BoottimeClock();
-        var bridge = new Bridge(settings.timings(), clock);
+        var epochs = new Epochs(clock, atSetUp(settings), WarrantFile.read(settings.dataFolder()));
+        var bridge = new Bridge(settings.timings(), clock, epochs);
         var heartbeats = startHeartbeats(settings, heartbeatSettings(settings, listening, marker, key),
-                new Heartbeats.Ports(clock, InstantSource.system(), bridge, progress, listener));
+                new Heartbeats.Ports(clock, InstantSource.system(), bridge, progress, epochs.kinships(),
+                        listener));
         bridge.connectHeartbeats(heartbeats);
         long until = System.nanoTime() + CONFIRMATION_LIMIT.toNanos();
         try {
-            var log = RatisAgreedLog.start(logSettings, stored, state, bridge);
+            var log = ReopeningLog.start(logSettings, stored, state, bridge);
+            epochs.connect(log);
+            var rival = epochs.listenForRival();
+            if (rival.isPresent()) {
+                log.close();
+                throw new LogStartFailed(Advice.rival(rival.get()), settings.dataFolder().toString(),
+                        Advice.ONE_OF_TWO);
+            }
             awaitConfirmation(heartbeats, progress, until);
             if (progress.staleReason().isPresent()) {
                 log.close();
@@ -91,7 +106,7 @@ public final class MembershipAssembly implements Membership {
                         Advice.DUPLICATE_NAME);
             }
             bridge.connect(log, heartbeats);
-            return new MembershipAssembly(clock, bridge, log, heartbeats);
+            return new MembershipAssembly(clock, bridge, log, heartbeats, epochs);
         } catch (LogStartFailed e) {
             heartbeats.close();
             throw e;
@@ -171,12 +186,18 @@ public final class MembershipAssembly implements Membership {
     }
 
     @Override
+    public LocalReplica replica() {
+        return epochs;
+    }
+
+    @Override
     public void incarnation(Incarnation mine) {
         heartbeats.post(new HeartbeatEvent.IncarnationTaken(mine));
     }
 
     @Override
     public void standings(Standings standings) {
+        epochs.follow(standings);
         heartbeats.post(new HeartbeatEvent.StandingsApplied(standings));
     }
 
@@ -227,7 +248,8 @@ public final class MembershipAssembly implements Membership {
 
     @Override
     public MembershipView view() {
-        return heartbeats.view().waitedAtLeast(log.longestWait());
+        return heartbeats.view()
+                .waitedAtLeast(log.open().map(RatisAgreedLog::longestWait).orElse(Duration.ZERO));
     }
 
     @Override
@@ -242,7 +264,7 @@ public final class MembershipAssembly implements Membership {
 
     @Override
     public void close() {
-        log.handOver();
+        log.open().ifPresent(RatisAgreedLog::handOver);
         stop();
     }
 

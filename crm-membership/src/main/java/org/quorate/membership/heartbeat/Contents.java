@@ -39,10 +39,14 @@ final class Contents {
                 int length = Math.min(bytes.length, LONGEST_TEXT);
                 to.put(OBJECTION).putShort((short) length).put(bytes, 0, length);
             }
-            case Frame.Core(var message, var trailer) -> {
+            case Frame.Core(var message, var trailer, var epochs) -> {
                 write(message, to);
                 if (to.remaining() >= ReplicaTrailer.BYTES + Wire.MAC_BYTES) {
                     trailer.write(to);
+                }
+                if (!epochs.equals(EpochTrailer.NONE)
+                        && to.remaining() >= EpochTrailer.BYTES + Wire.MAC_BYTES) {
+                    epochs.write(to);
                 }
             }
         }
@@ -87,7 +91,8 @@ final class Contents {
             case CHALLENGE -> new Frame.Challenge(from.getLong());
             case ECHO -> new Frame.Echo(from.getLong());
             case OBJECTION -> new Frame.Objection(text(from));
-            default -> new Frame.Core(message(kind, from), ReplicaTrailer.read(from));
+            default ->
+                new Frame.Core(message(kind, from), ReplicaTrailer.read(from), EpochTrailer.read(from));
         };
     }
 

@@ -20,8 +20,13 @@ record Frame(int link, NodeName from, NodeName to, long life, long toLife, long 
 
     sealed interface Content {}
 
-    /** A message of the heartbeat core, with its trailer. */
-    record Core(Message message, ReplicaTrailer trailer) implements Content {}
+    /** A message of the heartbeat core, with its trailers. */
+    record Core(Message message, ReplicaTrailer trailer, EpochTrailer epochs) implements Content {
+
+        Core(Message message, ReplicaTrailer trailer) {
+            this(message, trailer, EpochTrailer.NONE);
+        }
+    }
 
     /** Asks the receiver to prove that it is live by sending the nonce back. */
     record Challenge(long nonce) implements Content {}

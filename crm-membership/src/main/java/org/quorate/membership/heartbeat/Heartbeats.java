@@ -85,7 +85,7 @@ public final class Heartbeats implements AutoCloseable {
 
     /** The dependencies of the heartbeat thread. */
     public record Ports(BootClock clock, InstantSource wallClock, LogControl log, ReplicaProgress progress,
-            Consumer<MembershipEvent> listener) {}
+            Kinships kinships, Consumer<MembershipEvent> listener) {}
 
     /** Binds the links and starts the thread. */
     public static Heartbeats start(HeartbeatSettings settings, Standings known, Ports ports)

@@ -1,6 +1,8 @@
 package org.quorate.membership.heartbeat;
 
 import java.nio.ByteBuffer;
+import org.quorate.membership.Lineage;
+import org.quorate.membership.NodeName;
 
 /**
  * The trailer of every core message: the sender's replica number, and the last known progress of the
@@ -14,6 +16,12 @@ record ReplicaTrailer(int number, int yourNumber, long yourIndex) {
 
     static final ReplicaTrailer NONE = new ReplicaTrailer(0, 0, -1);
     static final int BYTES = 2 * Integer.BYTES + Long.BYTES;
+
+    /** Tells an expelled replica that a later one is expected, which makes it refuse to run. */
+    ReplicaTrailer under(Lineage lineage, NodeName to) {
+        int expelled = lineage.expelled().getOrDefault(to, 0);
+        return expelled > 0 && yourNumber <= expelled ? new ReplicaTrailer(number, expelled + 1, -1) : this;
+    }
 
     void write(ByteBuffer to) {
         to.putInt(number).putInt(yourNumber).putLong(yourIndex);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.lease.Message;
+import org.quorate.membership.setup.Advice;
 
 /**
  * Signs outgoing messages and verifies incoming ones. A message must be authentic, from this cluster,
@@ -32,6 +33,7 @@ final class SecureTransport {
     private final Wire wire;
     private final Notices notices;
     private final ReplicaProgress progress;
+    private final Kinships kinships;
     private final DuplicateNames duplicateNames;
     private final long life;
     private final ByteBuffer outgoing = ByteBuffer.allocate(Wire.LONGEST);
@@ -47,6 +49,7 @@ final class SecureTransport {
         this.links = links;
         this.wallClock = ports.wallClock();
         this.progress = ports.progress();
+        this.kinships = ports.kinships();
         this.life = random.nextLong() | 1;
         this.peers = new Peers(settings.self(), links.count(),
                 () -> new ReplayGuard(life, links.count(), random::nextLong));
@@ -65,7 +68,8 @@ final class SecureTransport {
     }
 
     void send(NodeName to, Message message, int link) {
-        var content = new Frame.Core(message, progress.trailerFor(message, to));
+        var trailer = progress.trailerFor(message, to).under(kinships.lineage(), to);
+        var content = new Frame.Core(message, trailer, kinships.trailerFor(to));
         peers.named(to).ifPresent(peer -> send(peer, peer.session().life(), content, link));
     }
 
@@ -132,9 +136,10 @@ final class SecureTransport {
             case ReplayGuard.Accepted() -> {
                 duplicateNames.accepted();
                 compareClocks(frame, now);
-                return frame.content() instanceof Frame.Core(var message, var trailer)
-                        ? Optional.of(new Verified(frame.from(), message, trailer))
-                        : Optional.empty();
+                return frame.content() instanceof Frame.Core(var message, var trailer, var epochs)
+                        && isRelated(frame.from(), epochs, now)
+                                ? Optional.of(new Verified(frame.from(), message, trailer))
+                                : Optional.empty();
             }
             case ReplayGuard.Dropped() -> {
             }
@@ -150,6 +155,15 @@ final class SecureTransport {
                     now);
         }
         return Optional.empty();
+    }
+
+    /** Nothing that a rival says is true of this node's log. */
+    private boolean isRelated(NodeName from, EpochTrailer epochs, long now) {
+        var kinship = kinships.heard(from, epochs, now);
+        if (kinship == Kinships.Kinship.RIVAL) {
+            notices.tell("rival " + from, Advice.rival(from) + ". " + Advice.ONE_OF_TWO, now);
+        }
+        return kinship == Kinships.Kinship.ANCESTOR || kinship == Kinships.Kinship.DESCENDANT;
     }
 
     /** Sends this node's problem to all other nodes, which report it to their operators. */

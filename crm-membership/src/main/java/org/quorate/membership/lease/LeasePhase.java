@@ -3,6 +3,7 @@ package org.quorate.membership.lease;
 import java.time.Duration;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Lease;
+import org.quorate.membership.Lineage;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
@@ -23,6 +24,11 @@ final class LeasePhase {
         var hearing = step.contact.hearing(step.self, step.standings(), step.timings().lease(), step.now);
         step.sendToVoters(new Message.Renew(step.holder.holding().mine(), step.now, step.applied.index(),
                 hearing));
+        if (step.standings().lineage().epoch() != Lineage.FIRST) {
+            // Two sole voters would never learn of each other otherwise, nor a leader of who is back.
+            var greeting = new Message.Renew(Incarnation.NONE, step.now, step.applied.index(), hearing);
+            step.standings().awaited().forEach(node -> step.send(node, greeting));
+        }
     }
 
     static void take(HeartbeatStep step, NodeName voter, Message.Answer answer) {

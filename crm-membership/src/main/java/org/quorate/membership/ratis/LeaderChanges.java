@@ -24,8 +24,7 @@ final class LeaderChanges {
     private static final Duration TRANSFER_LIMIT = Duration.ofMillis(700);
     private static final Duration REST_LIMIT = Duration.ofMillis(500);
     private static final Duration REST_POLL = Duration.ofMillis(1);
-    /** As long as a request for a vote may take. */
-    private static final Duration CANDIDACY_LIMIT = Duration.ofSeconds(1);
+
     private static final Duration CANDIDACY_POLL = Duration.ofMillis(10);
 
     private final NodeName self;
@@ -111,7 +110,7 @@ final class LeaderChanges {
     private boolean awaitOwnCandidacy() {
         var info = division.getInfo();
         long term = info.getCurrentTerm();
-        long until = System.nanoTime() + CANDIDACY_LIMIT.toNanos();
+        long until = System.nanoTime() + RatisAgreedLog.REQUEST_TIMEOUT.toNanos();
         while (info.isCandidate() && System.nanoTime() - until < 0) {
             LockSupport.parkNanos(CANDIDACY_POLL.toNanos());
         }

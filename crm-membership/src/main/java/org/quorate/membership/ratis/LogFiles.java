@@ -8,6 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -121,6 +123,26 @@ final class LogFiles {
     private static int entries(Segment segment, Consumer<LogEntryProto> taker) throws IOException {
         return LogSegment.readSegmentFile(segment.path().getPath().toFile(), segment.path().getStartEnd(),
                 LONGEST_ENTRY, CorruptionPolicy.EXCEPTION, null, taker);
+    }
+
+    /** The commands after that index. */
+    SortedMap<Long, byte[]> commandsAfter(long index) throws IOException {
+        var commands = new TreeMap<Long, byte[]>();
+        for (var segment : segments) {
+            if (segment.isOpen() || segment.last() > index) {
+                entries(segment, entry -> {
+                    if (entry.getIndex() > index && entry.hasStateMachineLogEntry()
+                            && Envelope.read(entry.getStateMachineLogEntry().getLogData()
+                                    .toByteArray()) instanceof Envelope.Command(var command)) {
+                        commands.put(entry.getIndex(), command);
+                    }
+                });
+            }
+        }
+        if (snapshotIndex() > index) {
+            throw new IOException("a snapshot up to " + snapshotIndex() + " has not been applied");
+        }
+        return commands;
     }
 
     /** Term of the last entry that is in the log or in a snapshot; 0 when there is none. */

@@ -29,6 +29,9 @@ public interface LogListener {
     /** The highest applied index that a node's replica has reported, or -1. */
     long remembered(NodeName node, int number);
 
+    /** Whether that replica may have entries that this log lacks, or is of a rival epoch. */
+    boolean isEstranged(NodeName node, int number);
+
     /** Whether a second process uses the node's name, so that a vote could go to the wrong one. */
     boolean isClaimedTwice(NodeName node);
 

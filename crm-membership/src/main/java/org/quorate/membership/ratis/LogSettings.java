@@ -8,6 +8,7 @@ import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.membership.setup.Security;
+import org.quorate.membership.setup.VoterMarker;
 
 /**
  * The log settings of one node.
@@ -36,6 +37,11 @@ public record LogSettings(NodeName self, SortedMap<NodeName, HostPort> peers, Ho
 
     HostPort own() {
         return peers.getOrDefault(self, new HostPort("localhost", 0));
+    }
+
+    /** The folder of a voter's segments and snapshots. */
+    Path groupFolder(VoterMarker marker) {
+        return raftFolder().resolve(marker.cluster().toString());
     }
 
     Path raftFolder() {

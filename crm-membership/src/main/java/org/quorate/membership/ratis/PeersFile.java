@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.setup.DurableFile;
@@ -20,6 +22,16 @@ final class PeersFile {
     /** @param current the folder of the log's segments */
     PeersFile(Path current) {
         file = current.resolve("raft-meta.conf");
+    }
+
+    /**
+     * Makes that peer the only replica, from the entry after {@code last} on. Of all lists that Ratis finds
+     * here and in the log, the one with the highest index counts.
+     */
+    void reduceTo(RaftPeer sole, long last) throws IOException {
+        DurableFile.replace(file, LogEntryProto.newBuilder().setIndex(last + 1)
+                .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(sole.getRaftPeerProto()))
+                .build().toByteArray());
     }
 
     /** Records the expected content, which Ratis has just written. */

@@ -68,6 +68,11 @@ final class RaftPeers {
         return RaftGroup.valueOf(RaftGroupId.valueOf(marker.cluster()), peers);
     }
 
+    /** This voter, with the address of its settings. */
+    static RaftPeer own(LogSettings settings, VoterMarker marker) {
+        return raftPeer(marker, new LogPeer(marker.node(), marker.number(), settings.own()));
+    }
+
     private static RaftPeer raftPeer(VoterMarker marker, LogPeer peer) {
         return RaftPeer.newBuilder()
                 .setId(VoterMarker.peerId(marker.cluster(), peer.node(), peer.number()))
@@ -85,6 +90,12 @@ final class RaftPeers {
         @Nullable
         RaftConfiguration configuration = division.getRaftConf();
         return configuration == null ? List.of() : configuration.getAllPeers();
+    }
+
+    SortedSet<NodeName> names() {
+        var names = new TreeSet<NodeName>();
+        known().forEach(peer -> names.add(VoterMarker.nodeOf(peer.getId().toString())));
+        return names;
     }
 
     Optional<RaftPeerId> idOf(NodeName node) {

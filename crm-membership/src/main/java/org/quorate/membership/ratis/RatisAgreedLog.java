@@ -4,9 +4,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -15,7 +18,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.util.LifeCycle;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.AgreedState;
 import org.quorate.membership.Leadership;
@@ -34,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class RatisAgreedLog implements AgreedLog, LogControl {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisAgreedLog.class);
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration TOKEN_LIMIT = Duration.ofSeconds(10);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(30);
 
@@ -72,22 +74,31 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
     private record Started(RatisStateMachine machine, LogListener listener, long lifeToken) {}
 
     /** Starts this node's replica from its data folder. It never replaces a missing log with an empty one. */
-    public static RatisAgreedLog start(LogSettings settings, StoredLog stored, AgreedState state,
-            LogListener listener) throws LogStartFailed {
+    static RatisAgreedLog start(LogSettings settings, StoredLog stored, AgreedState state,
+            LogListener listener, Resumption from) throws LogStartFailed {
         var marker = stored.marker();
         StoredLog.checkPort(settings);
         var peerAddresses = new PeerAddresses(settings.peers());
         var parameters = parameters(settings, marker, new PeerTls.Calls(peerAddresses, listener::notice));
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, new RequestFilter(marker.peerId(),
-                new VoteGuard(listener, settings.timings())));
+        var warrant = WarrantFile.read(settings.dataFolder());
+        var isAlone = new AtomicReference<BooleanSupplier>(warrant::isPresent);
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters,
+                new RequestFilter(marker.peerId(), new VoteGuard(listener, settings.timings()),
+                        peer -> isAlone.get().getAsBoolean()
+                                || listener.isEstranged(VoterMarker.nodeOf(peer),
+                                        VoterMarker.numberOf(peer))));
         var properties = RaftOptions.of(settings, REQUEST_TIMEOUT);
         long token = new SecureRandom().nextLong();
         var clientId = ClientId.randomId();
         long marked = AppliedMark.read(settings.dataFolder());
         try {
+            if (warrant.isPresent() && stored.last() <= warrant.get().index()) {
+                new PeersFile(settings.groupFolder(marker).resolve("current"))
+                        .reduceTo(RaftPeers.own(settings, marker), warrant.get().index());
+            }
             var mark = AppliedMark.open(settings.dataFolder(), marked);
             var machine = new RatisStateMachine(state, listener,
-                    new RatisStateMachine.Life(clientId, token, mark));
+                    new RatisStateMachine.Life(clientId, token, mark, from, warrant));
             var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))
                     .setGroup(RaftPeers.beginning(settings, marker))
                     .setProperties(properties).setParameters(parameters)
@@ -104,7 +115,8 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
             var log = new RatisAgreedLog(marker, server, client,
                     new Started(machine, listener, token));
             peerAddresses.knownBy(log.peers::known);
-            log.proposeToken();
+            isAlone.set(() -> warrant.isPresent() && log.replicas().equals(Set.of(settings.self())));
+            log.proposeFirstEntries();
             return log;
         } catch (IOException | RuntimeException e) {
             throw StoredLog.explain(e, settings, marker);
@@ -130,6 +142,19 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
                     PeerTls.of(secured, marker.cluster(), settings.self(), calls));
         }
         return parameters;
+    }
+
+    /** The command of a pending warrant comes first, and then the token. */
+    private void proposeFirstEntries() {
+        if (replicas().equals(Set.of(marker.node()))) {
+            Thread.ofVirtual().start(() -> stand(marker.node(), 0));
+        }
+        machine.pendingWarrant().ifPresentOrElse(
+                warrant -> submitter.submit(warrant.entry(), TOKEN_LIMIT).thenRun(() -> {
+                    if (!closing) {
+                        proposeFirstEntries();
+                    }
+                }), this::proposeToken);
     }
 
     /**
@@ -198,12 +223,6 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         }
     }
 
-    /** Whether the server has closed itself. */
-    public boolean isClosed() {
-        var lifeCycle = division.getInfo().getLifeCycleState();
-        return lifeCycle == LifeCycle.State.CLOSED || lifeCycle == LifeCycle.State.EXCEPTION;
-    }
-
     /** Opens the connections to the leader and the other voters in advance. */
     public void warm() {
         connections.warm();
@@ -234,13 +253,26 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         leaderChanges.stand(silentLeader, term);
     }
 
-    /** This voter's name in the log's configuration. */
-    public String peerId() {
-        return marker.peerId();
+    VoterMarker marker() {
+        return marker;
+    }
+
+    SortedSet<NodeName> replicas() {
+        return peers.names();
+    }
+
+    Resumption reached() {
+        return machine.reached();
     }
 
     @Override
     public void close() {
+        if (!closeInTime()) {
+            LOG.warn("the log was not closed within {} s", CLOSE_LIMIT.toSeconds());
+        }
+    }
+
+    boolean closeInTime() {
         closing = true;
         machine.expectClose();
         submitter.close();
@@ -248,12 +280,11 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         Thread.ofVirtual().start(() -> close(client));
         // A stalled disk blocks the server for ever. The node must still fall silent and exit.
         try {
-            if (!Thread.ofPlatform().name("log-close").daemon().start(() -> close(server))
-                    .join(CLOSE_LIMIT)) {
-                LOG.warn("the log was not closed within {} s", CLOSE_LIMIT.toSeconds());
-            }
+            return Thread.ofPlatform().name("log-close").daemon().start(() -> close(server))
+                    .join(CLOSE_LIMIT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 

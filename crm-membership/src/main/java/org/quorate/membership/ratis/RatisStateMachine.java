@@ -3,7 +3,9 @@ package org.quorate.membership.ratis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,26 +47,40 @@ final class RatisStateMachine extends BaseStateMachine {
     private volatile PeersFile peersFile = new PeersFile(Path.of(""));
     /** This node's own calls that reached the log. They may be in it even if they fail. */
     private final Set<Long> started = ConcurrentHashMap.newKeySet();
-    private volatile long commandIndex = -1;
+    private volatile long commandIndex;
+    private volatile long logIndex;
     private volatile boolean isCloseExpected;
     private final AtomicBoolean toldClosed = new AtomicBoolean();
     private volatile BooleanSupplier isStillPeer = () -> true;
 
-    /**
-     * The values that belong to this run of the process.
+    /** The values that belong to this opening of the replica.
      *
      * @param client the id under which this node submits
      * @param token identifies this life's entry in the log
      */
-    record Life(ClientId client, long token, AppliedMark mark) {}
+    record Life(ClientId client, long token, AppliedMark mark, Resumption from,
+            Optional<WarrantFile> warrant) {}
 
     RatisStateMachine(AgreedState state, LogListener listener, Life life) {
         this.state = state;
         this.listener = listener;
         this.life = life;
+        commandIndex = life.from().commandIndex();
+        logIndex = life.from().logIndex();
+    }
+
+    /** How far the state has come. */
+    Resumption reached() {
+        return new Resumption(commandIndex, logIndex);
+    }
+
+    /** The warrant whose command the state still lacks. */
+    Optional<WarrantFile> pendingWarrant() {
+        return life.warrant().filter(warrant -> warrant.isPendingAt(commandIndex));
     }
 
     private void tellApplied(long index) {
+        logIndex = Math.max(logIndex, index);
         life.mark().raise(index);
         listener.applied(commandIndex, index);
     }
@@ -121,17 +137,25 @@ final class RatisStateMachine extends BaseStateMachine {
         MD5FileUtil.verifySavedMD5(file.toFile(), MD5FileUtil.computeMd5ForFile(file.toFile()));
         var last = SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile());
         setLastAppliedTermIndex(last);
-        try (var blocks = new Snapshots.Blocks(file)) {
-            commandIndex = state.restore(last.getIndex(), blocks);
+        if (last.getIndex() > life.from().logIndex()) {
+            try (var blocks = new Snapshots.Blocks(file)) {
+                commandIndex = state.restore(last.getIndex(), blocks);
+            }
         }
         tellApplied(last.getIndex());
     }
 
-    /** A leader without contact with a majority accepts no entries, so that Ratis eventually steps down. */
+    /**
+     * A leader without contact with a majority accepts no entries, so that Ratis eventually steps down. One
+     * that goes on alone accepts none before its warrant: the peer's join would give it the right to shoot.
+     */
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         var transaction = super.startTransaction(request);
-        if (!listener.hasContact()) {
+        var warrant = pendingWarrant();
+        if (warrant.isPresent()
+                ? !Arrays.equals(warrant.get().entry(), request.getMessage().getContent().toByteArray())
+                : !listener.hasContact()) {
             transaction.setException(new IOException("this leader has no contact to a majority of voters"));
             return transaction;
         }
@@ -149,7 +173,9 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         var entry = transaction.getLogEntry();
-        var reply = apply(entry.getIndex(), entry.getStateMachineLogEntry().getLogData().toByteArray());
+        var reply = entry.getIndex() <= life.from().logIndex()
+                ? Message.EMPTY
+                : apply(entry.getIndex(), entry.getStateMachineLogEntry().getLogData().toByteArray());
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         tellApplied(entry.getIndex());
         return CompletableFuture.completedFuture(reply);
@@ -186,7 +212,7 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public long takeSnapshot() throws IOException {
         var last = getLastAppliedTermIndex();
-        if (last == null || last.getIndex() < 0) {
+        if (last == null || last.getIndex() < Math.max(0, life.from().logIndex())) {
             return -1;
         }
         peersFile.repairIfDamaged();

@@ -3,6 +3,7 @@ package org.quorate.membership.ratis;
 import java.security.cert.X509Certificate;
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -29,8 +30,11 @@ final class RequestFilter implements GrpcServices.Customizer, ServerInterceptor 
 
     private final ByteString own;
     private final VoteGuard voteGuard;
+    /** Says of a peer id whether all its requests are refused. */
+    private final Predicate<String> isShutOut;
 
-    RequestFilter(String peerId, VoteGuard voteGuard) {
+    RequestFilter(String peerId, VoteGuard voteGuard, Predicate<String> isShutOut) {
+        this.isShutOut = isShutOut;
         own = ByteString.copyFromUtf8(peerId);
         this.voteGuard = voteGuard;
     }
@@ -55,7 +59,8 @@ final class RequestFilter implements GrpcServices.Customizer, ServerInterceptor 
                 }
                 var why = isForAnother(message)
                         ? Optional.of("another voter is at this address: " + own.toStringUtf8())
-                        : forged(message, sender).or(() -> voteGuard.refusal(message));
+                        : forged(message, sender).or(() -> shutOut(message))
+                                .or(() -> voteGuard.refusal(message));
                 if (why.isPresent()) {
                     refused = true;
                     call.close(Status.FAILED_PRECONDITION.withDescription(why.get()), new Metadata());
@@ -71,6 +76,12 @@ final class RequestFilter implements GrpcServices.Customizer, ServerInterceptor 
                 }
             }
         };
+    }
+
+    /** Ratis would order a peer that is out to shut down, or follow it if it leads in a later term. */
+    private Optional<String> shutOut(Object message) {
+        return request(message).map(request -> request.getRequestorId().toStringUtf8()).filter(isShutOut)
+                .map(peer -> "this voter has gone on without " + peer);
     }
 
     private boolean isForAnother(Object message) {

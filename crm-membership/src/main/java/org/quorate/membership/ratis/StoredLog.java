@@ -24,7 +24,7 @@ public record StoredLog(VoterMarker marker, long last) {
     /** Refuses a folder that belongs to another voter, or whose log is missing or damaged. */
     public static StoredLog check(LogSettings settings) throws LogStartFailed {
         var marker = ownMarker(settings);
-        var group = settings.raftFolder().resolve(marker.cluster().toString());
+        var group = settings.groupFolder(marker);
         var meta = group.resolve("current").resolve(TermFile.NAME);
         if (!Files.exists(meta)) {
             if (marker.log() == VoterMarker.Log.FORMATTED) {
@@ -120,7 +120,7 @@ public record StoredLog(VoterMarker marker, long last) {
 
     /** Translates a failed start of Ratis into an error for the operator. */
     static LogStartFailed explain(Throwable failure, LogSettings settings, VoterMarker marker) {
-        var group = settings.raftFolder().resolve(marker.cluster().toString());
+        var group = settings.groupFolder(marker);
         var damaged = damaged(group);
         if (damaged.isPresent()) {
             return damaged.get();

@@ -96,6 +96,9 @@ final class Submitter implements AutoCloseable {
         if (open.size() >= MOST_OPEN) {
             return refused("more than " + MOST_OPEN + " submissions are pending");
         }
+        if (timer.isShutdown()) {
+            return refused("the log is closed");
+        }
         var call = new Call(nextCall.getAndIncrement(), Message.valueOf(ByteString.copyFrom(entry)),
                 System.nanoTime() + limit.toNanos());
         open.add(call);
@@ -143,10 +146,7 @@ final class Submitter implements AutoCloseable {
                 }
             }, Math.clamp(limit.toMillis(), 1, RETRY_MS), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            open.forEach(call -> {
-                call.lastWhy = "the log is closed";
-                giveUp(call);
-            });
+            close();
         }
     }
 
@@ -251,5 +251,9 @@ final class Submitter implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+        open.forEach(call -> {
+            call.lastWhy = "the log is closed";
+            giveUp(call);
+        });
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.membership.setup;
 
+import org.quorate.membership.NodeName;
+
 /** Advice for the operator about a voter that has lost its data or has a duplicate name. */
 public final class Advice {
 
@@ -16,5 +18,15 @@ public final class Advice {
             + "the one that was made for it. For a node that has moved to a new address type 'crm cluster "
             + "replace NODE LOG-ADDRESS HEARTBEAT-ADDRESS...' on a running node";
 
+    /** The advice when two nodes have gone on alone. */
+    public static final String ONE_OF_TWO = "Their logs cannot be merged, and both may have run the same "
+            + "resources. Choose the node whose data is to be kept, and stop the other. Then type "
+            + "'crm cluster replace NODE' for it on the one that is kept";
+
     private Advice() {}
+
+    /** Says that a node is a rival. */
+    public static String rival(NodeName node) {
+        return "SPLIT CLUSTER: node " + node + " and this node have both gone on alone";
+    }
 }

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
+import org.quorate.membership.Lineage;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
@@ -103,7 +104,7 @@ class HeartbeatsTest {
         var known = new Standings(-1, new TreeMap<>(), 0, new TreeSet<>(peers.keySet()));
         return Heartbeats.start(new HeartbeatSettings(N1, CLUSTER, peers, KEY, atSetUp), known,
                 new Heartbeats.Ports(new BoottimeClock(), InstantSource.system(),
-                        new NoLog(leadership), progress(), events::add));
+                        new NoLog(leadership), progress(), new Kinships(() -> Lineage.NONE), events::add));
     }
 
     private ReplicaProgress progress() {
@@ -304,7 +305,7 @@ class HeartbeatsTest {
         running = Optional.of(Heartbeats.start(
                 new HeartbeatSettings(N1, CLUSTER, peers, KEY, Timings.DEFAULT), known,
                 new Heartbeats.Ports(new BoottimeClock(), InstantSource.system(), broken, progress(),
-                        events::add)));
+                        new Kinships(() -> Lineage.NONE), events::add)));
 
         await().atMost(LIMIT)
                 .until(() -> events.stream().anyMatch(MembershipEvent.LogFailed.class::isInstance));

@@ -66,7 +66,8 @@ final class ClusterHealth {
         if (!status.field("quorum").flag("quorate", false)) {
             found.add("no quorum");
         }
-        var voters = status.field("quorum").list("voters", voter -> voter.text("node"));
+        var voters = new ArrayList<>(status.field("quorum").list("voters", voter -> voter.text("node")));
+        voters.addAll(status.field("quorum").list("awaited", voter -> voter.text("node")));
         status.list("nodes", node -> node).stream()
                 .filter(node -> !isUp(node) && voters.contains(node.text("node")))
                 .forEach(node -> found.add("node " + node.text("node") + " is offline"));
@@ -83,7 +84,7 @@ final class ClusterHealth {
         var found = new ArrayList<>(status.list("unsafe", JsonAt::text));
         found.addAll(status.list("notes", JsonAt::text));
         var voters = status.field("quorum").list("voters", voter -> voter);
-        if (votes(status) == voters.size() / 2 + 1) {
+        if (votes(status) == voters.size() / 2 + 1 && !status.field("quorum").flag("pair", false)) {
             found.add("the loss of one more voter ends the quorum; start or add a node or an arbiter");
         }
         if (!status.flag("graces", true)) {

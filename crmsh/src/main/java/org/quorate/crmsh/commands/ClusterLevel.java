@@ -47,6 +47,8 @@ final class ClusterLevel implements Level {
                 ShellCommand
                         .of("wait", "[--timeout <time>] [--settings <file>]", Arity.of(0, 4), this::waitIdle)
                         .alias("wait_for_startup"),
+                ShellCommand.of("force-quorum", "[<cluster name>]", Arity.of(0, 1),
+                        new ForceQuorumCommand(session)::run),
                 ShellCommand.of("turn-on-graces", "", Arity.NONE, _ -> turnOnGraces()),
                 ShellCommand.of("init", "[<option> ...]", Arity.ANY,
                         words -> new ClusterBootstrap(session).init(words)),

@@ -15,7 +15,8 @@ final class CorosyncLevel implements Level {
         var settings = session.place().settings();
         var edit = "there is no corosync.conf. Addresses and links are in " + settings
                 + " (then: crm cluster restart); the token timeout is:"
-                + " crm configure property failure-detection=TIME";
+                + " crm configure property failure-detection=TIME; two_node is on by itself in a new cluster "
+                + "of two";
         var copy = "there is nothing to copy: the cluster replicates its voters and configuration;"
                 + " see: crm cluster add";
         commands = List.of(

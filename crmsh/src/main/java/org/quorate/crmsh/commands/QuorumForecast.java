@@ -25,12 +25,16 @@ final class QuorumForecast {
     /** The warning to show before a voter's daemon stops, if any. */
     static Optional<String> afterStopOf(String node, JsonAt status) {
         var now = new QuorumForecast(status, node);
-        return now.forecast(now.voters, left -> "of " + now.voters + " voters " + left + " will be left");
+        return now.forecast(now.voters, left -> "of " + now.voters + " voters " + left + " will be left")
+                .filter(_ -> !status.field("quorum").flag("pair", false));
     }
 
     /** The warning to show before a voter is removed, if any. */
     static Optional<String> afterRemovalOf(String node, JsonAt status) {
         var now = new QuorumForecast(status, node);
+        if (status.field("quorum").list("awaited", voter -> voter.text("node")).contains(node)) {
+            return Optional.empty();
+        }
         int later = now.voters - 1;
         return now
                 .forecast(later, left -> "of the remaining " + later + " voters " + left + " will be online")
@@ -41,8 +45,8 @@ final class QuorumForecast {
         return switch (voters) {
             case 1 -> Optional.of("one voter is left: there is no failover");
             case 2 ->
-                Optional.of("two voters are left: as soon as one of them stops or fails, the other has no"
-                        + " quorum and stops its services; add a third, such as an arbiter");
+                Optional.of("two voters are left: when one of them fails, the other takes over its data "
+                        + "only with a fence device; without one, add a third, such as an arbiter");
             default -> Optional.empty();
         };
     }

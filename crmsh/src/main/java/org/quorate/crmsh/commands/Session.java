@@ -233,8 +233,13 @@ public final class Session implements AutoCloseable {
         var reply = api.post("/v1/edit", fields.put("message", message())
                 .putUnlessEmpty("force", Json.of(options.has(ShellOptions.Flag.FORCE)))
                 .put("edits", org.quorate.codec.ConfigurationJson.editsJson(edits)));
-        reply.maybe("warnings").map(org.quorate.codec.ConfigurationJson::readProblems)
-                .ifPresent(this::warn);
+        committed(reply);
+    }
+
+    /** Prints the warnings and notes with which the cluster has accepted a change. */
+    void committed(JsonAt reply) {
+        reply.maybe("warnings").map(org.quorate.codec.ConfigurationJson::readProblems).ifPresent(this::warn);
+        reply.list("notes", JsonAt::text).forEach(note -> screen.errorLine("note: " + note));
     }
 
     String message() {

@@ -127,8 +127,7 @@ final class Workspace {
                     .put("edits", ConfigurationJson.editsJson(edits)), LIMIT);
             if (!(reply instanceof CallResult.Refused refused && refused.status() == CONFLICT
                     && mergeLatest())) {
-                session.api().accept(reply).maybe("warnings").map(ConfigurationJson::readProblems)
-                        .ifPresent(session::warn);
+                session.committed(session.api().accept(reply));
                 return;
             }
         }

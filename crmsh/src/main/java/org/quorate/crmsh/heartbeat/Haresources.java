@@ -95,7 +95,13 @@ public final class Haresources {
         }
         var configuration = Configuration.EMPTY.withNodes(List.copyOf(reader.nodes.values()))
                 .withResources(reader.resources).withConstraints(reader.constraints);
-        return new Imported(configuration, List.of(), leftOut, problems);
+        var notes = configuration.nodes().size() == 2
+                ? List.of(new Problem("",
+                        "two machines: these resources fail over only with a fence device or "
+                                + "an arbiter; an address without data needs neither if it has "
+                                + "exclusivity=at-least-one"))
+                : List.<Problem>of();
+        return new Imported(configuration, notes, leftOut, problems);
     }
 
     private void add(NodeName node) {

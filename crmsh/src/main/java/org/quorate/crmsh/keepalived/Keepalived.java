@@ -126,5 +126,10 @@ public final class Keepalived {
         findings.note(
                 "the addresses have exclusivity=at-least-one: as under VRRP, a node that is cut off keeps "
                         + "them while another takes them");
+        if (confs.machines().size() == 2) {
+            findings.note(
+                    "two machines are enough for this: the addresses fail over without an arbiter or a fence "
+                            + "device, but the configuration cannot be changed while one machine is silent");
+        }
     }
 }

@@ -284,6 +284,8 @@ final class HostStep extends HostSite {
                 machine = machine.killed(instance.owned());
                 offer(new NodeEvent.Isolated(resource, "killed"));
             }
+            case NodeEffect.Decide _,NodeEffect.Announce _ ->
+                throw new IllegalStateException("no resource is at-least-one here: " + effect);
             case NodeEffect.Examine(var basedOn, var _) -> offer(new NodeEvent.Examined(basedOn, Set.of()));
             case NodeEffect.Exit _ -> health = Health.DOWN;
             case NodeEffect.RunFence _,NodeEffect.Say _ -> {

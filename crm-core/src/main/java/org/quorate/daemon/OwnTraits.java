@@ -1,0 +1,38 @@
+package org.quorate.daemon;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.quorate.executor.GuardedWatchdog;
+import org.quorate.executor.Guardian;
+import org.quorate.membership.Timings;
+import org.quorate.state.NodeStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What this node reports of itself when it joins. */
+final class OwnTraits {
+
+    /** These lines appear under the name Daemon in the daemon's log file. */
+    private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
+
+    private OwnTraits() {}
+
+    static NodeStatus.Traits of(DaemonSettings settings, GuardedWatchdog watchdog, Guardian guardian,
+            Timings atStart) {
+        var own = settings.peers().get(settings.node());
+        return new NodeStatus.Traits(own == null ? NodeStatus.Kind.NODE : VoterAddresses.kind(own.role()),
+                isolation(watchdog.notice(), guardian, atStart), Version.FEATURE_LEVEL, BootNames.read(),
+                watchdog.notice().orElse(Duration.ZERO));
+    }
+
+    /** Without graces a watchdog counts only if it resets the machine within the isolation budget. */
+    private static NodeStatus.Isolation isolation(Optional<Duration> takes, Guardian guardian,
+            Timings atStart) {
+        if (takes.isPresent() && atStart.suitsReset(takes.get())) {
+            return NodeStatus.Isolation.WATCHDOG;
+        }
+        takes.ifPresent(late -> LOG.info("the watchdog may take {} ms; it is relied on once graces are on",
+                late.toMillis()));
+        return guardian.isRunning() ? NodeStatus.Isolation.GUARDIAN : NodeStatus.Isolation.NONE;
+    }
+}

@@ -1,0 +1,86 @@
+package org.quorate.decision;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Constraint;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Score;
+import org.quorate.rules.Observers;
+import org.quorate.state.Action;
+import org.quorate.state.ActionId;
+import org.quorate.state.Activity;
+import org.quorate.state.ClusterState;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Stopgaps;
+import org.quorate.state.Transition;
+import org.quorate.state.VersionedConfiguration;
+import org.quorate.transition.Readiness;
+
+/**
+ * The decision of a node without a majority: that of the {@link Scheduler}, without all that the node may not
+ * do by itself.
+ *
+ * @param transition empty if there is nothing new to do
+ * @param nextLook when time alone will change the decision; {@link Instant#MAX} for never
+ */
+public record StopgapPlan(Optional<Transition> transition, Instant nextLook) {
+
+    /**
+     * What is to be decided.
+     *
+     * @param copy the node's private state
+     * @param served the resources that it may start and stop
+     */
+    public record Question(ClusterState copy, NodeName self, SortedSet<ResourceId> served) {}
+
+    public static StopgapPlan of(Question question, Instant now) {
+        var decision = Scheduler.schedule(asObserved(question), now);
+        var kept = new LinkedHashMap<ActionId, Action>();
+        for (var action : decision.transition().actions()) {
+            if (action.work().subject().filter(id -> question.served().contains(id)).isPresent()
+                    && Readiness.runsOn(action.work()).equals(question.self())
+                    && kept.keySet().containsAll(action.after())) {
+                kept.put(action.id(), action);
+            }
+        }
+        var all = decision.transition();
+        var transition = new Transition(all.id(), all.basedOn(), all.computedAt(),
+                List.copyOf(kept.values()));
+        return new StopgapPlan(Optional.of(transition)
+                .filter(_ -> TransitionComparison.isNeeded(transition.actions(), question.copy().progress())),
+                decision.nextLook());
+    }
+
+    /**
+     * While no observer answers, the node is banned from all that has an owner. An observer that has not been
+     * asked yet takes nothing away, and allows nothing new.
+     */
+    private static ClusterState asObserved(Question question) {
+        var copy = question.copy();
+        var configuration = copy.configuration();
+        var attributes = Optional.ofNullable(copy.nodes().get(question.self())).map(NodeStatus::attributes)
+                .orElseGet(TreeMap::new);
+        if (Observers.answer(configuration, attributes)) {
+            return copy;
+        }
+        boolean areAsked = Observers.areAsked(configuration, attributes);
+        var constraints = new ArrayList<>(configuration.constraints());
+        question.served().stream().filter(id -> Stopgaps.isAtLeastOne(configuration, id))
+                .filter(id -> areAsked
+                        || copy.resource(id).on(question.self()).activity() instanceof Activity.Inactive)
+                .map(configuration::topOf).distinct()
+                .forEach(id -> constraints.add(new Constraint.Location(
+                        new ResourceId(id + "-no-observer-answers"),
+                        id, new Constraint.Preference.OfNode(question.self(), Score.MINUS_INFINITY))));
+        var cib = copy.cib();
+        return copy
+                .withCib(new VersionedConfiguration(cib.version(), configuration.withConstraints(constraints),
+                        cib.history(), cib.removed()));
+    }
+}

@@ -1,0 +1,91 @@
+package org.quorate.node;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.Hold;
+import org.quorate.state.Activity;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Guard;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Stopgaps;
+import org.quorate.state.Work;
+
+/**
+ * Sorts out the at-least-one resources of two nodes that may both have served without a majority. The log
+ * keeps the instance that is reported first, and until a node has rejoined it believes that node's old
+ * reports.
+ */
+final class Reunion {
+
+    /** How long the first node to rejoin waits for the other. */
+    private static final Duration PATIENCE = Duration.ofMillis(1500);
+    /** A node that has joined this shortly before has no old reports. A join can be 4 s on its way. */
+    private static final Duration TOGETHER = Duration.ofSeconds(5);
+
+    private Reunion() {}
+
+    /** Until when a node that has just joined waits for the other to join too; 0 if it need not. */
+    static long patienceEnd(NodeStep step, NodeStatus own) {
+        return others(step).anyMatch(other -> other.getValue().since().plus(TOGETHER).isBefore(own.since()))
+                && Stopgaps.areWanted(step.cluster()) ? step.now.plus(PATIENCE) : 0;
+    }
+
+    /** Whether a probe waits for the other node to rejoin, or to report what it had before. */
+    static boolean holdsBack(NodeStep step, ResourceId id) {
+        var cluster = step.cluster();
+        var own = cluster.nodes().get(step.self());
+        if (own == null || !cluster.hasGraces() || !Stopgaps.isAtLeastOne(cluster.configuration(), id)
+                || Stopgaps.dataNodes(cluster).size() != 2) {
+            return false;
+        }
+        var status = cluster.resource(id);
+        Predicate<NodeName> owns = node -> status.owners().stream()
+                .anyMatch(owner -> owner.node().equals(node));
+        boolean mayRejoin = step.now.bootNanos() < step.state.clocks().probesFrom()
+                && others(step).anyMatch(other -> other.getValue().changedAt() < own.changedAt());
+        return mayRejoin || (!owns.test(step.self()) && others(step).map(Map.Entry::getKey)
+                .anyMatch(other -> owns.test(other) && isBeingProbed(step, id, other)));
+    }
+
+    private static boolean isBeingProbed(NodeStep step, ResourceId id, NodeName node) {
+        var progress = step.cluster().progress();
+        return progress.transition().with(id).stream()
+                .anyMatch(action -> action.work() instanceof Work.Run run
+                        && run.isProbe() && run.node().equals(node) && action.after().isEmpty()
+                        && !progress.hasEnded(action));
+    }
+
+    private static Stream<Map.Entry<NodeName, NodeStatus>> others(NodeStep step) {
+        return step.cluster().nodes().entrySet().stream().filter(node -> !node.getKey().equals(step.self())
+                && node.getValue().presence() == NodeStatus.Presence.MEMBER
+                && node.getValue().traits().kind() == NodeStatus.Kind.NODE);
+    }
+
+    /**
+     * Announces what runs here once another node is known not to have it. Neighbours may point to that one.
+     */
+    static void announce(NodeStep step, ClusterState before) {
+        var after = step.cluster();
+        step.holds().all().forEach((id, hold) -> {
+            if (hold.guard() == Guard.KEEP && hold.stage() == Hold.Stage.RUNNING
+                    && others(step).anyMatch(other -> isStopped(after, id, other.getKey())
+                            && (!isStopped(before, id, other.getKey()) || hasRejoined(before, other)))
+                    && Stopgaps.isAtLeastOne(after.configuration(), id)) {
+                step.add(new NodeEffect.Announce(id));
+            }
+        });
+    }
+
+    private static boolean isStopped(ClusterState state, ResourceId id, NodeName node) {
+        return state.resource(id).on(node).activity() instanceof Activity.Inactive;
+    }
+
+    private static boolean hasRejoined(ClusterState before, Map.Entry<NodeName, NodeStatus> node) {
+        var known = before.nodes().get(node.getKey());
+        return known == null || !known.incarnation().equals(node.getValue().incarnation());
+    }
+}

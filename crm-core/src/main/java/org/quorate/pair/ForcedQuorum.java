@@ -1,0 +1,77 @@
+package org.quorate.pair;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.quorate.membership.NodeName;
+import org.quorate.state.Voter;
+import org.quorate.state.Warrant;
+
+/**
+ * What {@code crm cluster force-quorum} would do on this node.
+ *
+ * @param others the voters that must be off
+ * @param refusal why it is not done now
+ */
+public record ForcedQuorum(Warrant warrant, List<Voter> others, Optional<String> refusal) {
+
+    /** In units of D. A voter that was heard within this time is running. */
+    private static final int HEARD_WITHIN = 4;
+
+    public ForcedQuorum {
+        others = List.copyOf(others);
+    }
+
+    public static ForcedQuorum of(Sight sight, NodeName self) {
+        return of(WholeLog.asApplied(sight), sight, self);
+    }
+
+    static ForcedQuorum of(WholeLog log, Sight sight, NodeName self) {
+        var voters = log.last().voters().or(sight.atSetUp(), Instant.EPOCH).all();
+        var others = voters.stream().filter(voter -> !voter.name().equals(self)).toList();
+        boolean losesNothing = log.peer(self)
+                .filter(peer -> log.isOut(self, peer) || Verdict.mayShoot(log, sight, self)).isPresent();
+        return new ForcedQuorum(losesNothing ? Warrant.CONFIRMED : Warrant.FORCED, others,
+                refusal(log, sight, others, voters.size() > others.size()));
+    }
+
+    private static Optional<String> refusal(WholeLog log, Sight sight, List<Voter> others, boolean isVoter) {
+        var within = sight.timings().failureDetection().multipliedBy(HEARD_WITHIN);
+        var heard = others.stream().map(Voter::name)
+                .filter(name -> sight.view().heard().getOrDefault(name, within).compareTo(within) < 0)
+                .map(NodeName::value).collect(Collectors.joining(", "));
+        if (sight.hasLease() || sight.view().contactAge().compareTo(within) < 0) {
+            return Optional
+                    .of("this node hears a majority of the voters, or did a moment ago; there is nothing "
+                            + "to force (crm status)");
+        }
+        if (!heard.isEmpty()) {
+            return Optional
+                    .of("this node still hears " + heard + ", and all other voters must be off; stop them "
+                            + "(crm cluster stop), power them off, and try again");
+        }
+        return isVoter && !log.last().nodes().isEmpty()
+                ? Optional.empty()
+                : Optional.of("this node has no copy of the cluster's state; type this on a node that was a "
+                        + "member");
+    }
+
+    /** Who must stay off and what may be lost, one sentence each. */
+    public List<String> consequences() {
+        var names = others.stream().map(voter -> voter.name().value()).collect(Collectors.joining(", "));
+        var off = names
+                + " must be powered off, not paused or cut off: this node takes over all that ran there, "
+                + "and two nodes would write to the same data.";
+        return warrant == Warrant.CONFIRMED
+                ? List.of(off, "No change of the cluster is lost. " + names + " returns by itself when it is "
+                        + "started. Data that only its disks have is not here.")
+                : List.of(off,
+                        "Changes that the cluster made without this node are lost, and so is data that "
+                                + "only the others' disks have. If several nodes are left, choose the one "
+                                + "that was a member last.",
+                        "No daemon may start on " + names
+                                + " before 'quorated rejoin' has run there: it could "
+                                + "go on with its old state, and start the same resources.");
+    }
+}

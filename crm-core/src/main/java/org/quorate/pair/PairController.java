@@ -1,0 +1,281 @@
+package org.quorate.pair;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.membership.Leadership;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Durations;
+import org.quorate.model.EnumWords;
+import org.quorate.pair.PairState.Stage;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.NodeStatus.Presence;
+import org.quorate.state.Pairs;
+import org.quorate.state.Stopgaps;
+import org.quorate.state.Warrant;
+
+/**
+ * Lets one node of a pair go on alone, and any node on the operator's word (docs/design/pair.md).
+ *
+ * <p>The replica is closed before its log is read or the peer is shot, and stays closed until that has ended.
+ * Otherwise the peer could reboot, rejoin and start a resource before the device's late answer declares it
+ * off.
+ */
+public final class PairController {
+
+    /** How long a daemon that has just started waits for its peer, which may be starting too. */
+    private static final Duration COLD_START = Duration.ofSeconds(2);
+    /** How long a node waits before it serves by itself if the other data node was away already. */
+    private static final Duration UNHURRIED = Duration.ofSeconds(3);
+    /** How long a log may have no leader while the peer is out and is heard: it may be added by half. */
+    private static final Duration LEADERLESS = Duration.ofSeconds(3);
+    private static final Duration REPORT_EVERY = Duration.ofMillis(500);
+    /** The pause after a failed shot. It doubles with each round through the devices. */
+    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final int MOST_DOUBLINGS = 6;
+    private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+    /** The interval while the node is about to serve by itself. */
+    private static final Duration LOOK_CLOSELY = Duration.ofMillis(10);
+
+    private final NodeName self;
+    private final Sight sight;
+    private final Instant wall;
+    private final long now;
+    private final Timers timers;
+    private final List<PairEffect> effects = new ArrayList<>();
+    private Stage stage;
+    private Optional<WholeLog> examined;
+    private int failures;
+    private long notBefore;
+    private PairState.Reported report;
+    private String waiting;
+
+    private PairController(PairState state, Sight sight, Instant wall, long now) {
+        this.sight = sight;
+        this.wall = wall;
+        this.now = now;
+        self = state.self();
+        timers = state.timers().after(sight, self, now);
+        stage = state.stage();
+        boolean isSilent = isSilent();
+        examined = state.examined().filter(log -> log.applied().position().equals(sight.state().position()))
+                .filter(_ -> isSilent || sight.leadership() instanceof Leadership.NoLeader);
+        failures = isSilent ? state.failures() : 0;
+        notBefore = state.notBefore();
+        report = state.report();
+        waiting = isSilent ? state.waiting() : "";
+    }
+
+    /** The new state and the effects of an event. */
+    public record Step(PairState state, List<PairEffect> effects) {
+
+        public Step {
+            effects = List.copyOf(effects);
+        }
+    }
+
+    /** Whether a change of the state or the lease needs a step. Larger clusters need none. */
+    public static boolean isConcerned(ClusterState state) {
+        return Stopgaps.dataNodes(state).size() == 2 || Pairs.isPair(state);
+    }
+
+    public static Step step(PairState state, PairEvent event, Sight sight, Instant wall, long now) {
+        var step = new PairController(state, sight, wall, now);
+        step.take(event);
+        step.reportToNode();
+        return new Step(new PairState(step.self, step.stage, step.timers, step.examined, step.failures,
+                step.notBefore, step.report, step.waiting), step.effects);
+    }
+
+    private boolean isSilent() {
+        return timers.silence().compareTo(sight.timings().lease()) >= 0;
+    }
+
+    private void take(PairEvent event) {
+        switch (event) {
+            case PairEvent.Looked() -> look();
+            case PairEvent.ForceAsked(var user) -> force(user);
+            case PairEvent.Closed closed -> closed(closed);
+            case PairEvent.ShotEnded(var isOff) -> shotEnded(isOff);
+            case PairEvent.Opened() -> {
+                if (stage instanceof Stage.Opening(var then)) {
+                    effects.addAll(then);
+                    stage = new Stage.Watching();
+                }
+            }
+        }
+    }
+
+    private void look() {
+        if (stage instanceof Stage.Shooting && !isSilent()) {
+            effects.add(new PairEffect.HoldFire());
+        }
+        if (!(stage instanceof Stage.Watching)) {
+            return;
+        }
+        if (sight.leadership() instanceof Leadership.Leads && now >= notBefore
+                && Pairs.areDue(sight.state(), sight.atSetUp())) {
+            notBefore = now + AGAIN.toNanos();
+            effects.add(new PairEffect.Propose(new Command.FormPair(sight.atSetUp(), wall)));
+        }
+        if (Pairs.isPair(sight.state()) && sight.replicas().size() > 1 && (isSilent() || isLeaderless())
+                && isDue(
+                        Verdict.of(examined.orElseGet(() -> WholeLog.asApplied(sight)), sight, self, wall))) {
+            close(Optional.empty());
+        }
+    }
+
+    private boolean isLeaderless() {
+        return now - timers.ledAt() >= LEADERLESS.toNanos();
+    }
+
+    /** Also notes what the node waits for. */
+    private boolean isDue(Verdict verdict) {
+        waiting = switch (verdict) {
+            case Verdict.Out() -> "";
+            case Verdict.Shoots(var peer, _, var after) -> failures > 0
+                    ? "the fence device has failed to turn " + peer + " off, and is tried again"
+                    : peer + " is fenced after a silence of " + Durations.text(after);
+            case Verdict.Waits(var why) -> why;
+        };
+        return switch (verdict) {
+            case Verdict.Out() -> isLeaderless()
+                    || timers.watched(now)
+                            .compareTo(timers.hasHadLease() ? sight.timings().lease() : COLD_START) >= 0;
+            case Verdict.Shoots(_, _, var after) ->
+                now >= notBefore && timers.observed(now).compareTo(after) >= 0;
+            case Verdict.Waits _ -> false;
+        };
+    }
+
+    private void force(String user) {
+        var forced = ForcedQuorum.of(sight, self);
+        if (!(stage instanceof Stage.Watching)) {
+            effects.add(new PairEffect.Answer(new ForcedQuorum(forced.warrant(), forced.others(),
+                    Optional.of(
+                            "this node is fencing its peer, or going on alone; look again in a minute"))));
+        } else if (forced.refusal().isPresent()) {
+            effects.add(new PairEffect.Answer(forced));
+        } else {
+            close(Optional.of(user));
+        }
+    }
+
+    private void close(Optional<String> forcedBy) {
+        stage = new Stage.Closing(forcedBy);
+        effects.add(new PairEffect.Close());
+    }
+
+    private void closed(PairEvent.Closed closed) {
+        if (!(stage instanceof Stage.Closing(var forcedBy))) {
+            return;
+        }
+        var log = WholeLog.of(sight.state(), closed.later(), closed.replicas());
+        examined = Optional.of(log);
+        if (forcedBy.isPresent()) {
+            var forced = ForcedQuorum.of(log, sight, self);
+            var answer = List.<PairEffect>of(new PairEffect.Answer(forced));
+            if (forced.refusal().isPresent()) {
+                reopen(answer);
+            } else {
+                goAlone(log,
+                        warranted(log, forced.warrant(), "confirmed by " + forcedBy.get(), closed.epoch()),
+                        answer);
+            }
+            return;
+        }
+        var verdict = Verdict.of(log, sight, self, wall);
+        if (verdict instanceof Verdict.Out) {
+            goAlone(log, warranted(log, Warrant.OUT, "", closed.epoch()), List.of());
+        } else if (isDue(verdict) && verdict instanceof Verdict.Shoots(var peer, var ways, _)) {
+            var shot = ways.get(failures % ways.size());
+            waiting = peer + " is being fenced with " + shot.name();
+            stage = new Stage.Shooting(log, shot, closed.epoch());
+            notBefore = now + (AGAIN.toNanos() << Math.min(failures / ways.size(), MOST_DOUBLINGS));
+            effects.add(new PairEffect.Say(
+                    waiting + ", after a silence of " + timers.watched(now).toMillis() + " ms"));
+            effects.add(new PairEffect.Shoot(shot.off()));
+        } else {
+            reopen(List.of());
+        }
+    }
+
+    private void shotEnded(boolean isOff) {
+        if (!(stage instanceof Stage.Shooting(var log, var shot, var epoch))) {
+            return;
+        }
+        if (isOff) {
+            goAlone(log, warranted(log, Warrant.FENCED, shot.name().value(), epoch),
+                    shot.on().<PairEffect>map(PairEffect.PowerOn::new).stream().toList());
+        } else {
+            failures++;
+            notBefore = Math.max(notBefore, now + AGAIN.toNanos());
+            reopen(List.of());
+        }
+    }
+
+    private Command.WentAlone warranted(WholeLog log, Warrant warrant, String how, long epoch) {
+        return new Command.WentAlone(self, warrant, how, epoch,
+                log.last().voters().or(sight.atSetUp(), wall).version(), sight.atSetUp(), wall);
+    }
+
+    private void goAlone(WholeLog log, Command.WentAlone command, List<PairEffect> then) {
+        stage = new Stage.Opening(then);
+        examined = Optional.empty();
+        waiting = "";
+        effects.add(
+                new PairEffect.Say("this node goes on alone: warrant=" + EnumWords.word(command.warrant())));
+        effects.add(new PairEffect.GoAlone(command,
+                log.last().voters().lineage().next(command.epoch(), Map.of())));
+    }
+
+    private void reopen(List<PairEffect> then) {
+        stage = new Stage.Opening(then);
+        effects.add(new PairEffect.Reopen());
+    }
+
+    /** Keeps the node controller informed while there is no lease, and asks for the next look. */
+    private void reportToNode() {
+        var state = sight.state();
+        if (sight.hasLease() || !Stopgaps.areWanted(state)) {
+            if (Pairs.isPair(state) && (!sight.hasLease() || !state.voters().awaited().isEmpty())) {
+                effects.add(new PairEffect.LookAgain(LOOK_EVERY));
+            }
+            return;
+        }
+        var patience = patienceBeforeServing();
+        boolean isCutOff = timers.watched(now).compareTo(patience) >= 0
+                && sight.view().contactAge().compareTo(patience) >= 0;
+        var next = new PairEffect.Report(isCutOff, sight.attributes());
+        if (!next.equals(report.what()) || (isCutOff && now - report.at() >= REPORT_EVERY.toNanos())) {
+            report = new PairState.Reported(next, now);
+            effects.add(next);
+        }
+        boolean isImminent = !isCutOff && patience.minus(timers.watched(now)).compareTo(LOOK_EVERY) < 0;
+        effects.add(new PairEffect.LookAgain(isImminent ? LOOK_CLOSELY : LOOK_EVERY));
+    }
+
+    /** Only a node that may have had something to hand over is replaced at once. */
+    private Duration patienceBeforeServing() {
+        var state = sight.state();
+        var detection = sight.timings().failureDetection();
+        var presence = Stopgaps.dataNodes(state).stream().filter(node -> !node.equals(self))
+                .flatMap(node -> Stream.ofNullable(state.nodes().get(node))).map(NodeStatus::presence)
+                .findFirst()
+                .orElse(Presence.LOST);
+        if (!timers.hasHadLease()) {
+            return detection.plus(COLD_START);
+        }
+        return switch (presence) {
+            case MEMBER, LEAVING -> detection;
+            case RESTARTING -> Command.NodeRestarting.WINDOW;
+            case LEFT, LOST, FENCED -> detection.plus(UNHURRIED);
+        };
+    }
+}

@@ -1,0 +1,40 @@
+package org.quorate.pair;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import org.quorate.membership.Leadership;
+import org.quorate.membership.MembershipView;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.Timings;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Owners;
+import org.quorate.state.Pairs;
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.Voter;
+
+/**
+ * What a node knows at one moment.
+ *
+ * @param state the newest state that it has applied
+ * @param atSetUp the voters from its settings
+ * @param replicas the nodes in the replica lists of its log
+ * @param attributes what its own checks say, which the log may lack
+ * @param hasJoined whether it has applied its own join since its machine booted
+ */
+public record Sight(ClusterState state, List<Voter> atSetUp, MembershipView view, boolean hasLease,
+        Leadership leadership, Set<NodeName> replicas, SortedMap<String, String> attributes,
+        boolean hasJoined) {
+
+    Timings timings() {
+        return Owners.timings(state.configuration());
+    }
+
+    /** For how long no majority has answered. A sole voter is its own majority, and misses its peer. */
+    Duration silence(NodeName self) {
+        return Pairs.peer(state, self).filter(peer -> !state.voters().allow(peer))
+                .map(peer -> view.heard().getOrDefault(peer, PossibleOwner.FOR_EVER))
+                .orElse(view.contactAge());
+    }
+}

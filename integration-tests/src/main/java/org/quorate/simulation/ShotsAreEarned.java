@@ -1,0 +1,25 @@
+package org.quorate.simulation;
+
+import org.quorate.model.OptionCatalog;
+
+/** A node of a pair shoots only after the grace without a lease, and never in maintenance. */
+final class ShotsAreEarned implements Invariant {
+
+    @Override
+    public void shoots(Machine machine, Machine target) {
+        var configuration = machine.world().log().newest().configuration();
+        long leaseEnd = machine.longestLease().until();
+        long grace = Promise.beforeFencing(configuration);
+        boolean isVoter = machine.world().log().newestVoters().contains(target.name());
+        require(!isVoter || machine.promises().hasPassed(grace, leaseEnd) || hasOwnLease(machine, target),
+                () -> machine + " shoots " + target + ", and had a lease until " + leaseEnd / 1e9);
+        require(!OptionCatalog.isOn(configuration, "maintenance-mode"),
+                () -> machine + " shoots " + target + " in maintenance-mode");
+    }
+
+    /** A node that has not applied its peer's return is a majority by itself. */
+    private static boolean hasOwnLease(Machine machine, Machine target) {
+        var living = machine.daemon();
+        return living != null && !living.state().voters().allow(target.name());
+    }
+}
