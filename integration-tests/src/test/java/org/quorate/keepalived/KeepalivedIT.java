@@ -19,7 +19,7 @@ class KeepalivedIT {
     void hasTheSameHoldersAndCallsAsKeepalived() throws IOException {
         var expected = RouterRun.recorded();
 
-        try (var routers = Routers.ofQuorate()) {
+        try (var routers = Routers.ofQuorate("keepalived.conf")) {
             var outcomes = RouterRun.of(routers, expected, SILENCE);
 
             assertSoftly(each -> outcomes

@@ -22,7 +22,7 @@ class KeepalivedTrial {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void keepalivedDoesWhatWasRecorded() throws IOException {
-        try (var routers = Routers.ofKeepalived()) {
+        try (var routers = Routers.ofKeepalived("keepalived.conf")) {
             var outcomes = RouterRun.of(routers, Map.of(), SILENCE);
 
             if (System.getProperty("golden.update") != null) {

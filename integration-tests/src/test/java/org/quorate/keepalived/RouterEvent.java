@@ -22,7 +22,8 @@ enum RouterEvent {
 
     void happenTo(Routers routers) throws IOException {
         switch (this) {
-            case BOTH_START -> routers.begin();
+            // The events are not about speed, and a busy machine must not add one.
+            case BOTH_START -> routers.begin("3s");
             case THE_CHECK_FAILS_ON_N1 -> routers.run("n1", "touch /run/ill");
             case IT_PASSES_ON_N1 -> routers.run("n1", "rm /run/ill");
             case THE_CHECK_FAILS_ON_N2 -> routers.run("n2", "touch /run/ill");

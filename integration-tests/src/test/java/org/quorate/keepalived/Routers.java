@@ -22,7 +22,7 @@ import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.Output;
 
-/** The nodes n1 and n2 with the same keepalived.conf, under keepalived or under Quorate with an arbiter. */
+/** The nodes n1 and n2 with the same keepalived.conf, under keepalived or under Quorate. */
 final class Routers implements AutoCloseable {
 
     static final List<String> NAMES = List.of("n1", "n2");
@@ -31,45 +31,52 @@ final class Routers implements AutoCloseable {
 
     private final Lab lab;
     private final Optional<LabCluster> cluster;
+    private final String conf;
     private final Map<String, LabProcess> daemons = new HashMap<>();
 
-    private Routers(Lab lab, Optional<LabCluster> cluster) {
+    private Routers(Lab lab, Optional<LabCluster> cluster, String conf) {
+        this.conf = conf;
         this.lab = lab;
         this.cluster = cluster;
     }
 
-    static Routers ofKeepalived() throws IOException {
-        return new Routers(Lab.open(LabPlan.of("n1", "n2")), Optional.empty());
+    static Routers ofKeepalived(String conf) throws IOException {
+        return new Routers(Lab.open(LabPlan.of("n1", "n2")), Optional.empty(), conf);
     }
 
-    static Routers ofQuorate() throws IOException {
-        var lab = Lab.open(LabPlan.of("n1", "n2", "arb"));
+    static Routers ofQuorate(String conf) throws IOException {
+        var lab = Lab.open(LabPlan.of("n1", "n2"));
         try {
             return new Routers(lab, Optional.of(LabCluster.setUp(lab,
-                    new LabCluster.Plan("routers", ClusterUnderTest.HOME, List.of("arb"),
-                            LabCluster.Security.TLS))));
+                    new LabCluster.Plan("routers", ClusterUnderTest.HOME, List.of(),
+                            LabCluster.Security.TLS))),
+                    conf);
         } catch (IOException e) {
             lab.close();
             throw e;
         }
     }
 
+    Lab lab() {
+        return lab;
+    }
+
     LabNode node(String name) {
         return lab.node(name);
     }
 
-    void begin() throws IOException {
+    /** @param detection Quorate's {@code failure-detection} */
+    void begin(String detection) throws IOException {
         for (var name : NAMES) {
             start(name);
         }
         if (cluster.isPresent()) {
             var quorate = cluster.get();
-            quorate.startDaemon(node("arb"));
+
             await("all are members").atMost(LIMIT)
-                    .until(() -> quorate.status().map(View::of).filter(view -> view.members() == 3)
+                    .until(() -> quorate.status().map(View::of).filter(view -> view.members() == 2)
                             .isPresent());
-            // The events are not about speed, and a busy machine must not add one.
-            crm(quorate, "configure", "property", "failure-detection=3s");
+            crm(quorate, "configure", "property", "failure-detection=" + detection);
             crm(quorate, "import", "keepalived", "n1=" + CONF, "n2=" + CONF, "--load");
         }
     }
@@ -85,7 +92,7 @@ final class Routers implements AutoCloseable {
         }
         prepare(name);
         Files.writeString(node.seenFromHere(Path.of(CONF)),
-                BundledScript.of(Routers.class, "keepalived.conf"));
+                BundledScript.of(Routers.class, conf));
         daemons.put(name, cluster.isPresent()
                 ? cluster.get().startDaemon(node)
                 : node.start(LabCommand
