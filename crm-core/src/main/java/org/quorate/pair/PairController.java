@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Durations;
 import org.quorate.model.EnumWords;
 import org.quorate.pair.PairState.Stage;
+import org.quorate.rules.Observers;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
@@ -31,7 +33,7 @@ public final class PairController {
 
     /** How long a daemon that has just started waits for its peer, which may be starting too. */
     private static final Duration COLD_START = Duration.ofSeconds(2);
-    /** How long a node waits before it serves by itself if the other data node was away already. */
+    /** How long a node waits before it serves by itself if the other data node, or its own link, was away. */
     private static final Duration UNHURRIED = Duration.ofSeconds(3);
     /** How long a log may have no leader while the peer is out and is heard: it may be added by half. */
     private static final Duration LEADERLESS = Duration.ofSeconds(3);
@@ -252,13 +254,25 @@ public final class PairController {
         var patience = patienceBeforeServing();
         boolean isCutOff = timers.watched(now).compareTo(patience) >= 0
                 && sight.view().contactAge().compareTo(patience) >= 0;
-        var next = new PairEffect.Report(isCutOff, sight.attributes());
+        var next = new PairEffect.Report(isCutOff, attributesToReport());
         if (!next.equals(report.what()) || (isCutOff && now - report.at() >= REPORT_EVERY.toNanos())) {
             report = new PairState.Reported(next, now);
             effects.add(next);
         }
         boolean isImminent = !isCutOff && patience.minus(timers.watched(now)).compareTo(LOOK_EVERY) < 0;
         effects.add(new PairEffect.LookAgain(isImminent ? LOOK_CLOSELY : LOOK_EVERY));
+    }
+
+    /**
+     * A node whose link returns hears its observer before it has rejoined. It must not take back what it has
+     * given up, so the good news waits.
+     */
+    private SortedMap<String, String> attributesToReport() {
+        var configuration = sight.state().configuration();
+        var told = report.what().attributes();
+        boolean hasGivenUp = Observers.areAsked(configuration, told)
+                && !Observers.answer(configuration, told);
+        return hasGivenUp && now - timers.observedFrom() < UNHURRIED.toNanos() ? told : sight.attributes();
     }
 
     /** Only a node that may have had something to hand over is replaced at once. */

@@ -2,9 +2,14 @@ package org.quorate.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.codec.JsonAt;
 import org.quorate.model.Role;
+import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.Activity;
+import org.quorate.state.Warrant;
 
 /** Tests the calls that manage nodes and voters. */
 class NodeAndVoterCallsTest extends RoutesFixture {
@@ -37,6 +42,30 @@ class NodeAndVoterCallsTest extends RoutesFixture {
                 {"how": "ad", "node": "n2"}""").status()).isEqualTo(400);
         assertThat(post("/v1/cluster/voters", """
                 {"how": "remove", "node": "n 2"}""").status()).isEqualTo(400);
+    }
+
+    @Test
+    void theQuorumIsForcedOnlyWithTheClustersName() {
+        var path = "/v1/cluster/force-quorum";
+        assertThat(json(post(path, "{}")).list("says", JsonAt::text)).first().asString().startsWith("n2, n3 "
+                + "must be powered off");
+        assertThat(post(path, "{\"cluster\": \"another\"}").status()).isEqualTo(Reply.INVALID);
+        assertThat(control.forcedBy).isEmpty();
+
+        var reply = post(path, "{\"cluster\": \"" + control.view().cluster() + "\", \"wait\": \"5s\"}");
+
+        assertThat(json(reply).list("says", JsonAt::text)).hasSize(2)
+                .allMatch(line -> line.contains("quorated rejoin"));
+        assertThat(control.forcedBy).containsExactly("ann");
+    }
+
+    @Test
+    void aRefusedForcingChangesNothing() {
+        control.forcing = new ForcedQuorum(Warrant.FORCED, List.of(), Optional.of("a majority is heard"));
+
+        assertThat(post("/v1/cluster/force-quorum", "{\"cluster\": "
+                + "\"" + control.view().cluster() + "\"}").status()).isEqualTo(409);
+        assertThat(control.forcedBy).isEmpty();
     }
 
     @Test

@@ -249,6 +249,13 @@ public final class Story {
         return new Work.Fence(n(target), i(incarnation), n(by), r("fencer"), Duration.ofSeconds(60));
     }
 
+    /** A primitive of that agent, without operations. */
+    public static Resource.Primitive primitive(String id, String agent, Map<String, String> params,
+            Map<String, String> meta) {
+        return new Resource.Primitive(r(id), AgentName.parse(agent).orElseThrow(), List.of(NvSet.of(params)),
+                List.of(NvSet.of(meta)), List.of());
+    }
+
     public static Resource.Primitive primitive(String id, String... meta) {
         var monitor = new Operation("monitor", new TreeMap<>(Map.of("interval", "10s")), NvSet.of(Map.of()));
         return new Resource.Primitive(r(id), new AgentName("ocf", "quorate", "Dummy"), List.of(), set(meta),

@@ -126,7 +126,7 @@ final class Operator {
         for (var machine : world.machines()) {
             var daemon = machine.daemon();
             if (machine.name().equals(node) || daemon == null
-                    || !world.log().newestVoters().contains(machine.name())) {
+                    || !world.log().expectedVoters().contains(machine.name())) {
                 continue;
             }
             var known = daemon.state().nodes().get(node);

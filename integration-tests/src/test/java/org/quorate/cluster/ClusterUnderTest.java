@@ -214,13 +214,15 @@ public final class ClusterUnderTest implements AutoCloseable {
     /** Acts as a supervisor. Also restarts a daemon that its guardian killed on an overloaded machine. */
     private void startStoppedDaemons(Map<String, Long> down) throws IOException {
         for (var node : lab().nodes()) {
-            if (!node.isAlive()) {
-                node.revive();
-            }
-            if (!cluster.isUp(node)) {
-                // The node's old incarnation stays a member until the loss is detected.
-                down.put(node.name(), incarnation(node.name()));
-                startDaemon(node);
+            synchronized (lab()) {
+                if (!node.isAlive()) {
+                    node.revive();
+                }
+                if (!cluster.isUp(node)) {
+                    // The node's old incarnation stays a member until the loss is detected.
+                    down.put(node.name(), incarnation(node.name()));
+                    startDaemon(node);
+                }
             }
         }
     }

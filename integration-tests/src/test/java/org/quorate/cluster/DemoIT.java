@@ -52,6 +52,17 @@ class DemoIT {
     }
 
     @Test
+    void showsAPair() throws IOException, InterruptedException {
+        var demo = start(List.of(CRM, "demo", "pair"));
+
+        assertThat(demo.waitFor(WHOLE_STORY.toSeconds(), TimeUnit.SECONDS)).isTrue();
+
+        assertThat(said()).contains("took over", "stays on", "has given the address up");
+        assertThat(demo.exitValue()).isZero();
+        assertNothingIsLeft();
+    }
+
+    @Test
     void needsNoRoot() throws IOException, InterruptedException {
         var nobody = System.getProperty("user.name").equals("root")
                 ? List.of("setpriv", "--reuid", "65534", "--regid", "65534", "--clear-groups",

@@ -3,7 +3,6 @@ package org.quorate.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.quorate.crmsh.demo.View;
+import org.quorate.crmsh.demo.WebVip;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
@@ -36,11 +36,7 @@ class PairIT {
         power = new PowerSwitch(test.lab());
         poller = test.lab().poll(ADDRESS, 80);
         var node = test.node("n1");
-        var file = node.disk().resolve("example.crm");
-        Files.writeString(node.seenFromHere(file),
-                Files.readString(
-                        ClusterUnderTest.HOME.resolve("config-examples/pair-gateway/pair-gateway.crm"))
-                        .replace("/opt/quorate/", ClusterUnderTest.HOME + "/"));
+        var file = WebVip.ofPair(ClusterUnderTest.HOME, test.lab()).writeTo(node);
         assertThat(test.crm(node, "-w", "configure", "load", "update", file.toString()).text())
                 .contains("two machines: if one falls silent, the other serves service at "
                         + "once")
@@ -94,10 +90,12 @@ class PairIT {
         cut.cutLink();
         awaitServedBy(test.another(cut));
         test.await("the node that is cut off has let go", RECOVERY, () -> !hasAddress(cut));
+        var server = test.webServerPid(test.another(cut));
         cut.healLink();
 
         awaitReunion();
         assertThat(test.active("vip")).isNotEqualTo(cut);
+        assertThat(test.webServerPid(test.another(cut))).isEqualTo(server);
     }
 
     @Test

@@ -151,13 +151,16 @@ public final class PowerSwitch implements AutoCloseable {
             }
             Files.delete(request);
             var name = request.getFileName().toString().replace(".ask", ".answer");
-            var made = Files.writeString(box.resolve(name + ".new"), act(values) + "\n");
+            var made = box.resolve(name + ".new");
+            // Tests hold this lock while they turn a node on.
+            synchronized (lab) {
+                Files.writeString(made, act(values) + "\n");
+            }
             Files.move(made, box.resolve(name));
         }
     }
 
-    /** Holds this switch's lock, so that a test can keep its own power changes apart. */
-    private synchronized int act(Map<String, String> values) throws IOException {
+    private int act(Map<String, String> values) throws IOException {
         var action = values.getOrDefault("action", "");
         var target = lab.node(values.getOrDefault("nodename", ""));
         asked.add(action + " " + target.name() + " " + values.getOrDefault("plug", ""));

@@ -134,7 +134,7 @@ public final class ComparedCluster implements AutoCloseable {
 
     /** Powers a node on if it is off, and starts its daemons unless they run. */
     public void start(LabNode node) throws IOException {
-        synchronized (power) {
+        synchronized (lab) {
             if (!node.isAlive()) {
                 node.revive();
             }

@@ -10,13 +10,15 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.Lab;
+import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.NamespaceLab;
 import org.quorate.crmsh.lab.Poller;
 
 /** What the clusters run: Debian's agents in a group, with the primitive {@code server}. */
 enum ComparedService {
 
-    NGINX("nginx"), NGINX_WITH_GRACE("nginx with grace=5s"), DATABASE("database");
+    NGINX("nginx"), NGINX_WITH_GRACE("nginx with "
+            + "grace=5s"), DATABASE("database"), DATABASE_ON_A_PAIR("database on a pair");
 
     static final String ADDRESS = "10.77.0.100";
     static final String LOG = "server.log";
@@ -54,6 +56,14 @@ enum ComparedService {
         return title;
     }
 
+    LabPlan nodes() {
+        return this == DATABASE_ON_A_PAIR ? LabPlan.of("n1", "n2") : ComparedCluster.NODES;
+    }
+
+    private boolean isDatabase() {
+        return this == DATABASE || this == DATABASE_ON_A_PAIR;
+    }
+
     /** The same for both products, except that Pacemaker must be told to start without a fence device. */
     String configuration(Stack.Product product) {
         var unfenced = product == Stack.Product.PACEMAKER ? "property stonith-enabled=false\n" : "";
@@ -61,17 +71,20 @@ enum ComparedService {
             case NGINX -> WEB + "\n" + unfenced;
             case NGINX_WITH_GRACE -> WEB + " meta grace=5s\n" + unfenced;
             case DATABASE -> SHOP + ComparedCluster.FENCE_DEVICE;
+            case DATABASE_ON_A_PAIR -> SHOP + ComparedCluster.FENCE_DEVICE.replace(" n3", "")
+                    + "rsc_defaults priority=1 resource-stickiness=100\nproperty "
+                    + "priority-fencing-delay=15s\n";
         };
     }
 
     /** Puts the service's files into the lab. The first caller makes the empty database, {@code image}. */
     void install(Lab lab, Path image) throws IOException {
         var shared = lab.client().seenFromHere(NamespaceLab.SHARED);
-        var settings = this == DATABASE ? "my.cnf" : "nginx.conf";
+        var settings = isDatabase() ? "my.cnf" : "nginx.conf";
         Files.writeString(shared.resolve(settings), BundledScript.of(Stack.class, settings));
         // With the default of a second, the client's own ARP would lengthen every silence.
         NodeScript.run(lab.client(), "echo 50 >/proc/sys/net/ipv4/neigh/eth0/retrans_time_ms");
-        if (this == DATABASE) {
+        if (isDatabase()) {
             synchronized (ComparedService.class) {
                 if (!Files.exists(image)) {
                     NodeScript.runBundled(lab.client(), "make-database.sh", image.toString());
@@ -82,12 +95,12 @@ enum ComparedService {
     }
 
     Path pidFile() {
-        return Path.of(this == DATABASE ? "/run/mysqld/server.pid" : "/run/server.pid");
+        return Path.of(isDatabase() ? "/run/mysqld/server.pid" : "/run/server.pid");
     }
 
     /** Whether the server with that pid wrote its last words, in what its log has gained since it ran. */
     boolean endedCleanly(String pid, String log) {
-        if (this != DATABASE) {
+        if (!isDatabase()) {
             return log.contains(" " + pid + "#" + pid + ": exit\n");
         }
         var next = Pattern.compile("Shutdown complete|Starting MariaDB").matcher(log);
@@ -96,7 +109,7 @@ enum ComparedService {
 
     /** Asks on a new connection every 10 ms. The database's client commits a row each time. */
     Poller poll(Lab lab) throws IOException {
-        return this == DATABASE
+        return isDatabase()
                 ? lab.poll(Poller.command(ADDRESS, 3306, loginAndWrite(), "written by (\\w+);"))
                 : lab.poll(ADDRESS, 80);
     }

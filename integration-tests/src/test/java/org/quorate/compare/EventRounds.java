@@ -18,6 +18,7 @@ final class EventRounds {
 
     static List<List<EventLane>> all() {
         return List.of(List.of(fineFigures()), List.of(gracesOfNginx()), List.of(gracesOfTheDatabase()),
+                List.of(pair()),
                 List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()), mishapsOfNginx(), mishapsOfTheDatabase());
     }
 
@@ -37,6 +38,11 @@ final class EventRounds {
         return lane(DATABASE,
                 Stream.of(List.of(OutageEvents.powerLossOfTheDatabase(), HiccupEvents.daemonKilled()),
                         HiccupEvents.ofTheServingNode(DATABASE, 3000)));
+    }
+
+    private static EventLane pair() {
+        return lane(ComparedService.DATABASE_ON_A_PAIR,
+                Stream.of(HiccupEvents.blackouts(3000), List.of(OutageEvents.powerLossOfTheDatabase())));
     }
 
     private static EventLane hiccupsOfNginx() {

@@ -34,7 +34,7 @@ final class LaneRun implements AutoCloseable {
         }
         var disks = Files.createTempDirectory(folder, product.title() + "-" + lane.service() + "-");
         name = String.valueOf(disks.getFileName());
-        running = ComparedCluster.start(product, ComparedCluster.NODES.withDisksUnder(disks), node -> {
+        running = ComparedCluster.start(product, lane.service().nodes().withDisksUnder(disks), node -> {
             if (lane.stallsDisks()) {
                 NodeScript.runBundled(node, "own-disk.sh", product.data(node).toString());
             }

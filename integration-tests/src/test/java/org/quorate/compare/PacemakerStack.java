@@ -44,6 +44,7 @@ final class PacemakerStack implements Stack {
                 }
                 quorum {
                     provider: corosync_votequorum
+                    two_node: %d
                 }
                 logging {
                     to_stderr: yes
@@ -51,7 +52,7 @@ final class PacemakerStack implements Stack {
                     timestamp: hires
                 }
                 nodelist {
-                """);
+                """.formatted(nodes.size() == 2 ? 1 : 0));
         for (var node : nodes) {
             text.append("node {\nname: %s\nnodeid: %d\nring0_addr: %s\n}\n".formatted(node.name(),
                     nodes.indexOf(node) + 1, node.address()));

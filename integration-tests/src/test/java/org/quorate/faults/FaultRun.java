@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.cluster.PowerSwitch;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
@@ -35,18 +36,29 @@ final class FaultRun implements AutoCloseable {
     private static final Pattern NAME = Pattern.compile("\\bw[0-9]+\\b");
 
     private final ClusterUnderTest test;
+    private final PowerSwitch power;
 
     private FaultRun(ClusterUnderTest test) {
         this.test = test;
+        power = new PowerSwitch(test.lab());
     }
 
     static FaultRun start(List<String> nodes, List<String> arbiters) throws IOException {
-        var test = ClusterUnderTest.start(nodes, arbiters, WallClock::install);
+        var test = ClusterUnderTest.start(nodes, arbiters, node -> {
+            WallClock.install(node);
+            PowerSwitch.install(node);
+        });
         try {
             for (var node : test.lab().nodes()) {
                 Canary.install(node);
             }
             var first = test.lab().nodes().getFirst();
+            if (isPair(test)) {
+                test.crm(first, "configure", "primitive", "power", "stonith:fence_lab", "params",
+                        "pcmk_host_list=n1,n2");
+                test.crm(first, "configure", "rsc_defaults", "grace=500ms");
+                test.crm(first, "configure", "property", "priority-fencing-delay=1s");
+            }
             test.crm(first, Canary.definition(first));
             test.awaitView("the canary runs", ClusterUnderTest.RECOVERY, FaultRun::isHealthy);
             return new FaultRun(test);
@@ -54,6 +66,10 @@ final class FaultRun implements AutoCloseable {
             test.close();
             throw e;
         }
+    }
+
+    private static boolean isPair(ClusterUnderTest test) {
+        return test.lab().nodes().size() == 2;
     }
 
     private static boolean isHealthy(View view) {
@@ -87,7 +103,7 @@ final class FaultRun implements AutoCloseable {
         restore();
         var runs = runs();
         assertThat(Running.overlaps(runs)).as("two at a time in %s", scenario).isEmpty();
-        if (scenario.isStoppedDaemonOf(FaultScenario.Victim.ACTIVE)) {
+        if (scenario.isStoppedDaemonOf(FaultScenario.Victim.ACTIVE) && !isPair(test)) {
             checkPausedDaemon(victims.getFirst(), runs, TimeUnit.NANOSECONDS.toMicros(struck));
         }
         checkWrites(writer);
@@ -159,7 +175,7 @@ final class FaultRun implements AutoCloseable {
     private LabNode bystander(LabNode active) {
         return test.lab().nodes().stream()
                 .filter(node -> !node.equals(active) && !node.name().equals(test.view().dc())).findFirst()
-                .orElse(active);
+                .orElseGet(() -> test.another(active));
     }
 
     private List<Running> runs() throws IOException {
@@ -212,6 +228,7 @@ final class FaultRun implements AutoCloseable {
 
     @Override
     public void close() {
+        power.close();
         test.close();
     }
 }

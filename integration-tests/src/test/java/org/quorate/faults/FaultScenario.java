@@ -25,9 +25,10 @@ record FaultScenario(Procedure procedure, Duration delay, Fault fault, Victim vi
         ACTIVE_AND_LEADER, ACTIVE_AND_ARBITER, EVERY
     }
 
-    /** The victims in a cluster of three nodes, and in one of two nodes and an arbiter. */
+    /** The victims among three nodes, two nodes and an arbiter, and a pair. */
     static final List<Victim> OF_THREE = List.of(Victim.ACTIVE, Victim.LEADER, Victim.OTHER);
     static final List<Victim> WITH_ARBITER = List.of(Victim.ACTIVE, Victim.ARBITER, Victim.OTHER);
+    static final List<Victim> OF_PAIR = List.of(Victim.ACTIVE, Victim.OTHER);
 
     /** Longer than detection, takeover and a new incarnation's hold-off together. */
     private static final Duration LONG = Duration.ofSeconds(4);
@@ -43,6 +44,12 @@ record FaultScenario(Procedure procedure, Duration delay, Fault fault, Victim vi
 
     /** The scenarios of every build: each procedure, and each kind of fault in one of the two clusters. */
     static List<FaultScenario> few(List<Victim> victims) {
+        if (victims.equals(OF_PAIR)) {
+            return List.of(
+                    new FaultScenario(Procedure.MOVE, MOMENTS.get(1), new NetworkFault.Isolated(),
+                            Victim.ACTIVE, LONG),
+                    idle(new DiskFault.Wiped(), Victim.ACTIVE, Duration.ZERO));
+        }
         var few = new ArrayList<FaultScenario>();
         int turn = 0;
         for (var procedure : Procedure.values()) {
@@ -156,9 +163,10 @@ record FaultScenario(Procedure procedure, Duration delay, Fault fault, Victim vi
         };
     }
 
-    /** The matching scenarios of this cluster. Empty if only the other cluster has any. */
+    /** The matching scenarios of this cluster. Empty if only another cluster has any. */
     private static List<FaultScenario> named(String words, List<Victim> victims) {
-        if (matching(words, OF_THREE).isEmpty() && matching(words, WITH_ARBITER).isEmpty()) {
+        if (matching(words, OF_THREE).isEmpty() && matching(words, WITH_ARBITER).isEmpty()
+                && matching(words, OF_PAIR).isEmpty()) {
             throw new IllegalArgumentException("no scenario has all of these words in its name: " + words);
         }
         return matching(words, victims);

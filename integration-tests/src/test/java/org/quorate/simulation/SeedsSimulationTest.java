@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.inventory.Listed;
+import org.quorate.state.Warrant;
 
 /** The seeds of every build. {@code ./verify --seeds N} runs more. */
 class SeedsSimulationTest {
@@ -35,6 +36,17 @@ class SeedsSimulationTest {
         assertThat(status).as(out.toString(StandardCharsets.UTF_8)).isZero();
         assertThat(faults().filter(fault -> search.happenings().of(fault) < LEAST))
                 .as("faults that took effect: %s", search.happenings()).isEmpty();
+    }
+
+    @Test
+    void seedsOfPairsPassAndEachWarrantIsUsed() throws InterruptedException {
+        var out = new ByteArrayOutputStream();
+        var search = new Search(SearchOptions.parse("--seeds", "250", "--from", "1", "--nodes", "2"),
+                new PrintStream(out, true, StandardCharsets.UTF_8));
+
+        assertThat(search.run()).as(out.toString(StandardCharsets.UTF_8)).isZero();
+        assertThat(List.of(Warrant.OUT, Warrant.FENCED, Warrant.CONFIRMED))
+                .allMatch(warrant -> search.happenings().of(warrant) > 0);
     }
 
     /** Random faults end too soon for a reset. {@link PlantedGraceBugsTest} has a story with one. */
@@ -214,6 +226,8 @@ class SeedsSimulationTest {
             "2613222203, 2+1",
             // A new voter was never taken in after a node had gone on alone, because nobody greeted it.
             "6, 2",
+            // Simulator bug: the grace of a node that never had a lease overflowed.
+            "813, 2",
             // Simulator bug: the lost source of a migration needs fencing before it is replaced.
             "2613235557, 2+1",
             // Simulator bug: the operator never cleaned up after the failed stop of a fence device.

@@ -20,7 +20,7 @@ public final class Demo {
     private static final int PAUSE_MS = 1200;
 
     private static final String HELP = """
-            usage: crm demo [mysql] [--plain] [--no-prompt] [--measure [RUNS]]
+            usage: crm demo [mysql|pair] [--plain] [--no-prompt] [--measure [RUNS]]
 
             Starts three nodes on this machine, each in its own network namespace, and loads
             config-examples/web-vip. It shows what a client sees when the active node dies, when
@@ -30,6 +30,9 @@ public final class Demo {
             With mysql: a database on two machines with a kernel and a replicated disk (DRBD)
             each, and an arbiter (config-examples/mysql-drbd). The machine that serves loses its
             power while a client writes; no acknowledged row is lost.
+
+            With pair: an address on two machines only (config-examples/pair-gateway),
+            through a power loss and a pulled cable.
 
               --plain          plain lines, no pauses, no prompt; the default without a terminal
               --no-prompt      exit instead of opening the prompt
@@ -53,9 +56,10 @@ public final class Demo {
                     yield USAGE;
                 }
                 case DemoOptions.Measure(var subject, var runs) -> {
-                    switch (subject) {
-                        case WEB -> Measurement.run(display, home(), runs);
-                        case MYSQL -> DatabaseStory.measure(display, home(), runs);
+                    if (subject == DemoOptions.Subject.MYSQL) {
+                        DatabaseStory.measure(display, home(), runs);
+                    } else {
+                        Measurement.run(display, home(), runs);
                     }
                     yield DONE;
                 }
@@ -94,10 +98,14 @@ public final class Demo {
     private static int show(DemoOptions.Subject subject, boolean isLive, boolean wantsPrompt)
             throws IOException {
         var home = home();
-        try (var lab = Lab.open(
-                subject == DemoOptions.Subject.WEB ? LabPlan.of("n1", "n2", "n3") : MysqlDrbd.plan())) {
+        var plan = switch (subject) {
+            case WEB -> LabPlan.of("n1", "n2", "n3");
+            case PAIR -> LabPlan.of("n1", "n2");
+            case MYSQL -> MysqlDrbd.plan();
+        };
+        try (var lab = Lab.open(plan)) {
             var cluster = switch (subject) {
-                case WEB -> play(lab, home, isLive);
+                case WEB, PAIR -> play(lab, home, isLive);
                 case MYSQL -> DatabaseStory.tell(lab, home, Display.open(isLive));
             };
             if (isLive && wantsPrompt) {
@@ -115,24 +123,35 @@ public final class Demo {
                     "The cluster is still running. You are on "
                             + DemoPrompt.node(cluster).name()
                             + ". Things to try:");
-            var resource = subject == DemoOptions.Subject.WEB ? "web" : "disk";
+            var resource = subject == DemoOptions.Subject.MYSQL ? "disk" : "web";
             display.say("  status --watch      resource why " + resource + "      node standby n2      help");
             display.say("quit ends the demo and removes the cluster.");
         }
     }
 
     private static LabCluster play(Lab lab, Path home, boolean isLive) throws IOException {
+        boolean isPair = lab.nodes().size() == 2;
+        var nodes = isPair ? "two nodes" : "three nodes";
+        var service = isPair ? WebVip.ofPair(home, lab) : WebVip.of(home, lab);
         try (var display = Display.open(isLive)) {
-            display.heading("Quorate: three nodes, one service, on this machine");
-            introduce(display, lab.isolation());
+            display.heading(
+                    "Quorate: " + nodes + ", one service, on this "
+                            + "machine");
+            introduce(display, nodes, lab.isolation());
             var cluster = LabCluster.setUp(lab,
                     new LabCluster.Plan("demo", home, List.of(), LabCluster.Security.TLS));
-            display.event("lab", "quorated setup has made keys and settings for n1, n2, n3");
-            var service = WebVip.of(home, lab);
+            display.event("lab", "quorated setup has made keys and settings for n1, n2" + (isPair
+                    ? ""
+                    : ", "
+                            + "n3"));
             List<String> summary;
             try (var stage = new Stage(display, cluster, service)) {
                 var story = new WebStory(display, stage, isLive ? PAUSE_MS : 0);
-                story.tell();
+                if (isPair) {
+                    story.tellOfPair();
+                } else {
+                    story.tell();
+                }
                 summary = story.summary();
             }
             display.table(List.of());
@@ -142,10 +161,10 @@ public final class Demo {
         }
     }
 
-    private static void introduce(Display display, NamespaceSupport isolation) {
+    private static void introduce(Display display, String nodes, NamespaceSupport isolation) {
         switch (isolation) {
             case NamespaceSupport.Namespaces namespaces ->
-                display.event("lab", "a bridge, three nodes and a client in "
+                display.event("lab", "a bridge, " + nodes + " and a client in "
                         + "namespaces" + (namespaces.asRoot() ? "" : ", without root"));
             case NamespaceSupport.LoopbackOnly(var reason) -> {
                 display.say(reason);

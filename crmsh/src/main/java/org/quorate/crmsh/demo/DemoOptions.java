@@ -12,7 +12,7 @@ sealed interface DemoOptions {
 
     /** The service that the cluster runs. */
     enum Subject {
-        WEB, MYSQL
+        WEB, MYSQL, PAIR
     }
 
     /** The output style. */
@@ -40,6 +40,7 @@ sealed interface DemoOptions {
         for (var i = 0; i < words.size(); i++) {
             switch (words.get(i)) {
                 case "mysql" -> subject = Subject.MYSQL;
+                case "pair" -> subject = Subject.PAIR;
                 case "--plain" -> looks = Looks.PLAIN;
                 case "--no-prompt" -> end = End.QUIT;
                 case "--help", "-h" -> {
@@ -51,7 +52,8 @@ sealed interface DemoOptions {
                 default -> {
                     return new Wrong(words.get(i).startsWith("-")
                             ? "unknown option '" + words.get(i) + "'"
-                            : "no demonstration of '" + words.get(i) + "'; try: crm demo mysql");
+                            : "no demonstration of '" + words.get(i) + "'; try: crm demo mysql, or crm demo "
+                                    + "pair");
                 }
             }
         }
@@ -59,6 +61,9 @@ sealed interface DemoOptions {
     }
 
     private static DemoOptions measure(Subject subject, List<String> words) {
+        if (subject == Subject.PAIR) {
+            return new Wrong("a pair is measured by ./verify --compare pair");
+        }
         if (words.isEmpty()) {
             return new Measure(subject, subject == Subject.WEB ? RUNS : FEW_RUNS);
         }

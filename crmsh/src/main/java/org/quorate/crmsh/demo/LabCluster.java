@@ -1,6 +1,7 @@
 package org.quorate.crmsh.demo;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,16 +12,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
-import org.quorate.crmsh.lab.LabCommand;
-import org.quorate.crmsh.lab.NamespaceSupport;
+import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.Lab;
+import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.LoopbackNode;
 import org.quorate.crmsh.lab.MachineNode;
+import org.quorate.crmsh.lab.NamespaceSupport;
 import org.quorate.crmsh.lab.Output;
 
 /**
@@ -205,11 +208,26 @@ public final class LabCluster {
         return up().stream().flatMap(node -> status(node).stream()).findFirst();
     }
 
+    /** A virtual machine's socket is out of reach. It is asked from inside only if there is no other node. */
     public Optional<JsonAt> get(LabNode node, String path) {
+        if (lab.nodes().stream().allMatch(MachineNode.class::isInstance)) {
+            return getInside(node, path);
+        }
         try (var api = new ApiClient(socket(node))) {
             return api.get(path, STATUS_LIMIT) instanceof CallResult.Done(var body)
                     ? Optional.of(body)
                     : Optional.empty();
+        }
+    }
+
+    private static Optional<JsonAt> getInside(LabNode node, String path) {
+        try {
+            var output = node.exec("perl", "-e", BundledScript.of(LabCluster.class, "get.pl"), "--", path);
+            return output.succeeded()
+                    ? Optional.of(JsonAt.root(Json.read(output.text().getBytes(StandardCharsets.UTF_8))))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
         }
     }
 

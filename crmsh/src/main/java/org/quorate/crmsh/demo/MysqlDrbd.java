@@ -51,7 +51,15 @@ public final class MysqlDrbd implements Service {
 
     /** The machines n1 and n2, with a disk each, and an arbiter. Provides the packages for them. */
     public static LabPlan plan() throws IOException {
-        var plan = LabPlan.of("n1", "n2", "arb").withMachines("n1", "n2");
+        return provided(LabPlan.of("n1", "n2", "arb").withMachines("n1", "n2"));
+    }
+
+    /** Like {@link #plan}, without the arbiter. */
+    public static LabPlan pair() throws IOException {
+        return provided(LabPlan.of("n1", "n2").withMachines("n1", "n2"));
+    }
+
+    private static LabPlan provided(LabPlan plan) throws IOException {
         var needs = new ArrayList<>(plan.needs());
         needs.addAll(List.of(new Installed("drbdadm", "drbd-utils"),
                 new Installed("/usr/lib/ocf/resource.d/linbit/drbd", "drbd-utils"),
@@ -62,11 +70,13 @@ public final class MysqlDrbd implements Service {
         return plan;
     }
 
-    /** Sets up the cluster and starts its daemons without waiting for them. */
+    /** Sets up the cluster and starts its daemons without waiting for them. A pair gets no watchdogs. */
     public void start(LabCluster cluster) throws IOException {
         var nodes = cluster.lab().nodes();
         install(cluster.lab());
-        enableWatchdogs(cluster);
+        if (nodes.size() > 2) {
+            enableWatchdogs(cluster);
+        }
         for (var node : nodes) {
             // This has the same effect as setting the option and restarting the daemon.
             var data = Files.createDirectories(node.seenFromHere(cluster.folder(node)).resolve("data"));

@@ -46,6 +46,58 @@ final class WebStory {
         }
     }
 
+    /** A node of a pair that misses its peer has no quorum, so only the client knows who serves. */
+    void tellOfPair() throws IOException {
+        begin();
+        var first = stage.active();
+        var second = stage.bystander();
+        part("The active node dies; the other has no majority, but the gateway answers");
+        var killed = System.nanoTime();
+        display.event(first.name(), "is killed");
+        first.kill9();
+        var answer = awaitOther(first, killed);
+        record("kill -9 of the node that serves", killed, answer.text() + " took over");
+
+        Stage.pause(pauseMs);
+        part("The dead node comes back; the service stays where it is");
+        var back = System.nanoTime();
+        first.revive();
+        display.event(first.name(), "has power again, its daemon starts");
+        stage.cluster().startDaemon(first);
+        record("the node comes back", back, "stays on " + awaitReunion());
+
+        Stage.pause(pauseMs);
+        part("The active node's cable is pulled: it hears neither peer nor gateway, and lets go");
+        var cut = System.nanoTime();
+        display.event(second.name(), "has lost its cable");
+        second.cutLink();
+        awaitOther(second, cut);
+        stage.await(second.name() + " lets "
+                + "go", RECOVERY_LIMIT, () -> !second.exec("ip", "address").text().contains(WebVip.ADDRESS));
+        display.event(second.name(), "has given the address up; its cable is plugged in again");
+        second.healLink();
+        var serves = awaitReunion();
+        record("the cable of the node that serves is pulled", cut, serves + " took over");
+    }
+
+    /** Returns the node that serves then. */
+    private String awaitReunion() throws IOException {
+        stage.await("both nodes have quorum, and have "
+                + "settled", START_LIMIT,
+                () -> stage.lab().nodes().stream()
+                        .allMatch(node -> stage.cluster().status(node).map(View::of)
+                                .filter(view -> view.isQuorate() && view.isSettled() && view.members() == 2)
+                                .isPresent()));
+        var now = System.nanoTime();
+        stage.await("the service "
+                + "answers", RECOVERY_LIMIT, () -> stage.poller().firstGoodSince(now).isPresent());
+        return stage.poller().firstGoodSince(now).orElseThrow().text();
+    }
+
+    private boolean isPair() {
+        return stage.lab().nodes().size() == 2;
+    }
+
     private void part(String title) {
         display.heading("");
         display.heading(title);
@@ -54,7 +106,7 @@ final class WebStory {
     private void begin() throws IOException {
         var cluster = stage.cluster();
         display.heading("");
-        display.heading("Three daemons start and find each other");
+        display.heading((isPair() ? "Two" : "Three") + " daemons start and find each other");
         var started = System.nanoTime();
         for (var node : stage.lab().nodes()) {
             cluster.startDaemon(node);
@@ -66,7 +118,7 @@ final class WebStory {
                 () -> stage.poller().firstGoodSince(started).isPresent());
         stage.await("the cluster is settled", START_LIMIT, () -> stage.view().isSettled());
         var first = stage.poller().firstGoodSince(started).orElseThrow();
-        findings.add(new Finding("three cold daemons, loaded, served",
+        findings.add(new Finding((isPair() ? "two" : "three") + " cold daemons, loaded, served",
                 Duration.ofNanos(first.nanos() - started), first.text() + " serves"));
     }
 

@@ -17,7 +17,7 @@ public record WebVip(String address, int port, String configuration) implements 
 
     static final String FILE = "config-examples/web-vip/web-vip.crm";
     private static final String INSTALLED = "/opt/quorate/";
-    private static final String ADDRESS = "10.77.0.100";
+    static final String ADDRESS = "10.77.0.100";
     private static final String LOOPBACK_ADDRESS = "127.77.0.100";
     private static final int LOOPBACK_PORT = 17_080;
 
@@ -28,6 +28,16 @@ public record WebVip(String address, int port, String configuration) implements 
             case NamespaceSupport.LoopbackOnly _ ->
                 new WebVip(LOOPBACK_ADDRESS, LOOPBACK_PORT, onLoopback(text));
         };
+    }
+
+    /** {@code config-examples/pair-gateway}. The lab's client is the gateway. */
+    public static WebVip ofPair(Path home, Lab lab) throws IOException {
+        if (lab.isolation() instanceof NamespaceSupport.LoopbackOnly(var reason)) {
+            throw new IOException("a pair needs namespaces, to have cables and a gateway: " + reason);
+        }
+        return new WebVip(ADDRESS, 80,
+                Files.readString(home.resolve("config-examples/pair-gateway/pair-gateway.crm"))
+                        .replace(INSTALLED, home.toAbsolutePath() + "/"));
     }
 
     private static String onLoopback(String text) {

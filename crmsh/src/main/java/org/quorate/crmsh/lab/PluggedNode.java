@@ -67,9 +67,13 @@ abstract sealed class PluggedNode implements LabNode permits NamespaceNode, Mach
         lab.atSwitch("link set " + cable() + " down");
     }
 
+    /** A dead node boots with a sound cable. */
     @Override
     public void healLink() throws IOException {
-        lab.atSwitch("link set " + cable() + " up");
+        if (isAlive()) {
+            lab.atSwitch("link "
+                    + "set " + cable() + " up");
+        }
     }
 
     @Override
@@ -82,6 +86,9 @@ abstract sealed class PluggedNode implements LabNode permits NamespaceNode, Mach
     /** Adds each entry before deleting it, because this node may have started after the cut. */
     @Override
     public void healTowards(LabNode other) throws IOException {
+        if (!isAlive()) {
+            return;
+        }
         cutTowards(other);
         var target = (PluggedNode) other;
         atNode("neighbour delete " + target.address() + " dev eth0",

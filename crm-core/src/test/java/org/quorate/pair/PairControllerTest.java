@@ -1,0 +1,185 @@
+package org.quorate.pair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.membership.Incarnation;
+import org.quorate.membership.Leadership;
+import org.quorate.membership.MembershipView;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.NvSet;
+import org.quorate.state.Command;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Story;
+import org.quorate.state.Voter;
+import org.quorate.state.Warrant;
+
+/** Drives the controller of n1, whose peer n2 falls silent. The simulator covers the interplay of two. */
+class PairControllerTest {
+
+    private static final NodeName N1 = new NodeName("n1");
+    private static final NodeName N2 = new NodeName("n2");
+    private static final List<Voter> VOTERS = Stream.of(N1, N2)
+            .map(name -> new Voter(name, NodeStatus.Kind.NODE, 1, name + ":1", List.of(name + ":2")))
+            .toList();
+    private static final Duration LOOK = Duration.ofMillis(100);
+
+    private final Story story = Story.withGraces(2);
+    private final SortedMap<String, String> attributes = new TreeMap<>();
+    private PairState state = PairState.initial(N1, 0);
+    private Duration silence = Duration.ZERO;
+    private long now;
+    private boolean hasJoined = true;
+
+    @BeforeEach
+    void formAPairWithADevice() {
+        story.apply(new Command.FormPair(VOTERS, Story.NOON));
+        story.configure(
+                Story.primitive("power", "stonith:fence_lab", Map.of("pcmk_host_list", "n1,n2"), Map.of()));
+    }
+
+    @Test
+    void theFirstShootsAfterTheGraceWithAClosedReplicaAndTurnsThePeerOnLast() {
+        assertThat(silenceUntilItCloses()).hasValue(Duration.ofMillis(5500));
+
+        assertThat(step(closed())).filteredOn(PairEffect.Shoot.class::isInstance).singleElement().asString()
+                .contains("OFF");
+        assertThat(step(new PairEvent.ShotEnded(true))).noneMatch(PairEffect.PowerOn.class::isInstance)
+                .filteredOn(PairEffect.GoAlone.class::isInstance).singleElement().asString()
+                .contains("FENCED");
+        assertThat(step(new PairEvent.Opened())).anyMatch(PairEffect.PowerOn.class::isInstance);
+    }
+
+    @Test
+    void aFailedShotGivesNoWarrant() {
+        silenceUntilItCloses();
+        step(closed());
+
+        assertThat(step(new PairEvent.ShotEnded(false))).contains(new PairEffect.Reopen())
+                .noneMatch(PairEffect.GoAlone.class::isInstance);
+    }
+
+    @Test
+    void aPeerThatAnswersDuringTheShotIsSpared() {
+        silenceUntilItCloses();
+        step(closed());
+
+        silence = Duration.ZERO;
+
+        assertThat(step(new PairEvent.Looked())).contains(new PairEffect.HoldFire());
+    }
+
+    @Test
+    void aNodeThatHasRebootedWaitsAndItsForcedQuorumMayLoseEntries() {
+        hasJoined = false;
+
+        assertThat(silenceUntilItCloses()).isEmpty();
+        assertThat(ForcedQuorum.of(sight(), N1).warrant()).isEqualTo(Warrant.FORCED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maintenance-mode, true", "two-node, false", "fencing-enabled, false"})
+    void nobodyShootsWith(String property, String value) {
+        story.apply(story.edit(new ConfigurationEdit.SetValues(ConfigurationEdit.Section.PROPERTIES,
+                NvSet.of(Map.of(property, value)))));
+
+        assertThat(silenceUntilItCloses()).isEmpty();
+    }
+
+    @Test
+    void theTimesBeginAgainWhenTheObserverAnswers() {
+        story.configure(
+                Story.primitive("gateway", "ocf:quorate:Check", Map.of(), Map.of("observer", "true")));
+        attributes.put("gateway", "0");
+        assertThat(silenceUntilItCloses()).isEmpty();
+        var before = silence;
+
+        attributes.put("gateway", "1");
+
+        assertThat(silenceUntilItCloses()).hasValue(before.plusMillis(5500));
+    }
+
+    @Test
+    void aSilenceThatWasSleptThroughDoesNotCount() {
+        step(new PairEvent.Looked());
+        silence = Duration.ofMinutes(1);
+        now += silence.toNanos();
+
+        assertThat(silenceUntilItCloses()).hasValue(Duration.ofMinutes(1).plusMillis(5600));
+    }
+
+    @Test
+    void aPeerThatHasLeftIsOutUnlessItsJoinIsInTheLog() {
+        story.apply(new Command.NodeLeaving(N2, new Incarnation(1), Story.NOON));
+        story.apply(new Command.NodeLeft(N2, new Incarnation(1), Story.NOON));
+        silenceUntilItCloses();
+        var closing = state;
+
+        assertThat(step(closed())).filteredOn(PairEffect.GoAlone.class::isInstance).singleElement().asString()
+                .contains("OUT");
+        state = closing;
+        assertThat(step(closed(Story.joined("n2", 2, Story.UPGRADED)))).contains(new PairEffect.Reopen());
+    }
+
+    @Test
+    void aThirdReplicaForbidsGoingOnAlone() {
+        silenceUntilItCloses();
+
+        assertThat(step(new PairEvent.Closed(new TreeMap<>(), Set.of(N1, N2, new NodeName("arb")), 1)))
+                .contains(new PairEffect.Reopen());
+    }
+
+    @Test
+    void theQuorumIsNotForcedWhileThePeerIsHeard() {
+        assertThat(ForcedQuorum.of(sight(), N1).refusal()).isPresent();
+
+        silence = Duration.ofSeconds(2);
+
+        assertThat(ForcedQuorum.of(sight(), N1))
+                .isEqualTo(new ForcedQuorum(Warrant.CONFIRMED, VOTERS.subList(1, 2), Optional.empty()));
+    }
+
+    /** Lets up to a minute of silence pass. */
+    private Optional<Duration> silenceUntilItCloses() {
+        for (int look = 0; look < 600; look++) {
+            now += LOOK.toNanos();
+            silence = silence.plus(LOOK);
+            if (step(new PairEvent.Looked()).contains(new PairEffect.Close())) {
+                return Optional.of(silence);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private PairEvent closed(Command... unapplied) {
+        var later = new TreeMap<Long, Command>();
+        for (var command : unapplied) {
+            later.put(story.state().position().index() + later.size() + 1, command);
+        }
+        return new PairEvent.Closed(later, Set.of(N1, N2), 1);
+    }
+
+    private List<PairEffect> step(PairEvent event) {
+        var step = PairController.step(state, event, sight(), Story.NOON, now);
+        state = step.state();
+        return step.effects();
+    }
+
+    private Sight sight() {
+        return new Sight(story.state(), VOTERS,
+                new MembershipView(new TreeMap<>(Map.of(N2, silence)), new TreeMap<>(), silence, true),
+                silence.isZero(), new Leadership.Follows(N2, 1), Set.of(N1, N2), attributes, hasJoined);
+    }
+}

@@ -1,0 +1,130 @@
+package org.quorate.simulation;
+
+import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.pair.PairEffect;
+import org.quorate.pair.PairEvent;
+import org.quorate.pair.Sight;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.Guard;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Terms;
+import org.quorate.state.Warrant;
+
+/** Planted bugs in the rules of a pair (docs/design/pair.md). Each comment describes the bug. */
+final class PlantedInPairs {
+
+    private PlantedInPairs() {}
+
+    private static Sight with(Sight sight, ClusterState state, boolean hasJoined) {
+        return new Sight(state, sight.atSetUp(), sight.view(), sight.hasLease(), sight.leadership(),
+                sight.replicas(), sight.attributes(), hasJoined);
+    }
+
+    /** The replica stays open during a shot. The peer reboots and rejoins before the device answers. */
+    static final class ShotWithAnOpenReplica extends Seams {
+
+        @Override
+        public boolean replicaStaysOpen() {
+            return true;
+        }
+
+        @Override
+        public Optional<PairEffect> wanted(Site by, PairEffect effect) {
+            return Optional.of(effect).filter(wanted -> !(wanted instanceof PairEffect.HoldFire));
+        }
+    }
+
+    /** The survivor drops the entries that it has not applied. */
+    static final class OnlyAppliedEntriesAreKept extends Seams {
+
+        @Override
+        public long takenAlong(Site by, long lastIndex) {
+            return Math.min(lastIndex, by.state().position().index() + 1);
+        }
+    }
+
+    /** A node that has rebooted may shoot, and force the quorum without a warning. */
+    static final class AnyNodeMayShoot extends Seams {
+
+        @Override
+        public Sight seen(Site by, Sight sight) {
+            return with(sight, sight.state(), true);
+        }
+    }
+
+    /** A peer that has left is out, even if this node had left before. */
+    static final class BothLeavesCount extends Seams {
+
+        @Override
+        public PairEvent heard(Site by, PairEvent event) {
+            return new UnappliedEntriesAreIgnored().heard(by, event);
+        }
+
+        @Override
+        public Sight seen(Site by, Sight sight) {
+            var own = sight.state().nodes().get(by.name());
+            return own == null || own.presence() != NodeStatus.Presence.LEFT
+                    ? sight
+                    : with(sight, sight.state().with(by.name(),
+                            own.withPresence(NodeStatus.Presence.LEAVING, own.since(), own.changedAt())),
+                            sight.hasJoined());
+        }
+    }
+
+    /** The verdict ignores the entries that are not applied yet, such as the peer's join. */
+    static final class UnappliedEntriesAreIgnored extends Seams {
+
+        @Override
+        public PairEvent heard(Site by, PairEvent event) {
+            return event instanceof PairEvent.Closed closed
+                    ? new PairEvent.Closed(new TreeMap<>(), closed.replicas(), closed.epoch())
+                    : event;
+        }
+    }
+
+    /** A peer that is out loses what it has left running. */
+    static final class OutCountsAsOff extends Seams {
+
+        @Override
+        public Optional<PairEffect> wanted(Site by, PairEffect effect) {
+            return Optional.of(effect instanceof PairEffect.GoAlone(var went, var lineage)
+                    && went.warrant() == Warrant.OUT
+                            ? new PairEffect.GoAlone(
+                                    new Command.WentAlone(went.node(), Warrant.FENCED, "nothing",
+                                            went.epoch(), went.baseVersion(), went.atSetUp(), went.at()),
+                                    lineage)
+                            : effect);
+        }
+    }
+
+    /** The device's answer counts before the power is off. */
+    static final class OffIsNotConfirmed extends Seams {
+
+        @Override
+        public boolean devicesAnswerEarly() {
+            return true;
+        }
+    }
+
+    /** Owners pause when their lease ends, as in a larger cluster. */
+    static final class OwnersObeyTheLease extends Seams {
+
+        @Override
+        public ClusterState shown(Site by, ClusterState state) {
+            return PlantedInTerms.changed(state, owner -> PlantedInTerms.obeying(owner,
+                    terms -> new Terms(Guard.PAUSE, terms.grace(), terms.stopTime(), terms.takeoverWait())));
+        }
+    }
+
+    /** A survivor does not go on alone again while its peer is added by half. */
+    static final class AloneOnlyOnce extends Seams {
+
+        @Override
+        public Optional<PairEffect> wanted(Site by, PairEffect effect) {
+            return Optional.of(effect).filter(wanted -> !(wanted instanceof PairEffect.Close)
+                    || by.state().voters().awaited().isEmpty());
+        }
+    }
+}
