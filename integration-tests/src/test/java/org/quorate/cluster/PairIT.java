@@ -197,6 +197,35 @@ class PairIT {
         assertThat(starts(owner)).isEqualTo(starts);
     }
 
+    @Test
+    @Order(8)
+    void twoThatWereBothForcedSaySoAndOneIsReplaced() throws IOException {
+        var kept = test.node("n1");
+        var other = test.node("n2");
+        test.crm(kept, "configure", "property", "two-node=false");
+        kept.cutTowards(other);
+        other.cutTowards(kept);
+        for (var node : List.of(kept, other)) {
+            test.await("the quorum is "
+                    + "forced", RECOVERY,
+                    () -> test.cluster().crm(node, "cluster", "force-quorum", "test").succeeded());
+        }
+
+        kept.healTowards(other);
+        other.healTowards(kept);
+        for (var node : List.of(kept, other)) {
+            test.await("it says "
+                    + "so", RECOVERY,
+                    () -> test.cluster().crm(node, "status").text().contains("SPLIT "
+                            + "CLUSTER"));
+        }
+
+        test.crm(other, "cluster", "stop");
+        test.replace(other);
+        mend();
+        assertThat(power.asked()).isEmpty();
+    }
+
     private long starts(LabNode node) throws IOException {
         return test.log(node).lines().filter(line -> line.contains(" start_0 resource=data ")).count();
     }
