@@ -183,6 +183,17 @@ public final class ClusterUnderTest implements AutoCloseable {
         return lab().node(name);
     }
 
+    /**
+     * Turns a node off unless it is. The lab's lock keeps that apart from what a {@link PowerSwitch} does.
+     */
+    public void powerOff(LabNode node) throws IOException {
+        synchronized (lab()) {
+            if (node.isAlive()) {
+                node.kill9();
+            }
+        }
+    }
+
     /** Revives all nodes and daemons, and waits until the cluster has settled. */
     public void mend() {
         var down = new TreeMap<String, Long>();

@@ -71,9 +71,9 @@ enum ComparedService {
             case NGINX -> WEB + "\n" + unfenced;
             case NGINX_WITH_GRACE -> WEB + " meta grace=5s\n" + unfenced;
             case DATABASE -> SHOP + ComparedCluster.FENCE_DEVICE;
-            case DATABASE_ON_A_PAIR -> SHOP + ComparedCluster.FENCE_DEVICE.replace(" n3", "")
-                    + "rsc_defaults priority=1 resource-stickiness=100\nproperty "
-                    + "priority-fencing-delay=15s\n";
+            case DATABASE_ON_A_PAIR ->
+                SHOP.stripTrailing() + " meta priority=1\n" + ComparedCluster.FENCE_DEVICE.replace(" n3", "")
+                        + "property priority-fencing-delay=15s\n";
         };
     }
 

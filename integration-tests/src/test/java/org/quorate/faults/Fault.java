@@ -14,7 +14,10 @@ sealed interface Fault permits NetworkFault, ProcessFault, DiskFault, ClockJump 
     void heal(ClusterUnderTest test, LabNode victim) throws IOException;
 
     static List<LabNode> others(ClusterUnderTest test, LabNode victim) {
-        return test.lab().nodes().stream().filter(node -> !node.equals(victim) && node.isAlive()).toList();
+        // The peer in a pair may be off only for a moment, and must be reachable afterwards.
+        boolean isPair = test.lab().nodes().size() == 2;
+        return test.lab().nodes().stream().filter(node -> !node.equals(victim) && (isPair || node.isAlive()))
+                .toList();
     }
 
     /** Runs a script and throws if it fails. */

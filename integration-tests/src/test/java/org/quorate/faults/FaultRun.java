@@ -82,6 +82,7 @@ final class FaultRun implements AutoCloseable {
         for (var node : test.lab().nodes()) {
             Canary.forget(node);
         }
+        power.forget();
         var victims = victims(scenario.victim());
         scenario.procedure().prepare(test, victims.getFirst());
         long struck;
@@ -91,13 +92,9 @@ final class FaultRun implements AutoCloseable {
                     task -> Thread.ofVirtual().start(task));
             Lasting.atLeast(scenario.delay());
             struck = System.nanoTime();
-            for (var victim : victims) {
-                scenario.fault().strike(test, victim);
-            }
+            onEach(victims, victim -> scenario.fault().strike(test, victim));
             Lasting.atLeast(scenario.hold());
-            for (var victim : victims) {
-                scenario.fault().heal(test, victim);
-            }
+            onEach(victims, victim -> scenario.fault().heal(test, victim));
             procedure.get(PROCEDURE_END.toMillis(), TimeUnit.MILLISECONDS);
         }
         restore();
@@ -126,6 +123,19 @@ final class FaultRun implements AutoCloseable {
                 .allSatisfy(run -> assertThat(run.from()).as("%s, stopped at %d", run, struck)
                         .isLessThan(struck + TimeUnit.NANOSECONDS.toMicros(FIRST_SIGN.toNanos())));
         assertThat(runs).as("it went on elsewhere").anyMatch(run -> !run.node().equals(victim.name()));
+    }
+
+    /** Fencing may end a fault early, and then takes its traces away. */
+    private void onEach(List<LabNode> victims, ClusterUnderTest.Preparation step) throws IOException {
+        for (var victim : victims) {
+            try {
+                step.prepare(victim);
+            } catch (IOException | IllegalStateException e) {
+                if (power.asked().isEmpty()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private void begin(FaultScenario scenario, LabNode victim) {

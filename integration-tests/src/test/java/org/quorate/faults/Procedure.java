@@ -36,12 +36,16 @@ enum Procedure {
             }
             case START -> crm(test, victim, "resource", "start", Canary.NAME);
             case MOVE -> crm(test, victim, "resource", "move", Canary.NAME);
-            case FAILOVER -> bystander(test, victim).kill9();
+            case FAILOVER -> test.powerOff(bystander(test, victim));
             case JOIN -> {
                 for (var node : test.lab().nodes()) {
-                    if (!node.isAlive()) {
-                        node.revive();
-                        test.startDaemon(node);
+                    synchronized (test.lab()) {
+                        if (!node.isAlive()) {
+                            node.revive();
+                        }
+                        if (!test.cluster().isUp(node)) {
+                            test.startDaemon(node);
+                        }
                     }
                 }
             }

@@ -49,9 +49,7 @@ sealed interface ProcessFault extends Fault {
 
         @Override
         public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
-            if (victim.isAlive()) {
-                victim.kill9();
-            }
+            test.powerOff(victim);
         }
 
         @Override
@@ -66,9 +64,7 @@ sealed interface ProcessFault extends Fault {
         @Override
         public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
             for (var node : test.lab().nodes()) {
-                if (node.isAlive()) {
-                    node.kill9();
-                }
+                test.powerOff(node);
             }
         }
 

@@ -63,6 +63,9 @@ final class Writer implements AutoCloseable {
             }
             acknowledged.add(name);
             return true;
+        } catch (IllegalStateException _) {
+            // The node was fenced just now.
+            return false;
         }
     }
 

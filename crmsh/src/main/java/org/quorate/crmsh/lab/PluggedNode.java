@@ -78,6 +78,9 @@ abstract sealed class PluggedNode implements LabNode permits NamespaceNode, Mach
 
     @Override
     public void cutTowards(LabNode other) throws IOException {
+        if (!isAlive()) {
+            return;
+        }
         var target = (PluggedNode) other;
         atNode("neighbour replace " + target.address() + " lladdr " + NOWHERE + " dev eth0 nud permanent",
                 "neighbour replace " + target.address6() + " lladdr " + NOWHERE + " dev eth0 nud permanent");
