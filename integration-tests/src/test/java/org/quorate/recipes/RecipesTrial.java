@@ -86,7 +86,12 @@ class RecipesTrial {
         test.node("n1").kill9();
 
         awaitAnswer(client, "n2");
-        assertThat(type("n2", "ipvsadm -Ln")).contains("10.77.0.2:80").doesNotContain("10.77.0.1:80");
+        test.await("n2 balances to its own "
+                + "server", ClusterUnderTest.START.dividedBy(5),
+                () -> type("n2", "ipvsadm "
+                        + "-Ln").contains("10.77.0.2:80"));
+        assertThat(type("n2", "ipvsadm -Ln")).doesNotContain("10.77.0.1:80");
+        awaitAnswer(client, "n2");
     }
 
     @Test
