@@ -258,7 +258,7 @@ class FailoverIT {
                     .containsExactlyInAnyOrder("web-vip", "mysql-drbd", "checked-web",
                             "crossed-addresses", "haresources", "mysql-azure-endpoint",
                             "mysql-azure-balancer", "alibaba-vpc", "haproxy", "two-routers",
-                            "lvs-pair", "mysql-replication");
+                            "lvs-pair", "mysql-replication", "pair-gateway", "mysql-drbd-pair");
         }
         assertThat(service.configuration()).contains("group service vip web");
     }

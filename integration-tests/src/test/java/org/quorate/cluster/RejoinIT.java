@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.quorate.crmsh.demo.View;
 
 /** A wiped node rejoins with the commands that its error message, the manual and the shell give. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -125,11 +126,14 @@ class RejoinIT {
             var way = said.lines().filter(line -> line.startsWith(node.name())).findFirst().orElseThrow();
             test.rejoin(node, way.substring(way.lastIndexOf("quorated rejoin")));
             test.startDaemon(node);
-            test.awaitView(node.name() + " is "
-                    + "back", ClusterUnderTest.RECOVERY, view -> view.isMember(node.name()));
+            // A node that catches up shows old states, so the last one is asked.
+            test.await("it is "
+                    + "back", ClusterUnderTest.RECOVERY,
+                    () -> test.cluster().status(last).map(View::of).filter(view -> view.isMember(node.name()))
+                            .isPresent());
         }
-        awaitNoChangeUnderWay();
-        assertThat(test.active("kept")).isEqualTo(last);
+        test.mend();
+        assertThat(test.active("kept")).as(test.cluster().logTail(last, 80)).isEqualTo(last);
     }
 
     private void awaitNoChangeUnderWay() {
