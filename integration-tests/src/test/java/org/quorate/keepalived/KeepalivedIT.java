@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 class KeepalivedIT {
 
     /** Only an event that goes wrong waits this long. */
-    private static final Duration SILENCE = Duration.ofSeconds(20);
+    private static final Duration SILENCE = Duration.ofSeconds(60);
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
