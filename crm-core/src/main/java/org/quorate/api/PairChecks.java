@@ -49,6 +49,9 @@ record PairChecks(ClusterState state, Voters voters) {
     }
 
     private Optional<String> abilities(Configuration configuration) {
+        if (!Pairs.areTwoDataNodes(voters)) {
+            return Optional.empty();
+        }
         var shared = named(configuration, id -> Stopgaps.isAtLeastOne(configuration, id));
         var exclusive = exclusive(configuration);
         var parts = new ArrayList<String>();
@@ -61,14 +64,14 @@ record PairChecks(ClusterState state, Voters voters) {
                     : "cannot take over " + exclusive + " by itself");
         }
         return Optional.of("two machines: if one falls silent, the other " + String.join(", and ", parts))
-                .filter(_ -> Pairs.areTwoDataNodes(voters) && !parts.isEmpty());
+                .filter(_ -> !parts.isEmpty());
     }
 
     /** The at-most-one resources that would not fail over, and the observers that cannot tell anything. */
     List<Problem> warnings(Configuration configuration) {
         var warnings = new ArrayList<Problem>();
-        var exclusive = exclusive(configuration);
-        if (Pairs.areTwoDataNodes(voters) && !exclusive.isEmpty()) {
+        var exclusive = Pairs.areTwoDataNodes(voters) ? exclusive(configuration) : "";
+        if (!exclusive.isEmpty()) {
             obstacle(configuration).ifPresent(why -> warnings.add(new Problem("two machines", exclusive
                     + " will not fail over: " + why
                     + (hasWatchdog() ? ", and a watchdog is no guard in a pair" : "")
@@ -115,10 +118,11 @@ record PairChecks(ClusterState state, Voters voters) {
                 .toList();
         return away.isEmpty()
                 ? List.of()
-                : narrowed(before, after).stream().map(id -> new Problem("primitive " + id, "cannot become "
-                        + "at-most-one while " + PairNotes.names(away)
-                        + " is away, which would still start it "
-                        + "without a majority; start that node, or remove it (crm cluster remove)")).toList();
+                : narrowed(before, after).stream().map(id -> new Problem("primitive " + id,
+                        "cannot become at-most-one while " + PairNotes.names(away)
+                                + " is away, which would still start it "
+                                + "without a majority; start that node, or remove it (crm cluster remove)"))
+                        .toList();
     }
 
     private Optional<String> obstacle(Configuration configuration) {

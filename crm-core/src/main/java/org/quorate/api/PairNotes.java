@@ -27,8 +27,8 @@ final class PairNotes {
         var notes = new ArrayList<String>();
         snapshot.alone().map(NoQuorumView::served).filter(served -> !served.isEmpty())
                 .ifPresent(
-                        served -> notes.add("this node serves " + names(served) + " without a majority; the "
-                                + "other node may serve that too"));
+                        served -> notes.add("this node serves " + names(served)
+                                + " without a majority; the other node may serve that too"));
         if (snapshot.alone().isPresent() && snapshot.view().heard().contactAge().compareTo(LASTING) >= 0) {
             notes.add(
                     "'crm cluster force-quorum' goes on without the other voters, if they are off");
@@ -44,8 +44,7 @@ final class PairNotes {
                         "with two voters, neither goes on without the other; to let one fence the other and "
                                 + "go on alone: " + (state.hasGraces()
                                         ? ""
-                                        : "crm cluster turn-on-graces, "
-                                                + "and ")
+                                        : "crm cluster turn-on-graces, and ")
                                 + "crm configure property " + Pairs.OPTION + "=true");
             }
         }

@@ -15,7 +15,6 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Serving;
 import org.quorate.state.Work;
-import org.quorate.state.Work.Task;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,7 +116,7 @@ public final class RoleServer implements AutoCloseable {
                 .flatMap(one -> progress.transition().with(one).stream())
                 .filter(action -> !progress.hasEnded(action))
                 .anyMatch(action -> action.work() instanceof Work.Run run && run.node().equals(node)
-                        && (run.task() == Task.STOP || run.task() == Task.DEMOTE));
+                        && run.bringsDown());
     }
 
     private static void reply(HttpExchange exchange, int status, String text) throws IOException {

@@ -165,7 +165,7 @@ final class ActionStarter {
                     && !isBeingPromoted(step, run.resource())
                     && !Reunion.holdsBack(step, run.resource());
         }
-        if (run.task() == Task.DEMOTE || run.task() == Task.STOP) {
+        if (run.bringsDown()) {
             return !isBeingPromoted(step, run.resource());
         }
         if (run.task() == Task.MIGRATE_TO) {

@@ -6,7 +6,6 @@ import java.util.TreeMap;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
-import org.quorate.state.Work.Task;
 import org.quorate.state.ActionId;
 import org.quorate.state.Frozen;
 import org.quorate.state.Work;
@@ -49,12 +48,8 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
 
     /** Whether a release, or a stop or demote of an earlier incarnation, has not ended yet. */
     boolean isReleasing() {
-        return runningOn.values().stream().anyMatch(Custody::bringsDown) || all.values().stream()
+        return runningOn.values().stream().anyMatch(Work.Run::bringsDown) || all.values().stream()
                 .anyMatch(hold -> hold.stage() == Hold.Stage.RELEASING || hold.stage() == Hold.Stage.KILLED);
-    }
-
-    static boolean bringsDown(Work.Run run) {
-        return run.task() == Task.STOP || run.task() == Task.DEMOTE;
     }
 
     Custody ended(ActionId action) {

@@ -153,7 +153,7 @@ final class IsolationPhase {
         });
         step.holds().runningOn().forEach((action, run) -> {
             var hold = holds.get(run.resource());
-            if (step.cluster().hasGraces() && !Custody.bringsDown(run) && hold != null
+            if (step.cluster().hasGraces() && !run.bringsDown() && hold != null
                     && hold.guard().hasDeadline()) {
                 step.add(new NodeEffect.KillAction(action));
             }

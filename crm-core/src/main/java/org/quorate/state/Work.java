@@ -61,6 +61,11 @@ public sealed interface Work {
             return task == Task.START || task == Task.MIGRATE_FROM;
         }
 
+        /** Whether this is a stop or a demotion. */
+        public boolean bringsDown() {
+            return task == Task.STOP || task == Task.DEMOTE;
+        }
+
         /** Whether it is migrate_to or migrate_from. */
         public boolean isMigration() {
             return task == Task.MIGRATE_TO || task == Task.MIGRATE_FROM;

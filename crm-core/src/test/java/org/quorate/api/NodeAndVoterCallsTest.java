@@ -47,8 +47,8 @@ class NodeAndVoterCallsTest extends RoutesFixture {
     @Test
     void theQuorumIsForcedOnlyWithTheClustersName() {
         var path = "/v1/cluster/force-quorum";
-        assertThat(json(post(path, "{}")).list("says", JsonAt::text)).first().asString().startsWith("n2, n3 "
-                + "must be powered off");
+        assertThat(json(post(path, "{}")).list("says", JsonAt::text)).first().asString()
+                .startsWith("n2, n3 must be powered off");
         assertThat(post(path, "{\"cluster\": \"another\"}").status()).isEqualTo(Reply.INVALID);
         assertThat(control.forcedBy).isEmpty();
 

@@ -55,10 +55,10 @@ class PairChecksTest {
         var configuration = with("gateway", "ocf:quorate:Check", Map.of("target", target),
                 Map.of("observer", "true"));
 
-        assertThat(checks().warnings(configuration).toString().contains("observes a "
-                + "node")).isEqualTo(isWarned);
-        assertThat(PairChecks.problems(configuration)).singleElement().asString().contains("must be a "
-                + "cloned");
+        assertThat(checks().warnings(configuration).toString().contains("observes a node"))
+                .isEqualTo(isWarned);
+        assertThat(PairChecks.problems(configuration)).singleElement().asString()
+                .contains("must be a cloned");
     }
 
     @Test
@@ -69,7 +69,7 @@ class PairChecksTest {
 
         story.apply(new Command.NodeLost(new NodeName("n2"), new Incarnation(1), "", Story.NOON));
 
-        assertThat(checks().absentees(shared, exclusive)).singleElement().asString().contains("while n2 is "
-                + "away");
+        assertThat(checks().absentees(shared, exclusive)).singleElement().asString()
+                .contains("while n2 is away");
     }
 }

@@ -52,8 +52,7 @@ class PairIT {
     @BeforeEach
     void mend() {
         test.mend();
-        test.await("both vote, and one has the "
-                + "address", RECOVERY,
+        test.await("both vote, and one has the address", RECOVERY,
                 () -> !test.status().field("quorum").has("awaited")
                         && !test.status().field("quorum").flag("settling", false)
                         && hasAddress(test.node("n1")) != hasAddress(test.node("n2")));
@@ -68,8 +67,8 @@ class PairIT {
 
         dead.kill9();
         awaitServedBy(survivor);
-        assertThat(test.cluster().crm(survivor, "status").text()).contains("serves vip, web without a "
-                + "majority");
+        assertThat(test.cluster().crm(survivor, "status").text())
+                .contains("serves vip, web without a majority");
 
         survivor.kill9();
         survivor.revive();
@@ -134,13 +133,13 @@ class PairIT {
     void withoutADeviceTheOperatorsWordMovesData() throws IOException {
         var dead = test.active("data");
         var survivor = test.another(dead);
-        assertThat(test.cluster().crm(survivor, "cluster", "force-quorum", "test").text()).contains("hears a "
-                + "majority");
+        assertThat(test.cluster().crm(survivor, "cluster", "force-quorum", "test").text())
+                .contains("hears a majority");
 
         dead.kill9();
         test.await("the quorum can be forced", RECOVERY,
-                () -> test.cluster().crm(survivor, "cluster", "force-quorum").text().contains("must be "
-                        + "powered off"));
+                () -> test.cluster().crm(survivor, "cluster", "force-quorum").text()
+                        .contains("must be powered off"));
         assertThat(test.cluster().crm(survivor, "status").text()).contains("crm cluster force-quorum");
         assertThat(test.log(survivor)).doesNotContain("warrant=confirmed");
 
@@ -185,8 +184,8 @@ class PairIT {
         long starts = starts(owner);
 
         owner.cutTowards(idle);
-        test.await("the idle node was shot and is on "
-                + "again", RECOVERY, () -> power.asked().size() == 2 && idle.isAlive());
+        test.await("the idle node was shot and is on again", RECOVERY,
+                () -> power.asked().size() == 2 && idle.isAlive());
         awaitAloneWithData(owner);
         test.startDaemon(idle);
         test.awaitLog(idle, "this node has left or was restarted");
@@ -206,18 +205,15 @@ class PairIT {
         kept.cutTowards(other);
         other.cutTowards(kept);
         for (var node : List.of(kept, other)) {
-            test.await("the quorum is "
-                    + "forced", RECOVERY,
+            test.await("the quorum is forced", RECOVERY,
                     () -> test.cluster().crm(node, "cluster", "force-quorum", "test").succeeded());
         }
 
         kept.healTowards(other);
         other.healTowards(kept);
         for (var node : List.of(kept, other)) {
-            test.await("it says "
-                    + "so", RECOVERY,
-                    () -> test.cluster().crm(node, "status").text().contains("SPLIT "
-                            + "CLUSTER"));
+            test.await("it says so", RECOVERY,
+                    () -> test.cluster().crm(node, "status").text().contains("SPLIT CLUSTER"));
         }
 
         test.crm(other, "cluster", "stop");
@@ -231,8 +227,7 @@ class PairIT {
     }
 
     private void awaitAloneWithData(LabNode node) {
-        test.await(node.name() + " is the only voter, and runs the "
-                + "data", RECOVERY,
+        test.await(node.name() + " is the only voter, and runs the data", RECOVERY,
                 () -> test.cluster().status(node)
                         .filter(status -> status.field("quorum").has("awaited")).map(View::of)
                         .filter(view -> view.isQuorate() && view.isSettled()

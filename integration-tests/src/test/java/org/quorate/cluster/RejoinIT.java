@@ -111,8 +111,8 @@ class RejoinIT {
         }
         test.await("the quorum can be forced", ClusterUnderTest.RECOVERY,
                 () -> test.cluster().crm(last, "cluster", "force-quorum").text().contains("are lost"));
-        assertThat(test.cluster().crm(last, "cluster", "force-quorum", "other").text()).contains("is called "
-                + "'test'");
+        assertThat(test.cluster().crm(last, "cluster", "force-quorum", "other").text())
+                .contains("is called 'test'");
 
         var said = test.crm(last, "cluster", "force-quorum", "test").text();
 
@@ -127,8 +127,7 @@ class RejoinIT {
             test.rejoin(node, way.substring(way.lastIndexOf("quorated rejoin")));
             test.startDaemon(node);
             // A node that catches up shows old states, so the last one is asked.
-            test.await("it is "
-                    + "back", ClusterUnderTest.RECOVERY,
+            test.await("it is back", ClusterUnderTest.RECOVERY,
                     () -> test.cluster().status(last).map(View::of).filter(view -> view.isMember(node.name()))
                             .isPresent());
         }

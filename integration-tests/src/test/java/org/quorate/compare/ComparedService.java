@@ -17,8 +17,8 @@ import org.quorate.crmsh.lab.Poller;
 /** What the clusters run: Debian's agents in a group, with the primitive {@code server}. */
 enum ComparedService {
 
-    NGINX("nginx"), NGINX_WITH_GRACE("nginx with "
-            + "grace=5s"), DATABASE("database"), DATABASE_ON_A_PAIR("database on a pair");
+    NGINX("nginx"), NGINX_WITH_GRACE("nginx with grace=5s"), DATABASE("database"), DATABASE_ON_A_PAIR(
+            "database on a pair");
 
     static final String ADDRESS = "10.77.0.100";
     static final String LOG = "server.log";

@@ -62,8 +62,8 @@ class EventTableTest {
     void wordsSelectWholeWordsOfTitles() {
         assertThat(lanes.stream().map(lane -> lane.only("database blackout 3, nginx power"))
                 .flatMap(lane -> lane.events().stream().map(lane::title)))
-                .containsExactly(POWER_LOSS, "database on a pair: blackout of 3 s", "database: blackout of 3 "
-                        + "s");
+                .containsExactly(POWER_LOSS, "database on a pair: blackout of 3 s",
+                        "database: blackout of 3 s");
     }
 
     @Test

@@ -46,15 +46,13 @@ class AddressTrial {
                 serve(master);
                 // The pause differs from run to run, so that the loss hits different moments between two
                 // adverts.
-                await("n1 "
-                        + "serves").atMost(LIMIT).during(CALM.plusMillis(1000L * run / RUNS))
+                await("n1 serves").atMost(LIMIT).during(CALM.plusMillis(1000L * run / RUNS))
                         .pollInterval(Duration.ofMillis(20))
                         .until(() -> client.since(System.nanoTime() - CALM.toNanos() / 10).stream()
                                 .anyMatch(answer -> answer.text().equals("n1")));
                 long off = System.nanoTime();
                 master.kill9();
-                await("n2 "
-                        + "serves").atMost(LIMIT)
+                await("n2 serves").atMost(LIMIT)
                         .until(() -> client.firstFromAnother(master, off).isPresent());
                 outages.add(ClusterUnderTest.silence(client, off).toMillis());
                 routers.start("n1");

@@ -81,8 +81,8 @@ class PairTrial {
             long off = System.nanoTime();
 
             lost.kill9();
-            test.await("the other machine "
-                    + "serves", LIMIT, () -> writer.firstFromAnother(lost, off).isPresent());
+            test.await("the other machine serves", LIMIT,
+                    () -> writer.firstFromAnother(lost, off).isPresent());
 
             assertThat(power.shots()).extracting(PowerSwitch.Shot::node).containsOnly(lost.name());
             finish("power-off " + run, off);
@@ -101,11 +101,9 @@ class PairTrial {
 
             cut.cutLink();
             test.await("a machine is fenced", LIMIT, () -> !power.shots().isEmpty());
-            test.await("the survivor goes on "
-                    + "alone", LIMIT,
+            test.await("the survivor goes on alone", LIMIT,
                     () -> test.log(serves).lines().toList().reversed().stream()
-                            .takeWhile(line -> !line.contains("is being "
-                                    + "fenced"))
+                            .takeWhile(line -> !line.contains("is being fenced"))
                             .anyMatch(line -> line.contains("goes on alone")));
             cut.healLink();
             awaitRows();
@@ -124,8 +122,8 @@ class PairTrial {
         assertThat(MysqlDrbd.missingUpTo(test.lab(), rows)).as("acknowledged rows that are lost").isEmpty();
         assertThat(test.lab().nodes()).flatExtracting(node -> ((MachineNode) node).kernelLog())
                 .noneMatch(line -> line.contains("Split-Brain"));
-        ProgressPrinter.say(String.format(Locale.ROOT, "%s: no row for %.1f s; %d rows, none "
-                + "lost", event, silence.toMillis() / 1000.0, rows));
+        ProgressPrinter.say(String.format(Locale.ROOT, "%s: no row for %.1f s; %d rows, none lost", event,
+                silence.toMillis() / 1000.0, rows));
     }
 
     private void mend() throws IOException {

@@ -86,10 +86,8 @@ class RecipesTrial {
         test.node("n1").kill9();
 
         awaitAnswer(client, "n2");
-        test.await("n2 balances to its own "
-                + "server", ClusterUnderTest.START.dividedBy(5),
-                () -> type("n2", "ipvsadm "
-                        + "-Ln").contains("10.77.0.2:80"));
+        test.await("n2 balances to its own server", ClusterUnderTest.START.dividedBy(5),
+                () -> type("n2", "ipvsadm -Ln").contains("10.77.0.2:80"));
         assertThat(type("n2", "ipvsadm -Ln")).doesNotContain("10.77.0.1:80");
         awaitAnswer(client, "n2");
     }
@@ -174,8 +172,8 @@ class RecipesTrial {
         var node = test.node("n1");
         test.crm(node, "configure", "primitive", "power", "stonith:fence_lab", "params",
                 "pcmk_host_list=n1,n2");
-        test.crm(node, "import", "haresources", write("haresources", line + "\n"), write("ha.cf", "node n1 "
-                + "n2\nauto_failback on\n"), "--load");
+        test.crm(node, "import", "haresources", write("haresources", line + "\n"),
+                write("ha.cf", "node n1 n2\nauto_failback on\n"), "--load");
     }
 
     private String write(String name, String text) throws IOException {
@@ -212,8 +210,7 @@ class RecipesTrial {
 
     private void awaitEndpoint(String node) {
         var file = test.lab().client().seenFromHere(NamespaceLab.SHARED).resolve("endpoint");
-        test.await("the endpoint is "
-                + "on " + node, ClusterUnderTest.START,
+        test.await("the endpoint is on " + node, ClusterUnderTest.START,
                 () -> Files.exists(file) && Files.readString(file).strip().equals(node));
     }
 }

@@ -37,26 +37,26 @@ class PlantedPairBugsTest {
     static Stream<Planted> bugs() {
         var cut = new Trouble.Blackout(at(500), millis(6000));
         return Stream.of(
-                new Planted("a shot with an open "
-                        + "replica", PlantedInPairs.ShotWithAnOpenReplica::new, TWO_OWNERS,
+                new Planted("a shot with an open replica", PlantedInPairs.ShotWithAnOpenReplica::new,
+                        TWO_OWNERS,
                         List.of(badSwitch(SimulatedPowerSwitch.Fault.ANSWERS_LATE),
                                 new Trouble.PowerLoss(at(100), millis(2500), OWNER))),
-                new Planted("only applied entries are "
-                        + "kept", PlantedInPairs.OnlyAppliedEntriesAreKept::new, "NothingCrashes|" + TWO_LOGS,
+                new Planted("only applied entries are kept", PlantedInPairs.OnlyAppliedEntriesAreKept::new,
+                        "NothingCrashes|" + TWO_LOGS,
                         List.of(lag(OTHER), write(100), write(200), write(300),
                                 new Trouble.PowerLoss(at(400), millis(6000), OWNER))),
-                new Planted("any node may "
-                        + "shoot", PlantedInPairs.AnyNodeMayShoot::new, TWO_LOGS, List.of(cut)),
-                new Planted("any node's forced quorum loses "
-                        + "nothing", PlantedInPairs.AnyNodeMayShoot::new, TWO_LOGS,
+                new Planted("any node may shoot", PlantedInPairs.AnyNodeMayShoot::new, TWO_LOGS,
+                        List.of(cut)),
+                new Planted("any node's forced quorum loses nothing", PlantedInPairs.AnyNodeMayShoot::new,
+                        TWO_LOGS,
                         List.of(new Trouble.ConfirmedDead(at(0), millis(2200), OTHER), write(3500),
                                 new Trouble.ConfirmedDead(at(4000), millis(2800), OWNER))),
                 new Planted("both leaves count", PlantedInPairs.BothLeavesCount::new, TWO_LOGS,
                         List.of(new Trouble.AllShutDown(at(0), millis(1000)),
                                 new Trouble.SlowLoop(at(0), millis(500), OWNER, millis(30)),
                                 new Trouble.SlowLoop(at(0), millis(500), OTHER, millis(30)), cut)),
-                new Planted("unapplied entries are "
-                        + "ignored", PlantedInPairs.UnappliedEntriesAreIgnored::new, TWO_LOGS,
+                new Planted("unapplied entries are ignored", PlantedInPairs.UnappliedEntriesAreIgnored::new,
+                        TWO_LOGS,
                         List.of(new Trouble.AllShutDown(at(0), millis(400)),
                                 new Trouble.LaggingReplica(at(800), millis(6000), OWNER, millis(5000)),
                                 new Trouble.Blackout(at(1800), millis(7000)))),
@@ -67,8 +67,8 @@ class PlantedPairBugsTest {
                 new Planted("off is not confirmed", PlantedInPairs.OffIsNotConfirmed::new, TWO_OWNERS,
                         List.of(badSwitch(SimulatedPowerSwitch.Fault.SLOW),
                                 new Trouble.DaemonStopped(at(100), millis(6000), OWNER))),
-                new Planted("owners obey the "
-                        + "lease", PlantedInPairs.OwnersObeyTheLease::new, "HealthyIsLeftAlone",
+                new Planted("owners obey the lease", PlantedInPairs.OwnersObeyTheLease::new,
+                        "HealthyIsLeftAlone",
                         List.of(badSwitch(SimulatedPowerSwitch.Fault.REQUEST_LOST),
                                 new Trouble.PowerLoss(at(100), millis(6000), OTHER))));
     }
@@ -83,8 +83,8 @@ class PlantedPairBugsTest {
                 .findFirst();
 
         assertThat(found).as("%s within %d seeds", planted, SEEDS).isPresent();
-        assertThat(ScenarioRunner.run(found.orElseThrow(), Trace.Reader.NOBODY).violation()).as("without the "
-                + "bug").isEmpty();
+        assertThat(ScenarioRunner.run(found.orElseThrow(), Trace.Reader.NOBODY).violation())
+                .as("without the bug").isEmpty();
     }
 
     /** No invariant asks for progress while a machine is off, so this story counts the warrants. */

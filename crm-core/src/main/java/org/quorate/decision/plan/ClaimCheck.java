@@ -165,7 +165,7 @@ final class ClaimCheck {
      */
     static boolean ends(Run run, Run claim) {
         return switch (claim.task()) {
-            case PROMOTE -> run.task() == Task.STOP || run.task() == Task.DEMOTE;
+            case PROMOTE -> run.bringsDown();
             case MIGRATE_FROM -> run.node().value().equals(claim.told().get(Run.SOURCE))
                     ? run.handsOverTo(claim)
                     : run.task() == Task.STOP;

@@ -233,7 +233,7 @@ final class Order {
 
     private static boolean releases(Draft draft, NodeName node) {
         return draft.work() instanceof Run run && run.node().equals(node)
-                && (run.task() == Task.STOP || run.task() == Task.DEMOTE);
+                && run.bringsDown();
     }
 
     private void add(Draft first, Draft then, Strength strength) {

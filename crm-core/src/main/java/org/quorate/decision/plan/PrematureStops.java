@@ -36,7 +36,7 @@ final class PrematureStops {
         var supports = new PrematureStops(situation, drafts);
         var early = new TreeSet<ResourceId>();
         for (var run : supports.runs) {
-            if ((run.task() == Task.STOP || run.task() == Task.DEMOTE)
+            if (run.bringsDown()
                     && situation.configuration().constraintsOn(run.resource()).stream()
                             .anyMatch(constraint -> constraint instanceof Order order
                                     && isBinding(order) && supports.isEarly(run, order))) {

@@ -135,15 +135,13 @@ public final class Demo {
         var service = isPair ? WebVip.ofPair(home, lab) : WebVip.of(home, lab);
         try (var display = Display.open(isLive)) {
             display.heading(
-                    "Quorate: " + nodes + ", one service, on this "
-                            + "machine");
+                    "Quorate: " + nodes + ", one service, on this machine");
             introduce(display, nodes, lab.isolation());
             var cluster = LabCluster.setUp(lab,
                     new LabCluster.Plan("demo", home, List.of(), LabCluster.Security.TLS));
             display.event("lab", "quorated setup has made keys and settings for n1, n2" + (isPair
                     ? ""
-                    : ", "
-                            + "n3"));
+                    : ", n3"));
             List<String> summary;
             try (var stage = new Stage(display, cluster, service)) {
                 var story = new WebStory(display, stage, isLive ? PAUSE_MS : 0);
@@ -164,8 +162,8 @@ public final class Demo {
     private static void introduce(Display display, String nodes, NamespaceSupport isolation) {
         switch (isolation) {
             case NamespaceSupport.Namespaces namespaces ->
-                display.event("lab", "a bridge, " + nodes + " and a client in "
-                        + "namespaces" + (namespaces.asRoot() ? "" : ", without root"));
+                display.event("lab", "a bridge, " + nodes + " and a client in namespaces"
+                        + (namespaces.asRoot() ? "" : ", without root"));
             case NamespaceSupport.LoopbackOnly(var reason) -> {
                 display.say(reason);
                 display.say(

@@ -52,8 +52,8 @@ sealed interface DemoOptions {
                 default -> {
                     return new Wrong(words.get(i).startsWith("-")
                             ? "unknown option '" + words.get(i) + "'"
-                            : "no demonstration of '" + words.get(i) + "'; try: crm demo mysql, or crm demo "
-                                    + "pair");
+                            : "no demonstration of '" + words.get(i)
+                                    + "'; try: crm demo mysql, or crm demo pair");
                 }
             }
         }

@@ -72,8 +72,8 @@ final class WebStory {
         display.event(second.name(), "has lost its cable");
         second.cutLink();
         awaitOther(second, cut);
-        stage.await(second.name() + " lets "
-                + "go", RECOVERY_LIMIT, () -> !second.exec("ip", "address").text().contains(WebVip.ADDRESS));
+        stage.await(second.name() + " lets go", RECOVERY_LIMIT,
+                () -> !second.exec("ip", "address").text().contains(WebVip.ADDRESS));
         display.event(second.name(), "has given the address up; its cable is plugged in again");
         second.healLink();
         var serves = awaitReunion();
@@ -82,15 +82,14 @@ final class WebStory {
 
     /** Returns the node that serves then. */
     private String awaitReunion() throws IOException {
-        stage.await("both nodes have quorum, and have "
-                + "settled", START_LIMIT,
+        stage.await("both nodes have quorum, and have settled", START_LIMIT,
                 () -> stage.lab().nodes().stream()
                         .allMatch(node -> stage.cluster().status(node).map(View::of)
                                 .filter(view -> view.isQuorate() && view.isSettled() && view.members() == 2)
                                 .isPresent()));
         var now = System.nanoTime();
-        stage.await("the service "
-                + "answers", RECOVERY_LIMIT, () -> stage.poller().firstGoodSince(now).isPresent());
+        stage.await("the service answers", RECOVERY_LIMIT,
+                () -> stage.poller().firstGoodSince(now).isPresent());
         return stage.poller().firstGoodSince(now).orElseThrow().text();
     }
 

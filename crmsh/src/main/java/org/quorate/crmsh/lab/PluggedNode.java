@@ -71,8 +71,7 @@ abstract sealed class PluggedNode implements LabNode permits NamespaceNode, Mach
     @Override
     public void healLink() throws IOException {
         if (isAlive()) {
-            lab.atSwitch("link "
-                    + "set " + cable() + " up");
+            lab.atSwitch("link set " + cable() + " up");
         }
     }
 
