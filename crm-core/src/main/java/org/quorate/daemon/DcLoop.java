@@ -60,7 +60,8 @@ final class DcLoop implements AutoCloseable {
         long begun = clock.nanos();
         var decided = Controller.step(dc, event, Instant.now());
         var now = Instant.now();
-        var step = Controller.paced(decided, Duration.ofNanos(clock.nanos() - begun), now);
+        var step = Controller.paced(Controller.unlessOvertaken(decided, replicated.current(), now),
+                Duration.ofNanos(clock.nanos() - begun), now);
         dc = step.state();
         for (var effect : step.effects()) {
             switch (effect) {

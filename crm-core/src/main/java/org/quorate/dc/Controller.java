@@ -77,6 +77,24 @@ public final class Controller {
                         && when.isBefore(soonest) ? new DcEffect.WakeAt(soonest) : effect).toList());
     }
 
+    /**
+     * Withdraws a decision that actions have {@linkplain Readiness#overtaken overtaken} while it was made. A
+     * log without graces would adopt it, because an earlier release may have to replay that log.
+     *
+     * @param newest the state at the end of the decision
+     */
+    public static Step unlessOvertaken(Step step, ClusterState newest, Instant now) {
+        for (var effect : step.effects()) {
+            if (effect instanceof DcEffect.Propose(var number, Command.AdoptTransition adopt)
+                    && !newest.hasGraces()
+                    && !Readiness.overtaken(newest.progress(), adopt.transition()).isEmpty()) {
+                return new Step(step.state().withCluster(newest).answered(number)
+                        .decided(Considered.NOTHING, now), List.of(new DcEffect.WakeAt(now)));
+            }
+        }
+        return step;
+    }
+
     private static Step leadershipChanged(DcState state, Leadership leadership, Instant now) {
         var office = leadership instanceof Leadership.Leads ? Office.IN : Office.OUT;
         if (office == state.office()) {

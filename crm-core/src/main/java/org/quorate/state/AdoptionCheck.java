@@ -9,6 +9,7 @@ import org.quorate.model.Problem;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
+import org.quorate.transition.Readiness;
 
 /**
  * Finds the reasons to refuse a transition:
@@ -86,35 +87,14 @@ final class AdoptionCheck {
             }
         }
         for (var action : InFlight.of(state)) {
-            if (changesSomething(action.work()) && transition.action(action.id()).isEmpty()) {
+            if (Readiness.changesSomething(action.work()) && transition.action(action.id()).isEmpty()) {
                 refuse(action, "may have begun, but is left out");
             }
         }
         if (state.hasGraces()) {
-            checkOvertaken();
+            Readiness.overtaken(state.progress(), transition)
+                    .forEach(action -> refuse(action, "has run since, but is left out"));
         }
-    }
-
-    /**
-     * Expected results do not make a decision outdated. But while the DC decides, an action that it drops can
-     * become ready and end. It shows by waiting for one that the DC still saw in flight.
-     */
-    private void checkOvertaken() {
-        for (var action : state.progress().transition().actions()) {
-            if (changesSomething(action.work()) && state.progress().hasSucceeded(action.id())
-                    && transition.action(action.id()).isEmpty()
-                    && action.after().stream().anyMatch(first -> transition.action(first).isPresent())) {
-                refuse(action, "has run since, but is left out");
-            }
-        }
-    }
-
-    private static boolean changesSomething(Work work) {
-        return switch (work) {
-            case Run run -> run.task() != Task.MONITOR && run.task() != Task.NOTIFY;
-            case Work.Cancel _ -> false;
-            case Work.Fence _ -> true;
-        };
     }
 
     private void checkWork(Action action) {

@@ -120,11 +120,20 @@ public final class Pairs {
         for (var other : voters.all()) {
             var known = state.nodes().get(other.name());
             if (known != null && !other.equals(sole.get()) && went.warrant() != Warrant.OUT) {
-                after = Presences.fenced(after, other.name(), known,
-                        new Fencing(other.name(), went.how(), Progress.Ending.SUCCEEDED, went.at()));
+                var fencing = new Fencing(other.name(), went.how(), Progress.Ending.SUCCEEDED, went.at());
+                after = went.warrant() == Warrant.FENCED && mayReceive(state, other.name())
+                        ? Presences.powerCycled(after, other.name(), known, fencing)
+                        : Presences.fenced(after, other.name(), known, fencing);
             }
         }
         return Applied.relevant(withoutFencing(after));
+    }
+
+    /** Whether a migrate_to may yet bring a resource to the node, after it has booted. */
+    private static boolean mayReceive(ClusterState state, NodeName node) {
+        return InFlight.of(state).stream().anyMatch(action -> action.work() instanceof Work.Run run
+                && run.task() == Work.Task.MIGRATE_TO
+                && node.value().equals(run.told().get(Work.Run.TARGET)));
     }
 
     /** A fencing that was under way is settled, and its late answer must not count. */

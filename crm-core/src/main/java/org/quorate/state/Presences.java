@@ -181,6 +181,15 @@ final class Presences {
         return noted(after, fencing);
     }
 
+    /**
+     * The node was off and boots again. It owns only what may migrate to it, so the DC fences it once more
+     * when the migration has ended.
+     */
+    static ClusterState powerCycled(ClusterState state, NodeName node, NodeStatus known, Fencing fencing) {
+        return noted(Owners.rebooted(gone(state, node, known.incarnation()), node).with(node,
+                known.withPresence(Presence.LOST, fencing.at(), state.position().index())), fencing);
+    }
+
     static ClusterState noted(ClusterState state, Fencing fencing) {
         var fencings = new ArrayList<>(state.fencings());
         fencings.add(fencing);

@@ -210,7 +210,9 @@ final class EventLoops {
         long took = machine.world().dice().between(0, slowestDecision);
         daemon.life().in(took, () -> {
             deciding = false;
-            var paced = Controller.paced(step, Duration.ofNanos(took), machine.clock().wall());
+            var now = machine.clock().wall();
+            var paced = Controller.paced(Controller.unlessOvertaken(step, daemon.state(), now),
+                    Duration.ofNanos(took), now);
             dc = paced.state();
             perform(paced.effects());
             decideNext();

@@ -259,7 +259,9 @@ class SeedsSimulationTest {
             // The source's daemon restarted after migrate_to. Its probe and migrate_from then deadlocked.
             "2612270556, 3",
             // While the DC decided, actions ran that it dropped. It then stopped a group in no order.
-            "2612273184, 3",
+            "2612273184, 3", "2613319073, 2+1",
+            // The survivor of a pair shot the target, which booted and then received the service.
+            "2613311877, 2",
             // A lost node came back while a takeover waited. Its stops were ordered after that takeover.
             "2613209042, 3",
             // Simulator bug: the operator confirmed a target dead without turning it off.
