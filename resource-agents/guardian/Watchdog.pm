@@ -15,6 +15,8 @@ use Files qw(replace);
 use constant RESET => 500;
 # This many consecutive failures to open the device are not reported.
 use constant TRIES => 20;
+# How many seconds beyond the wanted timeout are tried.
+use constant MOST_LONGER => 15;
 # From linux/watchdog.h. Some processors encode the ioctl direction differently.
 use constant SET_TIMEOUT => 0xC0045706;
 use constant GET_TIMEOUT => $Config{archname} =~ /^(?:powerpc|ppc|mips)/ ? 0x40045707 : 0x80045707;
@@ -69,8 +71,12 @@ sub turn_on {
         undef $handle;
         return 0;
     }
-    my $value = pack('i', $seconds);
-    ioctl($handle, SET_TIMEOUT, $value);
+    # Hardware has a shortest timeout, such as Intel's 3 s. It would keep its 30 s after a refusal.
+    my $value;
+    for my $asked ($seconds .. $seconds + MOST_LONGER) {
+        $value = pack('i', $asked);
+        last if ioctl($handle, SET_TIMEOUT, $value);
+    }
     # If the driver reports no timeout, assume the configured one.
     my $told = ioctl($handle, GET_TIMEOUT, $value);
     $notice = notice($told ? unpack('i', $value) : $seconds);

@@ -7,17 +7,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.quorate.codec.JsonAt;
-import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 import org.quorate.pacemaker.CrmExit;
 import org.quorate.pacemaker.Invocation;
-import org.quorate.pacemaker.LocalCluster;
 import org.quorate.pacemaker.ToolStep;
 import org.quorate.pacemaker.Tools;
-import org.quorate.pacemaker.Xml;
-import org.quorate.decision.fencing.Unclean;
-import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
@@ -27,8 +22,6 @@ import org.quorate.state.NodeStatus;
  * and commits their changes before it replies.
  */
 final class AgentCommandCalls {
-
-    private static final Xml XML = new AgentXml();
 
     private final ClusterControl control;
     private final InstantSource clock;
@@ -50,12 +43,16 @@ final class AgentCommandCalls {
         var origin = new Origin(call.caller().user(), control.view().node().value(), invocation.command());
         try {
             for (int attempt = 1; attempt <= EditCalls.ATTEMPTS; attempt++) {
-                var state = control.state();
-                var step = Tools.run(invocation, cluster(state), XML);
+                var state = LocalClusters.shown(control);
+                var now = clock.instant();
+                var step = Tools.run(invocation, LocalClusters.of(control, state, now),
+                        LocalClusters.around(control, call, now));
                 if (!(step instanceof ToolStep.Edits(var edits, _)) || edits.isEmpty()
                         || means.edits().commit(state.cib(),
                                 new EditCalls.Change(UUID.randomUUID().toString(),
-                                        edits, origin, "requested by an agent")) == EditCalls.Effect.TAKEN) {
+                                        edits, origin, "requested "
+                                                + "with "
+                                                + invocation.command())) == EditCalls.Effect.TAKEN) {
                     return reply(done(step));
                 }
             }
@@ -66,29 +63,29 @@ final class AgentCommandCalls {
         }
     }
 
-    private LocalCluster cluster(ClusterState state) {
-        var view = control.view();
-        var dc = switch (view.leadership()) {
-            case Leadership.Leads _ -> view.node().value();
-            case Leadership.Follows(var leader, _) -> leader.value();
-            case Leadership.NoLeader _,Leadership.Elected _ -> "";
-        };
-        return new LocalCluster(state, view.node(), dc,
-                view.quorum().isQuorate() ? LocalCluster.Quorum.HELD : LocalCluster.Quorum.LOST,
-                Unclean.nodes(state, clock.instant()), clock.instant());
-    }
-
     /** Commits the step's change and returns the step. */
     private ToolStep done(ToolStep step) throws InterruptedException {
         switch (step) {
-            case ToolStep.Says _,ToolStep.Reads _,ToolStep.Writes _,ToolStep.Edits _ -> {
+            case ToolStep.Says _,ToolStep.Reads _,ToolStep.Writes _,ToolStep.WritesFirst _,ToolStep.Edits _ -> {
                 // nothing is left to commit
             }
             case ToolStep.Submits(var change, _) -> submit(change.command(UUID.randomUUID().toString()));
             case ToolStep.Attributes attributes -> submit(attributes(attributes));
             case ToolStep.Fences fences -> fence(fences);
+            case ToolStep.Settles settles -> settle(settles);
         }
         return step;
+    }
+
+    private void settle(ToolStep.Settles settles) throws InterruptedException {
+        if (settles.change().isPresent()) {
+            submit(settles.change().get().command(UUID.randomUUID().toString()));
+        }
+        if (!means.waiting().watch().until(() -> ClusterSnapshot.of(control).isSettled(), settles.limit())) {
+            throw new CallRefusal(Reply.UNSURE, "",
+                    "the cluster has not settled within " + settles.limit().toSeconds() + " s; see crm "
+                            + "status");
+        }
     }
 
     /** Marks the node so that the DC fences it. The mark ends with the node's incarnation. */
@@ -111,6 +108,7 @@ final class AgentCommandCalls {
 
     private Command attributes(ToolStep.Attributes wanted) {
         ControlCharacters.refuseInNames(wanted.values().keySet());
+        Oversized.refuseAttributes(control.state(), wanted.node(), wanted.values());
         return AttributeChange.of(control.state(), wanted.node(), wanted.values(), wanted.delay(),
                 clock.instant());
     }
@@ -145,6 +143,9 @@ final class AgentCommandCalls {
             case ToolStep.Says says -> reply(says, "", "", "");
             case ToolStep.Reads(var path) -> reply(ToolStep.Says.NOTHING, path, "", "");
             case ToolStep.Writes(var path, var content, var then) -> reply(then, "", path, content);
+            case ToolStep.WritesFirst(var path, var content) ->
+                reply(ToolStep.Says.NOTHING, path, path, content);
+            case ToolStep.Settles(_, _, var then) -> reply(then, "", "", "");
             case ToolStep.Edits(_, var then) -> reply(then, "", "", "");
             case ToolStep.Submits(_, var then) -> reply(then, "", "", "");
             case ToolStep.Attributes(_, _, _, var then) -> reply(then, "", "", "");

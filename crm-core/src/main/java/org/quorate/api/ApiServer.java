@@ -6,6 +6,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,16 +87,17 @@ public final class ApiServer implements AutoCloseable {
 
     private void serve(SocketChannel channel) {
         var connection = new ServerConnection(channel);
-        if (open.size() >= settings.connections()) {
-            refuse(connection, Reply.problem(Reply.UNAVAILABLE, "", "too many connections are open ("
-                    + settings.connections() + "); try again"));
-            return;
-        }
+
         var caller = callers.of(channel);
         if (!caller.mayCall()) {
             LOG.warn("refused a call of the API user={}", caller.user());
             refuse(connection, Reply.problem(Reply.FORBIDDEN, "", "user " + caller.user()
                     + " may not call this API; " + callers.allowed() + " may"));
+            return;
+        }
+        if (open.size() >= settings.connections() && !dropOldestIdle()) {
+            refuse(connection, Reply.problem(Reply.UNAVAILABLE, "",
+                    "too many calls are running (" + settings.connections() + "); try again"));
             return;
         }
         open.add(connection);
@@ -106,6 +108,17 @@ public final class ApiServer implements AutoCloseable {
                 open.remove(connection);
             }
         });
+    }
+
+    /** Idle clients must not keep others out. */
+    private boolean dropOldestIdle() {
+        var oldest = open.stream().filter(ServerConnection::isWaiting)
+                .max(Comparator.comparing(ServerConnection::waited));
+        oldest.ifPresent(connection -> {
+            open.remove(connection);
+            connection.close();
+        });
+        return oldest.isPresent();
     }
 
     /**

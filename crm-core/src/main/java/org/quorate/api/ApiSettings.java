@@ -7,7 +7,7 @@ import java.time.Duration;
  * The API's socket and its limits.
  *
  * @param group members of this system group may call, besides root and the daemon's own user
- * @param connections how many may be open at once; one more is answered with 503 and closed
+ * @param connections how many may be open at once; one more replaces the longest idle, or gets 503
  * @param idle the timeout for a client that sends or reads nothing
  */
 record ApiSettings(Path socket, String group, int connections, Duration idle) {

@@ -16,6 +16,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.EditResult;
+import org.quorate.model.Limits;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
@@ -67,7 +68,8 @@ final class EditCalls {
             var judged = examine(cib, base, edits, risks(body));
             // The command carries the validated version, so that exactly what was validated is committed.
             var command = new Command.EditConfiguration(key, clock.instant(), origin,
-                    Printable.text(Secrets.inText(body.text("message", ""))),
+                    Printable
+                            .text(Limits.shortened(Secrets.inText(body.text("message", "")), Limits.MESSAGE)),
                     cib.version(), edits);
             switch (submitting.said(command)) {
                 case Outcome.Accepted(var index) -> {

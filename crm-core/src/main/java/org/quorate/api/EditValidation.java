@@ -48,7 +48,13 @@ final class EditValidation {
      * when it is added, so it does not block later changes.
      */
     Findings of(Configuration before, Configuration after, Risks risks) {
-        var problems = new ArrayList<>(Validation.problems(after));
+        var problems = new ArrayList<>(Oversized.counts(before, after));
+        problems.addAll(added(before, after, Oversized::values));
+        if (!problems.isEmpty()) {
+            // The other checks would take long, and quote it all.
+            return new Findings(problems, List.of());
+        }
+        problems.addAll(Validation.problems(after));
         problems.addAll(LiveLimits.problems(after));
         problems.addAll(added(before, after, ControlCharacters::problems));
         problems.addAll(added(before, after, this::sealingProblems));

@@ -2,7 +2,6 @@ package org.quorate.api;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -10,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import org.quorate.cib.ElementText;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.EventQuery;
@@ -24,20 +20,15 @@ import org.quorate.history.ConfigurationVersion;
 import org.quorate.history.HistoryEvent.Kind;
 import org.quorate.history.PastState;
 import org.quorate.model.Configuration;
+import org.quorate.pacemaker.LiveCib;
 
 /** The API calls that read the history. They need no quorum. */
 final class HistoryCalls {
 
-    /**
-     * How long a call waits for the previous one. Calls run one at a time, because each may hold a whole
-     * state in memory.
-     */
-    private static final Duration TURN = Duration.ofSeconds(20);
-
     private final ClusterView present;
     private final ClusterHistory history;
     private final InstantSource clock;
-    private final Semaphore turn = new Semaphore(1, true);
+    private final OneAtATime turn = new OneAtATime("history");
 
     @FunctionalInterface
     private interface Reading {
@@ -54,31 +45,10 @@ final class HistoryCalls {
     void addTo(Routes routes) {
         Map.<String, Reading>of("changes", this::changes, "version", this::version, "events", this::events,
                 "incidents", this::incidents, "status", this::status, "cib", this::cib, "why", this::why,
-                "graph", this::graph)
+                "graph", this::graph, "node-states", this::nodeStates)
                 .forEach(
-                        (name, read) -> routes.put("GET", "/v1/history/" + name, call -> inTurn(read, call)));
-    }
-
-    /**
-     * Runs one read at a time on a platform thread, so that a long read does not delay the virtual threads
-     * that run agents.
-     */
-    private Reply inTurn(Reading reading, Call call) throws InterruptedException {
-        if (!turn.tryAcquire(TURN.toMillis(), TimeUnit.MILLISECONDS)) {
-            return Reply.problem(Reply.UNAVAILABLE, "history", "other queries are running; try again");
-        }
-        try {
-            var task = new FutureTask<>(() -> reading.answer(call));
-            Thread.ofPlatform().name("history-query").daemon().start(task);
-            return task.get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException cause && !(cause instanceof UncheckedIOException)) {
-                throw cause;
-            }
-            return Reply.problem(Reply.FAULT, "history", "cannot be read: " + e.getMessage());
-        } finally {
-            turn.release();
-        }
+                        (name, read) -> routes.put("GET", "/v1/history/" + name,
+                                call -> turn.answer(() -> read.answer(call))));
     }
 
     private EventQuery query(Call call) {
@@ -143,6 +113,13 @@ final class HistoryCalls {
         call.onlyQuery("at", "index");
         var cib = past(call).state().cib();
         return configuration(cib.version(), cib.current());
+    }
+
+    private Reply nodeStates(Call call) throws IOException {
+        call.onlyQuery("at", "index");
+        var past = past(call);
+        return Reply.ok(Reply.fields().put("xml",
+                ElementText.indented(LiveCib.of(LocalClusters.of(past, past.state(), past.at())).status())));
     }
 
     private Reply why(Call call) throws IOException {

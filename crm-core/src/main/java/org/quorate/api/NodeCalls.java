@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import org.quorate.api.ClusterControl.Departure;
 import org.quorate.codec.Json;
 import org.quorate.membership.Incarnation;
+import org.quorate.model.Limits;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
@@ -37,6 +38,7 @@ final class NodeCalls {
         var node = ClusterSnapshot.of(control).knownNode(body.text("node"));
         body.field("values");
         ControlCharacters.refuseInNames(body.texts("values").keySet());
+        Oversized.refuseAttributes(control.state(), node, body.texts("values"));
         return submitting.committed(new Command.SetAttributes(Call.key(body), node, body.texts("values"),
                 clock.instant()));
     }
@@ -69,7 +71,7 @@ final class NodeCalls {
         var body = call.body("v", "key", "message", "client", "wait");
         var limit = Call.wait(body, "wait", STOP_LIMIT);
         refuseUnmanaged(ClusterSnapshot.of(control));
-        var why = body.text("message", "");
+        var why = Limits.shortened(body.text("message", ""), Limits.MESSAGE);
         var said = why.isEmpty()
                 ? "asked by " + call.caller().user()
                 : why + " (" + call.caller().user() + ")";

@@ -5,7 +5,7 @@ import java.time.InstantSource;
 import java.util.UUID;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
-import org.quorate.decision.Forecast;
+import org.quorate.decision.rehearsal.Forecast;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.Durations;
 import org.quorate.model.EditResult;

@@ -48,6 +48,7 @@ final class Routes {
         routes.put("POST", "/v1/edit", edits::edit);
         routes.put("POST", "/v1/verify", edits::verify);
         routes.put("POST", "/v1/plan", new PlanCall(control, clock)::answer);
+        routes.put("POST", "/v1/simulate", new SimulateCall(control, clock)::answer);
         routes.put("POST", "/v1/resource/move", resources::move);
         routes.put("POST", "/v1/resource/restart", resources::restart);
         routes.put("POST", "/v1/resource/clear", resources::clear);

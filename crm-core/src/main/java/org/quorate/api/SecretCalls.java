@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.quorate.agent.Vault;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.decision.situation.Rewriting;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ConfigurationEdit.PutResource;
 import org.quorate.model.EnumWords;
@@ -16,14 +17,16 @@ import org.quorate.model.Printable;
 import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
 import org.quorate.model.Suggestion;
-import org.quorate.decision.situation.Rewriting;
 import org.quorate.state.ClusterState;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The calls that seal, unseal and show parameters. */
 final class SecretCalls {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SecretCalls.class);
     /** How long to wait for the nodes to confirm that they have applied a change. */
     private static final Duration ARRIVAL = Duration.ofSeconds(5);
     private static final Duration LOOK = Duration.ofMillis(50);
@@ -51,6 +54,10 @@ final class SecretCalls {
         var arrival = Call.wait(body, "wait", ARRIVAL);
         if (asked == Doing.SHOW || asked == Doing.CHECK) {
             var parameter = parameter(control.state(), body);
+            if (asked == Doing.SHOW) {
+                LOG.info("a secret is shown user={} "
+                        + "{}", call.caller().user(), Printable.line(path(parameter)));
+            }
             return asked == Doing.SHOW ? shown(parameter) : reply(checked(parameter), arrival);
         }
         var key = Call.key(body);

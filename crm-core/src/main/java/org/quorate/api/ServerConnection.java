@@ -246,8 +246,16 @@ final class ServerConnection implements AutoCloseable {
 
     // ----- ending
 
+    boolean isWaiting() {
+        return !answering;
+    }
+
+    Duration waited() {
+        return Duration.ofNanos(System.nanoTime() - waitingSince);
+    }
+
     void closeIfIdle(Duration idle) {
-        if (!answering && System.nanoTime() - waitingSince > idle.toNanos()) {
+        if (isWaiting() && waited().compareTo(idle) > 0) {
             close();
         }
     }

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.quorate.model.Limits;
 import org.quorate.model.Problem;
 
 /**
@@ -25,8 +26,6 @@ import org.quorate.model.Problem;
  */
 public record SavedFile(Kind kind, String text, List<Problem> problems) {
 
-    /** The size limit after unpacking, in bytes: ten times the CIB of the largest clusters. */
-    private static final int LARGEST = 100_000_000;
     private static final int MOST_PROBLEMS = 10;
     private static final Charset WINDOWS = Charset.forName("windows-1252");
 
@@ -71,6 +70,15 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
 
     public SavedFile {
         problems = List.copyOf(problems);
+    }
+
+    /** Reads a stream, up to the limit of a file. */
+    public static SavedFile read(InputStream in) throws IOException {
+        var bytes = in.readNBytes(Limits.FILE + 1);
+        if (bytes.length > Limits.FILE) {
+            throw new CodecException("is larger than 100 MB", "");
+        }
+        return of(bytes);
     }
 
     /**
@@ -145,8 +153,8 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
 
     private static byte[] unpacked(Unpacking packed) {
         try (var in = packed.open()) {
-            var unpacked = in.readNBytes(LARGEST + 1);
-            if (unpacked.length > LARGEST) {
+            var unpacked = in.readNBytes(Limits.FILE + 1);
+            if (unpacked.length > Limits.FILE) {
                 throw new CodecException("the file unpacks to more than 100 MB", "");
             }
             return unpacked;
@@ -215,8 +223,8 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
             var wrong = new byte[result.length()];
             in.get(wrong);
             var meant = new String(wrong, WINDOWS);
-            boolean isComment = out.duplicate().flip().subSequence(from, out.position()).toString().strip()
-                    .startsWith("#");
+            boolean isComment = out.duplicate().flip().subSequence(from, out.position()).toString()
+                    .matches("(?s)\\s*!.*|(?:[^\"']*\\s)?#.*");
             if (!isComment && problems.size() < MOST_PROBLEMS) {
                 problems.add(new Problem("line " + line + ", column " + (out.position() - from + 1),
                         notUtf8(meant)));

@@ -4,18 +4,20 @@ import static org.quorate.codec.Json.list;
 import static org.quorate.codec.Json.object;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import org.quorate.decision.Sentences;
 import org.quorate.model.EnumWords;
+import org.quorate.policy.Plan;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;
 import org.quorate.policy.Plan.Step;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.ClusterSummary;
-import org.quorate.policy.play.WhyNot;
-import org.quorate.decision.Sentences;
+import org.quorate.policy.play.Simulation;
 import org.quorate.state.Reason;
 
 /** Encodes a simulation: its actions, their ordering, the placement before and after, and the summary. */
@@ -70,6 +72,19 @@ public final class SimulationJson {
         return fields.done();
     }
 
+    /** The steps of an encoded simulation, without their reasons. */
+    public static List<Step> steps(JsonAt simulation) {
+        var after = new HashMap<String, List<Integer>>();
+        simulation.list("precedence", JsonAt::items).forEach(pair -> after
+                .computeIfAbsent(pair.getLast().text(), _ -> new ArrayList<>())
+                .add(Integer.valueOf(pair.getFirst().text())));
+        return simulation.list("actions", in -> new Step(Integer.parseInt(in.text("id")),
+                new Plan.What(in.text("op"), in.text("rsc", ""), in.text("node", ""),
+                        in.whole("interval_ms", 0),
+                        in.text("detail", ""), in.flag("pseudo", false)),
+                Optional.empty(), after.getOrDefault(in.text("id"), List.of()), Map.of()));
+    }
+
     private static Json precedence(List<Step> steps) {
         var pairs = new ArrayList<Json>();
         for (var step : steps) {
@@ -117,7 +132,7 @@ public final class SimulationJson {
     /** Why resources do not run, or none of their instances is promoted. */
     private static Json.Obj absences(Simulation simulation) {
         var absences = object();
-        WhyNot.of(simulation).forEach((resource, reasons) -> {
+        simulation.absent().forEach((resource, reasons) -> {
             if (!reasons.isEmpty()) {
                 absences.put(resource, list(reasons, SimulationJson::reason));
             }

@@ -34,6 +34,9 @@ record EntryReaders(NodeName self, String life, Narrator narrator, InquiryDesk i
     private void alert(AppliedEntry entry) {
         var status = entry.after().nodes().get(self);
         if (status != null && status.life().equals(life) && entry.isAccepted()) {
+            if (entry.command() instanceof Command.EditConfiguration) {
+                executor.alerts().keepOnly(Alert.of(entry.after().configuration()));
+            }
             for (var alert : Alert.of(entry.before().configuration())) {
                 new AlertEvents(self, entry.before(), entry.after()).of(entry.command()).filter(alert::wants)
                         .forEach(event -> executor.alerts().tell(alert, event, entry.command().at()));

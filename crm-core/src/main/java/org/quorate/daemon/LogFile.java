@@ -1,5 +1,6 @@
 package org.quorate.daemon;
 
+import java.nio.file.Files;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,7 @@ final class LogFile extends OutputStream {
     private final RotatingFile file;
     private final OutputStream console;
     private final boolean isCopied;
+    private final boolean isJournal;
     private final BlockingQueue<Item> queue = new ArrayBlockingQueue<>(MOST_WAITING);
     private final AtomicLong lost = new AtomicLong();
     private boolean isFailing;
@@ -60,6 +62,7 @@ final class LogFile extends OutputStream {
         this.console = console;
         file = new RotatingFile(path, limits);
         isCopied = !isLog(path, output);
+        isJournal = isJournal(output);
     }
 
     /** @param console the standard output as it was when the daemon started */
@@ -72,6 +75,16 @@ final class LogFile extends OutputStream {
         var log = new LogFile(path, limits, console, output);
         Thread.ofPlatform().daemon().name("quorate-log").start(log::run);
         return log;
+    }
+
+    /** The variable is inherited, so it must name this very stream. */
+    private static boolean isJournal(Path output) {
+        var stream = System.getenv("JOURNAL_STREAM");
+        try {
+            return stream != null && stream.endsWith(":" + Files.getAttribute(output, "unix:ino"));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static boolean isLog(Path log, Path output) {
@@ -162,9 +175,23 @@ final class LogFile extends OutputStream {
                                 + e + "\n"));
             }
         }
-        if ((isCopied || !isWritten) && !writeToConsole(lines) && !isWritten) {
+        if ((isCopied || !isWritten) && !writeToConsole(isJournal ? withPriority(lines) : lines)
+                && !isWritten) {
             lost.incrementAndGet();
         }
+    }
+
+    /** Prefixes each line with the event's level, as sd-daemon(3) describes. */
+    static byte[] withPriority(byte[] lines) {
+        var event = new String(lines, StandardCharsets.UTF_8);
+        var level = event.split("\\s+", 3);
+        var prefix = switch (level.length < 2 ? "" : level[1]) {
+            case "ERROR", "FATAL" -> "<3>";
+            case "WARN" -> "<4>";
+            case "DEBUG", "TRACE" -> "<7>";
+            default -> "";
+        };
+        return prefix.isEmpty() ? lines : text(event.replaceAll("(?m)^", prefix));
     }
 
     /** Writes to standard output. Returns false if the lines were not written there. */

@@ -106,6 +106,13 @@ final class Loop implements AutoCloseable {
         }
     }
 
+    /** Whether the node is ending its membership on request. Thread-safe. */
+    boolean isLeaving() {
+        return !(local.phase() instanceof LocalState.Phase.Joining)
+                && !(local.phase() instanceof LocalState.Phase.In(_, var intent)
+                        && intent != LocalState.Intent.LEAVE);
+    }
+
     /** What this node knows of the resources that it serves without a majority. Thread-safe. */
     SortedMap<ResourceId, ResourceOnNode> served() {
         return local.stopgap().map(Stopgap::known).orElseGet(TreeMap::new);

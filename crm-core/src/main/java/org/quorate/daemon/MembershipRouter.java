@@ -62,7 +62,9 @@ final class MembershipRouter {
                 }
             }
             case MembershipEvent.LeaseEnded(var mine, var why) -> {
-                LOG.warn("lease ended incarnation={} why=\"{}\"", mine, why);
+                if (!to.loop().isLeaving()) {
+                    LOG.warn("lease ended incarnation={} why=\"{}\"", mine, why);
+                }
                 to.loop().offer(new NodeEvent.LeaseEnded(mine, why));
                 isQuorate = false;
                 to.control().quorate(false);

@@ -131,7 +131,11 @@ public final class Quorated {
         }
         return switch (SettingsFile.read(file, Program.folder())) {
             case SettingsFile.Result.Wrong(var problems) -> refused(problems);
-            case SettingsFile.Result.Read(var settings) -> work.applyAsInt(settings);
+            case SettingsFile.Result.Read(var settings, var warnings) -> {
+                warnings.forEach(warning -> err.println("quorated: "
+                        + "warning: " + Printable.text(warning.toString())));
+                yield work.applyAsInt(settings);
+            }
         };
     }
 

@@ -64,7 +64,7 @@ final class Rejoin {
                 problems.forEach(problem -> err.println("quorated: " + problem));
                 yield Quorated.REFUSED;
             }
-            case SettingsFile.Result.Read(var settings) -> rejoin(settings);
+            case SettingsFile.Result.Read(var settings, _) -> rejoin(settings);
         };
     }
 

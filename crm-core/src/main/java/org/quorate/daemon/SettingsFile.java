@@ -10,17 +10,18 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.codec.CodecException;
+import org.quorate.codec.SavedFile;
+import org.quorate.codec.SettingValue;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.WatchdogDevice;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.assembly.MemberRole;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.assembly.PeerSettings;
-import org.quorate.membership.assembly.MemberRole;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.Security;
-import org.quorate.codec.CodecException;
-import org.quorate.codec.SavedFile;
 import org.quorate.model.Problem;
 import org.quorate.model.Suggestion;
 
@@ -62,6 +63,8 @@ public final class SettingsFile {
     private final SortedMap<String, Integer> lines = new TreeMap<>();
     private final List<Problem> problems = new ArrayList<>();
 
+    private final List<Problem> warnings = new ArrayList<>();
+
     private SettingsFile(Path file) {
         this.file = file;
     }
@@ -69,7 +72,7 @@ public final class SettingsFile {
     /** The result of reading the file. */
     sealed interface Result {
 
-        record Read(DaemonSettings settings) implements Result {}
+        record Read(DaemonSettings settings, List<Problem> warnings) implements Result {}
 
         record Wrong(List<Problem> problems) implements Result {
 
@@ -128,7 +131,15 @@ public final class SettingsFile {
                     .orElse("; known: " + KEYS + " and peer.NAME"));
             return;
         }
-        if (values.put(key, text.substring(equals + 1).strip()) != null) {
+        var written = text.substring(equals + 1).strip();
+        var value = SettingValue.of(key, written, file.toAbsolutePath().resolveSibling(""));
+        if (!value.equals(SettingValue.plain(written))) {
+            warnings.add(new Problem(file + " line " + number, "the quotes or the comment count as part of "
+                    + "this path, because it exists; stop the daemon and rename it "
+                    + "to " + SettingValue.plain(written)));
+        }
+
+        if (values.put(key, value) != null) {
             problem(number, "'" + key + "' is set twice, first in line " + lines.get(key));
         }
         lines.put(key, number);
@@ -181,7 +192,7 @@ public final class SettingsFile {
         } catch (IllegalArgumentException e) {
             return wrong(file.toString(), String.valueOf(e.getMessage()));
         }
-        return new Result.Read(settings);
+        return new Result.Read(settings, List.copyOf(warnings));
     }
 
     private Tracking tracking() {

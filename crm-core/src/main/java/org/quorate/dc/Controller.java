@@ -12,6 +12,7 @@ import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Graces;
+import org.quorate.state.InFlight;
 import org.quorate.state.NodeStatus;
 import org.quorate.transition.Readiness;
 
@@ -78,7 +79,7 @@ public final class Controller {
     }
 
     /**
-     * Withdraws a decision that actions have {@linkplain Readiness#overtaken overtaken} while it was made. A
+     * Withdraws a decision that actions have {@linkplain InFlight#overtaken overtaken} while it was made. A
      * log without graces would adopt it, because an earlier release may have to replay that log.
      *
      * @param newest the state at the end of the decision
@@ -87,7 +88,7 @@ public final class Controller {
         for (var effect : step.effects()) {
             if (effect instanceof DcEffect.Propose(var number, Command.AdoptTransition adopt)
                     && !newest.hasGraces()
-                    && !Readiness.overtaken(newest.progress(), adopt.transition()).isEmpty()) {
+                    && !InFlight.overtaken(newest.progress(), adopt.transition()).isEmpty()) {
                 return new Step(step.state().withCluster(newest).answered(number)
                         .decided(Considered.NOTHING, now), List.of(new DcEffect.WakeAt(now)));
             }

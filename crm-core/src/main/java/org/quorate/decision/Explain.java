@@ -130,11 +130,19 @@ public final class Explain {
         var best = placement.candidates().stream().filter(c -> chosen.equals(Optional.of(c.node())))
                 .findFirst();
         for (var candidate : placement.candidates()) {
-            if (!chosen.equals(Optional.of(candidate.node()))) {
+            if (!chosen.equals(Optional.of(candidate.node())) && !isOn(placement, candidate.node())) {
                 result.add(other(placement, candidate, best.map(Candidate::score)));
             }
         }
         return result;
+    }
+
+    private static boolean isOn(Placement placement, NodeName node) {
+        return switch (placement.choice()) {
+            case Choice.OnEach(var spots, _) -> spots.stream().anyMatch(spot -> spot.node().equals(node));
+            case Choice.Untouched(var nodes, _) -> nodes.contains(node);
+            case Choice.On _,Choice.Nowhere _ -> false;
+        };
     }
 
     /** Explains a node that is not banned but has a negative score. */

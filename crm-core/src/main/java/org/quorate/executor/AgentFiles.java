@@ -17,7 +17,10 @@ import org.quorate.model.AgentName;
 final class AgentFiles {
 
     private static final String OURS = "quorate";
-    private static final Path PACKAGED_UNITS = Path.of("/usr/lib/systemd/system");
+    /** The unit folders outside /etc, with those of generators (systemd.unit(5)). */
+    private static final List<String> UNIT_FOLDERS = List.of("/usr/lib/systemd/system", "/lib/systemd/system",
+            "/usr/local/lib/systemd/system", "/run/systemd/system", "/run/systemd/transient",
+            "/run/systemd/generator.early", "/run/systemd/generator", "/run/systemd/generator.late");
     private static final String SERVICE = ".service";
 
     /** The supported standards. */
@@ -52,14 +55,16 @@ final class AgentFiles {
 
     /** Whether systemd knows the unit, or makes one from an init script. */
     boolean hasUnit(String type) {
-        var file = type.replaceFirst("@[^.]*", "@");
+        var template = type.replaceFirst("@.*?(\\.(?:service|socket|mount|timer|path|target))?$", "@$1");
         return Files.exists(initScripts().resolve(type)) || unitFolders()
-                .flatMap(folder -> Stream.of(folder.resolve(file), folder.resolve(file + SERVICE)))
+                .flatMap(folder -> Stream.of(type, type + SERVICE, template, template + SERVICE)
+                        .map(folder::resolve))
                 .anyMatch(Files::exists);
     }
 
     private Stream<Path> unitFolders() {
-        return Stream.of(settings.folders().etc().resolve("systemd/system"), PACKAGED_UNITS);
+        return Stream.concat(Stream.of(settings.folders().etc().resolve("systemd/system")),
+                UNIT_FOLDERS.stream().map(Path::of));
     }
 
     private Path initScripts() {

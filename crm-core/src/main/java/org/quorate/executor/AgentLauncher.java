@@ -42,6 +42,18 @@ final class AgentLauncher {
         this.checks = new StartedPlugins(settings.folders().run().resolve("checks"));
     }
 
+    /** One of the commands that stand in for Pacemaker's and Corosync's. */
+    Path helper(String name) {
+        return settings.folders().helpers().resolve(name);
+    }
+
+    /** Tells the neighbours that an address is here, as the agent does at its start. */
+    void announce(NodeAddress address) {
+        var ip = address.address().getHostAddress().replaceFirst("%.*", "");
+        var _ = command(List.of(helper("announce-address").toString(), address.nic(), ip, "5", "200"),
+                Duration.ofSeconds(5), new AgentRun());
+    }
+
     AgentFiles files() {
         return files;
     }
@@ -185,7 +197,10 @@ final class AgentLauncher {
 
     /** Runs a fence agent. It takes no arguments and reads its parameters from stdin. */
     Ended fence(Path file, String input, Duration timeout, AgentRun run) {
-        var spawn = new AgentProcess.Spawn(List.of(file.toString()), environment.common(), input);
+        var variables = environment.common();
+        // With this, the agents' library lifts its own limits of 3 to 20 s, and leaves the timeout to us.
+        variables.put("PCMK_service", "pacemaker-fenced");
+        var spawn = new AgentProcess.Spawn(List.of(file.toString()), variables, input);
         return launch(spawn, timeout, run, AgentOutput.LONGEST);
     }
 

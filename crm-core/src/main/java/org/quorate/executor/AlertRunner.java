@@ -2,9 +2,10 @@ package org.quorate.executor;
 
 import java.time.Instant;
 import java.time.temporal.ChronoField;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,6 +23,8 @@ public final class AlertRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AlertRunner.class);
     private static final String PREFIX = "CRM_alert_";
     private static final int AT_ONCE = 16;
+    /** A warning is logged whenever an alert falls that many events behind. */
+    private static final int BACKLOG = 20;
     /** The Pacemaker version whose variables we provide. Agents refuse to run without a version. */
     private static final String VERSION = "2.1.5";
     /** Formats the timestamp with date(1) before the agent runs. */
@@ -31,7 +34,8 @@ public final class AlertRunner implements AutoCloseable {
     private final AgentLauncher launcher;
     private final JobQueue jobs = new JobQueue(AT_ONCE);
     private final AtomicLong sequence = new AtomicLong();
-    private final Set<AgentRun> open = ConcurrentHashMap.newKeySet();
+    /** The alert of each event that waits or is being sent. */
+    private final Map<AgentRun, String> open = new ConcurrentHashMap<>();
 
     AlertRunner(AgentLauncher launcher) {
         this.launcher = launcher;
@@ -48,7 +52,11 @@ public final class AlertRunner implements AutoCloseable {
         variables.put(PREFIX + "timestamp_epoch", Long.toString(at.getEpochSecond()));
         variables.put(PREFIX + "timestamp_usec", Integer.toString(at.get(ChronoField.MICRO_OF_SECOND)));
         var run = new AgentRun();
-        open.add(run);
+        open.put(run, alert.id());
+        if (Collections.frequency(open.values(), alert.id()) == BACKLOG) {
+            LOG.warn("alert {} is {} events behind; check "
+                    + "{}", alert.id(), BACKLOG, Printable.line(alert.path()));
+        }
         if (!jobs.submit(JobQueue.Kind.OPERATION, alert.id() + " " + alert.recipient(),
                 () -> run(alert, variables, at, run))) {
             open.remove(run);
@@ -56,16 +64,27 @@ public final class AlertRunner implements AutoCloseable {
         }
     }
 
+    /** Drops the events of alerts that are no longer configured. */
+    public void keepOnly(Collection<Alert> alerts) {
+        var ids = alerts.stream().map(Alert::id).toList();
+        open.forEach((run, id) -> {
+            if (!ids.contains(id)) {
+                run.cancel();
+            }
+        });
+    }
+
     private void run(Alert alert, Map<String, String> variables, Instant at, AgentRun run) {
         var command = List.of("/bin/sh", "-c", STAMPED, alert.path(), at.toString(),
                 alert.meta().getOrDefault("timestamp-format", "%H:%M:%S.%06N"));
         launcher.command(command, variables, alert.timeout(), run).failure(alert.timeout())
+                .filter(_ -> !run.isCancelled())
                 .ifPresent(why -> LOG.warn("alert {} failed: {}", alert.id(), Printable.line(why)));
         open.remove(run);
     }
 
     @Override
     public void close() {
-        open.forEach(AgentRun::cancel);
+        open.keySet().forEach(AgentRun::cancel);
     }
 }

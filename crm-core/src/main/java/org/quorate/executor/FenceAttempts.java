@@ -76,7 +76,7 @@ final class FenceAttempts {
 
     private FenceOutcome attempt(FenceCall call, AgentMetadata metadata, AgentRun run) {
         var file = launcher.files().path(metadata.name()).orElseThrow();
-        var input = FenceRequest.lines(call, metadata);
+        var input = FenceRequest.lines(call, metadata) + corosyncStandIn(call.device(), metadata);
         var allowed = FenceTimes.timeout(call);
         long deadline = System.nanoTime() + allowed.toNanos();
         int retries = FenceTimes.retries(call, DEFAULT_RETRIES, MOST_RETRIES);
@@ -95,6 +95,14 @@ final class FenceAttempts {
                     words(outcome, call.device()));
         }
         return run.isCancelled() ? CANCELLED : outcome;
+    }
+
+    /** Without a {@code key}, fence_scsi makes one from Corosync's names and numbers. */
+    private String corosyncStandIn(FenceDevice device, AgentMetadata metadata) {
+        var name = "corosync_cmap_path";
+        return metadata.parameter(name).isPresent() && device.parameter(name).isEmpty()
+                ? name + "=" + launcher.helper("corosync-cmapctl") + "\n"
+                : "";
     }
 
     /** Formats the outcome for the log: one line, with the device's secrets masked. */

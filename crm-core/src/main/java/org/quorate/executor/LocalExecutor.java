@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -35,7 +36,7 @@ import org.quorate.node.isolation.GuardOrders;
  */
 public final class LocalExecutor implements AutoCloseable {
 
-    private static final int SWEEP_SECONDS = 10;
+    private static final int THROTTLE_SECONDS = 10;
 
     /**
      * The receivers of results. They run on executor threads, must be quick, and must not wait for the
@@ -53,6 +54,7 @@ public final class LocalExecutor implements AutoCloseable {
     private final InstalledAgents catalog;
     private final Validations validations;
     private final AlertRunner alerts;
+    private final AgentLauncher launcher;
     private final ProcessFenceRunner fencing;
     private final ResourceProcesses processes;
     private final ResourceTraces traces;
@@ -70,7 +72,7 @@ public final class LocalExecutor implements AutoCloseable {
         timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("executor-timer").daemon().factory());
         var output = new OutputFolder(settings.output());
-        var launcher = new AgentLauncher(settings, cgroups, output, vault);
+        launcher = new AgentLauncher(settings, cgroups, output, vault);
         jobs = new JobQueue(settings.parallel());
         throttle = new Throttle(settings.parallel(), Throttle::loadOfThisMachine, jobs::allow);
         catalog = new InstalledAgents(launcher);
@@ -99,9 +101,13 @@ public final class LocalExecutor implements AutoCloseable {
         runner = new ProcessAgentRunner(new Reloads(operations, catalog), jobs, monitors, traces,
                 reports.operations());
         fencing = new ProcessFenceRunner(attempts, reports.fencing());
-        var _ = timer.scheduleWithFixedDelay(throttle::update, SWEEP_SECONDS, SWEEP_SECONDS,
+        var _ = timer.scheduleWithFixedDelay(throttle::update, THROTTLE_SECONDS, THROTTLE_SECONDS,
                 TimeUnit.SECONDS);
-        var _ = timer.scheduleWithFixedDelay(output::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+        sweep(output, Duration.ZERO);
+    }
+
+    private void sweep(OutputFolder output, Duration after) {
+        var _ = timer.schedule(() -> sweep(output, output.sweep()), after.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -190,9 +196,10 @@ public final class LocalExecutor implements AutoCloseable {
         return pauses;
     }
 
-    /** Announces a resource's IPv4 addresses again, in the background. */
+    /** Announces a resource's addresses again, in the background. */
     public void announce(String resource) {
-        Thread.ofVirtual().name("announce").start(() -> traces.announceAddresses(resource));
+        Thread.ofVirtual().name("announce")
+                .start(() -> traces.announceAddresses(resource).forEach(launcher::announce));
     }
 
     /** Ends the recurring monitors of a resource, as its stop would. */

@@ -3,6 +3,7 @@ package org.quorate.executor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,6 +18,9 @@ final class OutputFolder {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutputFolder.class);
 
+    private static final Duration FLOODED = Duration.ofMillis(20);
+
+    private static final Duration QUIET = Duration.ofSeconds(1);
     private final Path folder;
     private final Set<Path> inUse = ConcurrentHashMap.newKeySet();
     private final AtomicLong number = new AtomicLong(ProcessHandle.current().pid() << 32);
@@ -37,21 +41,31 @@ final class OutputFolder {
         inUse.remove(output.file());
     }
 
-    /** Truncates or removes the files that services inherited. Call it every few seconds. */
-    void sweep() {
+    /**
+     * Truncates or removes the files that services inherited. Returns when to do that again, which is soon
+     * while a service prints without pause.
+     */
+    Duration sweep() {
+        long longest = 0;
         try (var files = Files.newDirectoryStream(folder)) {
             for (var file : files) {
                 if (inUse.contains(file)) {
                     continue;
                 }
+                long length = file.toFile().length();
                 if (!Posix.hasWriter(file)) {
                     AgentOutput.delete(file);
-                } else if (file.toFile().length() > AgentOutput.KEPT) {
+                    continue;
+                }
+
+                longest = Math.max(longest, length);
+                if (length > AgentOutput.KEPT) {
                     AgentOutput.cut(file);
                 }
             }
         } catch (IOException e) {
             LOG.warn("cannot clean up output folder={}: {}", folder, e.getMessage());
         }
+        return longest > AgentOutput.KEPT ? FLOODED : QUIET;
     }
 }

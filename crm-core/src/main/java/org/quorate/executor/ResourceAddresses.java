@@ -179,6 +179,12 @@ final class ResourceAddresses {
         }
     }
 
+    /** The IPv6 addresses that a resource added. */
+    List<NodeAddress> version6(String resource) {
+        return brought.getOrDefault(resource, Set.of()).stream()
+                .filter(address -> !(address.address() instanceof Inet4Address)).toList();
+    }
+
     /** Whether the resource needs addresses to run. */
     boolean has(AgentCall call) {
         return address(call).isPresent() || brought.containsKey(call.resource());

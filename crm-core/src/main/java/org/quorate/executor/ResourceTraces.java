@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -127,8 +128,10 @@ final class ResourceTraces {
         addresses.withdraw(resource);
     }
 
-    void announceAddresses(String resource) {
+    /** Announces the IPv4 addresses of a resource, and returns the others. */
+    List<NodeAddress> announceAddresses(String resource) {
         addresses.announce(resource);
+        return addresses.version6(resource);
     }
 
     void restoreAddresses(String resource) {

@@ -19,19 +19,20 @@ public final class Secrets {
     /** A shorter value would match unrelated words. */
     private static final int SHORTEST = 4;
 
+    // The patterns never go back, and a name is tried only from its first character. So they take linear
+    // time.
     /**
      * Matches {@code password=x} and {@code password="x y"}, in commands and in the output of
      * {@code configure show}.
      */
     private static final Pattern PAIR = Pattern
-            .compile("([\\w.-]+)=(\"(?:[^\"\\\\]|\\\\.)*\"|'[^']*'|[^\\s\"'][^\\s]*)");
+            .compile("(?<![\\w.-])([\\w.-]++)=(\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'|[^\\s\"']\\S*+)");
     /** Matches {@code param web set password x}. */
     private static final Pattern SET = Pattern
-            .compile("(\\sset\\s+)([\\w.-]+)(\\s+)(\"[^\"]*\"|'[^']*'|\\S+)");
+            .compile("(\\sset\\s++)([\\w.-]++)(\\s++)(\"[^\"]*+\"|'[^']*+'|\\S++)");
     /** Matches {@code <nvpair id="i" name="password" value="x"/>}. */
     private static final Pattern XML = Pattern
-            .compile("(<nvpair\\b[^>]*\\bname=\"([^\"]*)\"[^>]*\\bvalue=\")([^\"]*)");
-
+            .compile("(<nvpair\\b(?>[^<>]*?\\bname=\")([^\"<]*+)\"(?>[^<>]*?\\bvalue=\"))([^\"]*+)");
     private static final Pattern SEALED_VALUE = Pattern.compile("^([\"']?" + SEALED + ")[\\w*-]*");
 
     /** Parameters that the cluster reads to find or kill the processes and addresses of a resource. */

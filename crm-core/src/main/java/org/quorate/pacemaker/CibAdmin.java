@@ -49,6 +49,7 @@ final class CibAdmin {
             case "replace" -> files.change(root, replace(root, input()));
             case "delete", "delete-all" -> files.change(root, delete(root, what.equals("delete-all")));
             case "patch" -> files.change(root, CibPatch.apply(root, input()));
+            case "upgrade" -> ToolStep.Says.NOTHING; // The CIB always has the newest schema.
             default -> throw new Refused(CrmExit.NOT_IMPLEMENTED, "--" + what + " is not supported");
         };
     }
@@ -121,7 +122,13 @@ final class CibAdmin {
                 known -> Tree.merged(known, input));
     }
 
-    private Element replace(Element root, Element input) {
+    /** Of a whole CIB only the section of {@code --scope} is taken, by default the configuration. */
+    private Element replace(Element root, Element whole) {
+        var section = given.text("scope").orElse("configuration");
+        var input = whole.is("cib")
+                ? whole.tree().filter(element -> element.is(section)).findFirst()
+                        .orElseThrow(() -> new Refused(CrmExit.DATA, "the input has no section " + section))
+                : whole;
         return Tree.changed(root, find(root, input).orElseThrow(() -> isMissing(input)), _ -> input);
     }
 

@@ -79,7 +79,7 @@ final class CibPatch {
         }
         var source = diff.child("version").flatMap(version -> version.child("source"))
                 .map(version -> version.attribute("epoch", "")).orElse("");
-        if (!source.equals(root.attribute("epoch", ""))) {
+        if (!source.isEmpty() && !source.equals(root.attribute("epoch", ""))) {
             throw new Refused(CrmExit.OLD, "the difference is from version " + source
                     + " of the configuration, which is at " + root.attribute("epoch", "") + " by now");
         }

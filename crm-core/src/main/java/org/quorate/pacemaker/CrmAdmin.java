@@ -17,7 +17,7 @@ final class CrmAdmin {
             case "nodes" -> new ToolStep.Says(CrmExit.OK,
                     MonitorText.text(cluster.nodes().stream().map(node -> given.has("quiet")
                             ? node.value()
-                            : "member node: " + node + " (" + LocalCluster.number(node) + ")").toList()),
+                            : "member node: " + node + " (" + cluster.id(node) + ")").toList()),
                     "");
             case "pacemakerd" -> ToolStep.Says.out("Status of pacemakerd: 'Pacemaker is running'");
             default -> status(given, cluster);

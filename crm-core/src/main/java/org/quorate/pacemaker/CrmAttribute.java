@@ -133,11 +133,20 @@ final class CrmAttribute {
     // ----- queries
 
     private ToolStep query() {
-        var value = value().or(() -> given.text("default")).orElseThrow(() -> new Refused(CrmExit.NO_SUCH,
-                "'" + name + "' is not set" + (isOfNode() ? " on node " + node() : "")));
+        var value = value().or(this::written).or(() -> given.text("default"))
+                .orElseThrow(() -> new Refused(CrmExit.NO_SUCH,
+                        "'" + name + "' is not set" + (isOfNode() ? " on node " + node() : "")));
         return ToolStep.Says.out(given.has("quiet")
                 ? value
                 : "scope=" + scope.word + "  name=" + name + " value=" + value);
+    }
+
+    /** The options that Pacemaker's DC writes. Tools wait for them. */
+    private Optional<String> written() {
+        return Optional
+                .ofNullable(
+                        Map.of("dc-version", Tools.VERSION, "cluster-infrastructure", "quorate").get(name))
+                .filter(_ -> scope == Scope.CRM_CONFIG && !cluster.dc().isEmpty());
     }
 
     private boolean isOfNode() {

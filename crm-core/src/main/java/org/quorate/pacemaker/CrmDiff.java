@@ -22,7 +22,9 @@ final class CrmDiff {
         var difference = CibPatch.between(cib(given, files, "original"), cib(given, files, "new"));
         return difference.children().size() == 1
                 ? ToolStep.Says.NOTHING
-                : new ToolStep.Says(CrmExit.ERROR, ElementText.indented(difference), "");
+                : new ToolStep.Says(CrmExit.ERROR, ElementText.indented(given.has("no-version")
+                        ? difference.withChildren(difference.children("change"))
+                        : difference), "");
     }
 
     private static Cib cib(Given given, Files files, String name) {

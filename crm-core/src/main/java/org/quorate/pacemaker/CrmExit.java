@@ -4,6 +4,8 @@ package org.quorate.pacemaker;
 public enum CrmExit {
 
     OK(0), ERROR(1),
+    /** Of corosync-quorumtool. */
+    NOT_QUORATE(2),
     /** Pacemaker has the option, but it is not supported here. */
     NOT_IMPLEMENTED(3),
     /** The command line is wrong. */

@@ -1,57 +1,81 @@
 package org.quorate.pacemaker;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
 import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.pacemaker.ToolOptions.Value;
+import org.quorate.state.Fencing;
 
 /** {@code crm_mon}: the state of the cluster. */
 final class CrmMon {
 
     static final ToolOptions OPTIONS = ToolOptions.common().flag("one-shot", "-1").flag("as-xml", "-X")
             .value("output-as").flag("inactive", "-r").flag("disable-ncurses", "-N")
-            .flag("show-node-attributes", "-A").flag("neg-locations", "-L").flag("daemonize", "-d")
+            .flag("show-node-attributes", "-A").with(Value.PERHAPS, "neg-locations", "-L")
+            .flag("daemonize", "-d")
             .value("as-html", "-h").value("output-to").value("pid-file", "-p").value("interval", "-i")
-            .flag("quiet", "-Q");
+            .flag("quiet", "-Q", "-q").flag("failcounts", "-f").flag("group-by-node", "-n")
+            .flag("operations", "-o")
+            .flag("timing-details", "-t").flag("tickets", "-c").flag("show-detail", "-R")
+            .flag("hide-headers", "-D")
+            .with(Value.PERHAPS, "fence-history", "-m").flag("simple-status", "-s").flag("brief", "-b")
+            .flag("pending", "-j").flag("text-fancy").value("include", "-I").value("exclude", "-U")
+            .value("node")
+            .value("resource");
+
+    private static final String API_VERSION = "2.25";
 
     private CrmMon() {}
 
     /** Produces one report. With {@code -d}, the client command calls this repeatedly. */
     static ToolStep run(Given given, Files files) {
+        var format = format(given);
         var report = Report.of(files.cibOrLive(), files.cluster().now());
-        var page = given.text("as-html").or(() -> given.text("output-to").filter(_ -> isHtml(given)));
-        if (page.isPresent()) {
-            return new ToolStep.Writes(page.get(), html(report, given.text("interval").orElse("")),
-                    ToolStep.Says.NOTHING);
+        var display = Display.of(given, files.zone(), format.equals("xml"));
+        var fencings = files.cibFile().isPresent() ? List.<Fencing>of() : files.cluster().state().fencings();
+        var text = new MonitorText(report, display, fencings);
+        if (given.has("simple-status")) {
+            var line = text.simple();
+            return new ToolStep.Says(line.startsWith("CLUSTER "
+                    + "OK") ? CrmExit.OK : CrmExit.ERROR, line + "\n", "");
         }
-        return new ToolStep.Says(CrmExit.OK, isXml(given)
-                ? ElementText.indented(MonitorXml.of(report))
-                : isHtml(given) ? html(report, "") : MonitorText.of(report), "");
+        var output = switch (format) {
+            case "xml" -> xml(given, files.call(), new MonitorXml(report, display, fencings).sections());
+            case "html" -> html(text.whole(), given.text("interval").orElse("5"));
+            default -> text.whole();
+        };
+        return given.text("as-html").or(() -> given.text("output-to")).filter(path -> !path.equals("-"))
+                .<ToolStep>map(path -> new ToolStep.Writes(path, output, ToolStep.Says.NOTHING))
+                .orElseGet(() -> new ToolStep.Says(CrmExit.OK, output, ""));
     }
 
-    private static boolean isHtml(Given given) {
-        return given.text("output-as").filter("html"::equals).isPresent();
+    private static String format(Given given) {
+        var format = given.has("as-html")
+                ? "html"
+                : given.text("output-as").orElse(given.has("as-xml") ? "xml" : "text");
+        if (!List.of("text", "console", "html", "xml").contains(format)) {
+            throw new Refused(CrmExit.USAGE,
+                    "there is no output format '" + format + "'; there are text, html and xml");
+        }
+        return format;
+    }
+
+    /** Only the older option {@code --as-xml} has the root {@code crm_mon}. */
+    private static String xml(Given given, Invocation call, List<Element> sections) {
+        return ElementText.indented(given.has("as-xml")
+                ? Element.of("crm_mon", "version", Tools.VERSION).withChildren(sections)
+                : Element.of("pacemaker-result", "api-version", API_VERSION, "request",
+                        call.command() + " " + String.join(" ", call.arguments())).withChildren(sections)
+                        .withChild(Element.of("status", "code", "0", "message", "OK")));
     }
 
     /** Renders an HTML page. Its refresh interval matches the interval at which it is rewritten. */
-    private static String html(Report report, String interval) {
-        var head = Element.of("head").withChildren(List.of(
-                new Element("title", new LinkedHashMap<>(), List.of(), "Cluster status"),
-                Element.of("meta", "http-equiv", "refresh", "content", interval.isEmpty() ? "5" : interval)));
-        var body = Element.of("body").withChildren(
-                List.of(new Element("pre", new LinkedHashMap<>(), List.of(), MonitorText.of(report))));
-        return "<!DOCTYPE html>\n" + ElementText.line(Element.of("html").withChildren(List.of(head, body)))
-                + "\n";
-    }
-
-    private static boolean isXml(Given given) {
-        var format = given.text("output-as").orElse(given.has("as-xml") ? "xml" : "text");
-        return switch (format) {
-            case "xml" -> true;
-            case "text", "console", "html" -> false;
-            default -> throw new Refused(CrmExit.USAGE,
-                    "there is no output format '" + format + "'; there are text, html and xml");
-        };
+    private static String html(String text, String interval) {
+        var head = Element.of("head").withChildren(List.of(Element.of("title").withText("Cluster status"),
+                Element.of("meta", "http-equiv", "refresh", "content", interval)));
+        var body = Element.of("body").withChild(Element.of("pre").withText(text));
+        return "<!DOCTYPE "
+                + "html>\n" + ElementText.line(Element.of("html").withChildren(List.of(head, body))) + "\n";
     }
 }

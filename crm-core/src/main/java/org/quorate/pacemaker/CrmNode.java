@@ -32,7 +32,7 @@ final class CrmNode {
             return ToolStep.Says.out(cluster.quorum() == Quorum.HELD ? "1" : "0");
         }
         if (given.has("cluster-id")) {
-            return ToolStep.Says.out(Long.toString(LocalCluster.number(cluster.self())));
+            return ToolStep.Says.out(Long.toString(cluster.id(cluster.self())));
         }
         if (given.has("name-for-id")) {
             return ToolStep.Says.out(nameOf(given.needed("name-for-id"), cluster));
@@ -44,13 +44,13 @@ final class CrmNode {
     }
 
     private static String line(LocalCluster cluster, NodeName node) {
-        return LocalCluster.number(node) + " " + node + " " + (cluster.isReachable(node) ? "member" : "lost")
+        return cluster.id(node) + " " + node + " " + (cluster.isReachable(node) ? "member" : "lost")
                 + "\n";
     }
 
     private static String nameOf(String number, LocalCluster cluster) {
         return cluster.nodes().stream()
-                .filter(node -> Long.toString(LocalCluster.number(node)).equals(number))
+                .filter(node -> Long.toString(cluster.id(node)).equals(number))
                 .map(NodeName::value).findFirst().orElseThrow(
                         () -> new Refused(CrmExit.NO_SUCH, "there is no node with the number " + number));
     }

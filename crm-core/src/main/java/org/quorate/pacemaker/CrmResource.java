@@ -1,10 +1,14 @@
 package org.quorate.pacemaker;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.cib.Element;
-import org.quorate.membership.NodeName;
+import org.quorate.cib.ElementText;
+import org.quorate.model.Durations;
+import org.quorate.model.OptionCatalog;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.pacemaker.ToolOptions.Given;
@@ -22,9 +26,22 @@ final class CrmResource {
             .flag("utilization", "-z").flag("ban", "-B").flag("clear", "-U", "--un-move")
             .flag("cleanup", "-C")
             .flag("refresh", "-R").flag("fail", "-F").flag("quiet", "-Q").flag("force", "-f")
-            .value("operation", "-n").value("interval", "-I").flag("promoted", "--master");
+            .value("operation", "-n").value("interval", "-I").flag("promoted", "--master")
+            .flag("move", "-M").value("lifetime", "-u").flag("expired", "-e").flag("restart").flag("wait")
+            .value("timeout", "-T").flag("query-xml", "-q", "--query-xml-raw", "-w").flag("list-standards")
+            .flag("list-ocf-providers").value("list-agents").value("list-ocf-alternatives")
+            .value("show-metadata")
+            .value("resource-type", "-t").value("set-name", "-s").value("nvpair", "-i").flag("force-check")
+            .flag("force-start").flag("force-stop").flag("force-promote").flag("force-demote");
 
-    private static final String BAN = "cli-ban-";
+    /** Pacemaker's default for {@code --wait}. */
+    private static final Duration LONGEST_WAIT = Duration.ofHours(1);
+    private static final List<String> COMMANDS = Stream.concat(Stream.of("list", "locate", "list-raw",
+            "list-operations", "list-all-operations", "query-xml", "get-parameter", "set-parameter",
+            "delete-parameter", "ban", "move", "clear", "cleanup", "refresh", "fail", "restart", "wait",
+            "force-check",
+            "force-start", "force-stop", "force-promote", "force-demote"), AgentQueries.OPTIONS.stream())
+            .toList();
 
     private final Given given;
     private final Files files;
@@ -39,9 +56,14 @@ final class CrmResource {
     }
 
     private ToolStep step() {
-        var what = given.oneOf("list", "locate", "list-raw", "list-operations", "list-all-operations",
-                "get-parameter", "set-parameter", "delete-parameter", "ban", "clear", "cleanup", "refresh",
-                "fail");
+        var what = given.oneOf(COMMANDS.toArray(String[]::new));
+        if (AgentQueries.OPTIONS.contains(what)) {
+            return AgentQueries.run(what, given, files.around().agents());
+        }
+        if (what.startsWith("force-")) {
+            throw new Refused(CrmExit.NOT_IMPLEMENTED, "an agent is run by hand with: crm maintenance action "
+                    + resource() + " " + what.substring("force-".length()).replace("check", "monitor"));
+        }
         return switch (what) {
             case "locate" -> locate();
             case "list-raw" -> lines(report().cluster().primitives().stream().map(Report::name).distinct()
@@ -50,12 +72,16 @@ final class CrmResource {
             case "get-parameter" -> value();
             case "set-parameter" -> set(given.needed(what), Optional.of(given.needed("parameter-value")));
             case "delete-parameter" -> set(given.needed(what), Optional.empty());
-            case "ban" -> ban();
-            case "clear" -> clear();
+            case "query-xml" -> definitionText();
+            case "ban" -> new CliConstraints(given, files).ban();
+            case "move" -> new CliConstraints(given, files).move();
+            case "clear" -> new CliConstraints(given, files).clear();
+            case "wait" -> new ToolStep.Settles(Optional.empty(), timeout(), ToolStep.Says.NOTHING);
+            case "restart" -> restart();
             case "cleanup" -> forget(Command.What.CLEANUP);
             case "refresh" -> forget(Command.What.REFRESH);
             case "fail" -> fail();
-            default -> lines(MonitorText.resources(report()));
+            default -> lines(new ResourceLines(report(), Display.RESOURCES).section());
         };
     }
 
@@ -110,15 +136,50 @@ final class CrmResource {
         return lines;
     }
 
+    /** A value may come from a group, a clone, a template or the defaults. */
     private ToolStep value() {
         var name = given.needed("get-parameter");
-        var root = files.cibOrLive().root();
-        var resource = Tree.at(root, definition(root));
-        return resource.children(sets()).stream().flatMap(set -> set.children("nvpair").stream())
+        var report = report();
+        var resource = report.named(resource()).getFirst();
+        var found = given.has("meta")
+                ? resource.meta(OptionCatalog.META.canonical(name)).or(() -> resource.meta(name))
+                : inherited(resource, name);
+        return found.map(ToolStep.Says::out).orElseGet(() -> new ToolStep.Says(CrmExit.OK, "",
+                "crm_resource: '" + name + "' is not set for '" + resource() + "'\n"));
+    }
+
+    private Optional<String> inherited(ScheduledResource resource, String name) {
+        return resource.xml().children(sets()).stream().flatMap(set -> set.children("nvpair").stream())
                 .filter(pair -> pair.attribute("name", "").equals(name)).findFirst()
-                .map(pair -> ToolStep.Says.out(pair.attribute("value", "")))
-                .orElseGet(() -> new ToolStep.Says(CrmExit.OK, "", "crm_resource: '" + name
-                        + "' is not set for '" + resource() + "'\n"));
+                .map(pair -> pair.attribute("value", ""))
+                .or(() -> resource.parent().flatMap(parent -> inherited(parent, name)));
+    }
+
+    private ToolStep definitionText() {
+        var root = files.cibOrLive().root();
+        return new ToolStep.Says(CrmExit.OK,
+                "Resource XML:\n" + ElementText.indented(Tree.at(root, definition(root))), "");
+    }
+
+    private Duration timeout() {
+        return given.text("timeout")
+                .map(text -> Durations.parse(text).filter(time -> time.compareTo(LONGEST_WAIT) <= 0)
+                        .orElseThrow(() -> new Refused(CrmExit.USAGE,
+                                "--timeout '" + text + "' is not a duration of "
+                                        + "up to 1 h")))
+                .orElse(LONGEST_WAIT);
+    }
+
+    private ToolStep restart() {
+        var named = report().named(resource());
+        if (named.stream().noneMatch(Report::isActive)) {
+            throw new Refused(CrmExit.NO_SUCH, resource() + " is not running anywhere and so cannot be "
+                    + "restarted");
+        }
+        var id = new ResourceId(Report.name(named.getFirst()));
+        return new ToolStep.Settles(
+                Optional.of(key -> new Command.RestartResource(key, id, files.cluster().now())),
+                timeout(), ToolStep.Says.NOTHING);
     }
 
     private String sets() {
@@ -157,46 +218,6 @@ final class CrmResource {
             return resource.withChildren(children);
         });
         return files.change(root, after);
-    }
-
-    /** Adds a location with an id that {@code --clear} recognizes. */
-    private ToolStep ban() {
-        var resource = report().named(resource()).getFirst();
-        var node = given.text("node").map(files.cluster()::node).orElseGet(() -> whereItRuns(resource));
-        var top = Report.name(resource.top());
-        var constraint = Element.of("rsc_location", "id", BAN + top + "-on-" + node, "rsc", top, "node",
-                node.value(), "score", "-INFINITY");
-        return change(constraints -> {
-            var kept = new ArrayList<>(constraints);
-            kept.removeIf(known -> known.id().equals(constraint.id()));
-            kept.add(constraint);
-            return kept;
-        });
-    }
-
-    private NodeName whereItRuns(ScheduledResource resource) {
-        var places = Report.places(resource);
-        if (places.size() != 1) {
-            throw new Refused(CrmExit.USAGE,
-                    "'" + resource() + "' runs on " + places.size() + " nodes; name one with --node");
-        }
-        return Report.nodeName(places.getFirst().node());
-    }
-
-    private ToolStep clear() {
-        var top = Report.name(report().named(resource()).getFirst().top());
-        var begin = BAN + top + "-on-" + given.text("node").orElse("");
-        return change(constraints -> constraints.stream().filter(constraint -> given.has("node")
-                ? !constraint.id().equals(begin)
-                : !constraint.id().startsWith(begin)).toList());
-    }
-
-    private ToolStep change(java.util.function.UnaryOperator<List<Element>> change) {
-        var root = files.cibOrLive().root();
-        var section = Tree.find(root, element -> element.is("constraints")).orElseThrow(
-                () -> new Refused(CrmExit.DATA, "there is no section constraints"));
-        return files.change(root, Tree.changed(root, section,
-                constraints -> constraints.withChildren(change.apply(constraints.children()))));
     }
 
     private ToolStep forget(Command.What what) {

@@ -1,5 +1,7 @@
 package org.quorate.pacemaker;
 
+import java.time.ZoneId;
+import java.time.DateTimeException;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.cib.Cib;
@@ -11,7 +13,7 @@ import org.quorate.model.Difference;
 import org.quorate.model.LeadingNumber;
 
 /** Gives a command the contents of the caller's files. */
-record Files(Invocation call, LocalCluster cluster, Xml xml) {
+record Files(Invocation call, LocalCluster cluster, Surroundings around) {
 
     /** Thrown if the command needs a file that the caller has not sent yet. */
     static final class Wanted extends RuntimeException {
@@ -39,9 +41,18 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
         return content;
     }
 
+    /** The caller's time zone. */
+    ZoneId zone() {
+        try {
+            return call.variable("TZ").map(ZoneId::of).orElse(around.zone());
+        } catch (DateTimeException e) {
+            return around.zone();
+        }
+    }
+
     Element read(String where, String text) {
         try {
-            return xml.read(text);
+            return around.xml().read(text);
         } catch (Xml.Unreadable e) {
             throw new Refused(CrmExit.DATA, where + ": " + e.getMessage());
         }
@@ -49,7 +60,7 @@ record Files(Invocation call, LocalCluster cluster, Xml xml) {
 
     List<List<Integer>> select(Element root, String xpath) {
         try {
-            return xml.select(root, xpath);
+            return around.xml().select(root, xpath);
         } catch (Xml.Unreadable e) {
             throw new Refused(CrmExit.USAGE, "--xpath: " + e.getMessage());
         }

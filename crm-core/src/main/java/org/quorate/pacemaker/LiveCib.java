@@ -1,5 +1,6 @@
 package org.quorate.pacemaker;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +14,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.pacemaker.LocalCluster.Quorum;
 
 /** Writes the live cluster as a Pacemaker CIB, with configuration and status. */
-final class LiveCib {
+public final class LiveCib {
 
     /** The feature set that is also passed to agents. Some read it from the CIB. */
     private static final String FEATURE_SET = "3.19.0";
@@ -25,7 +26,7 @@ final class LiveCib {
         this.cluster = cluster;
     }
 
-    static Cib of(LocalCluster cluster) {
+    public static Cib of(LocalCluster cluster) {
         return new Cib(new LiveCib(cluster).root());
     }
 
@@ -37,13 +38,23 @@ final class LiveCib {
         if (!tickets.children().isEmpty()) {
             status.add(tickets);
         }
-        return Element
-                .of("cib", "crm_feature_set", FEATURE_SET, "validate-with", SCHEMA, "epoch",
-                        Long.toString(cluster.state().cib().version()), "num_updates", "0", "admin_epoch",
-                        "0", "have-quorum", cluster.quorum() == Quorum.HELD ? "1" : "0", "dc-uuid", cluster
-                                .nodes().stream().filter(node -> node.value().equals(cluster.dc()))
-                                .map(this::id).findFirst().orElse(cluster.dc()))
+        return lastChange(Element.of("cib", "crm_feature_set", FEATURE_SET, "validate-with", SCHEMA, "epoch",
+                Long.toString(cluster.state().cib().version()), "num_updates", "0", "admin_epoch",
+                "0", "have-quorum", cluster.quorum() == Quorum.HELD ? "1" : "0", "dc-uuid", cluster
+                        .nodes().stream().filter(node -> node.value().equals(cluster.dc()))
+                        .map(this::id).findFirst().orElse(cluster.dc())))
                 .withChildren(List.of(configuration(), Element.of("status").withChildren(status)));
+    }
+
+    private Element lastChange(Element root) {
+        var history = cluster.state().cib().history();
+        if (history.isEmpty()) {
+            return root;
+        }
+        var last = history.getLast();
+        return root.with("cib-last-written", Report.time(last.at(), ZoneOffset.UTC))
+                .with("update-origin", last.origin().node()).with("update-client", last.origin().client())
+                .with("update-user", last.origin().user());
     }
 
     /** The configuration with all nodes, including those that have no entry in it. */
@@ -56,20 +67,22 @@ final class LiveCib {
     private Element withAll(Element nodes) {
         var known = new TreeSet<String>();
         nodes.children("node").forEach(node -> known.add(node.attribute("uname", "")));
-        var all = new ArrayList<>(nodes.children());
+        var all = new ArrayList<Element>();
+        nodes.children().forEach(node -> all.add(NodeName.isValid(node.attribute("uname", ""))
+                ? node.with("id", id(new NodeName(node.attribute("uname", ""))))
+                : node));
         cluster.nodes().stream().map(NodeName::value).filter(name -> !known.contains(name))
-                .forEach(name -> all.add(Element.of("node", "id", name, "uname", name)));
+                .forEach(name -> all.add(Element.of("node", "id", id(new NodeName(name)), "uname", name)));
         return nodes.withChildren(all);
     }
 
-    /** The node's name, unless an imported configuration gave it a numeric id. */
     private String id(NodeName node) {
-        return cluster.state().configuration().node(node).flatMap(entry -> entry.extras().attribute("id"))
-                .orElse(node.value());
+        return Long.toString(cluster.id(node));
     }
 
     private Element nodeState(NodeName node) {
-        var state = Element.of("node_state", "id", id(node), "uname", node.value());
+        var state = Element.of("node_state", "id", id(node), "uname", node.value(), SavedStatus.ORIGIN,
+                SavedStatus.DAEMON);
         boolean isReachable = cluster.isReachable(node);
         // An unclean node is offline but expected. DRBD's handler polls until one of the two changes.
         var seen = state.with("in_ccm", Boolean.toString(isReachable))

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 import org.quorate.membership.NodeName;
+import org.quorate.model.Numbers;
 import org.quorate.model.Suggestion;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
@@ -59,6 +60,12 @@ public record LocalCluster(ClusterState state, NodeName self, String dc, Quorum 
         return nodes().stream().filter(node -> node.value().equalsIgnoreCase(name)).findFirst()
                 .orElseThrow(() -> new Refused(CrmExit.NO_SUCH, "there is no node '" + name + "'"
                         + Suggestion.hint(name, nodes().stream().map(NodeName::value).toList())));
+    }
+
+    /** The node's number in an imported configuration, else that of {@link #number}. */
+    long id(NodeName node) {
+        return state.configuration().node(node).flatMap(entry -> entry.extras().attribute("id"))
+                .filter(id -> Numbers.isWhole(id, 10)).map(Long::valueOf).orElseGet(() -> number(node));
     }
 
     /** A numeric node id, derived from the name. Agents use it, for example, as a reservation key. */

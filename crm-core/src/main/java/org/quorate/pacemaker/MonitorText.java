@@ -1,71 +1,286 @@
 package org.quorate.pacemaker;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.quorate.policy.cluster.Clone;
+import java.util.stream.Stream;
+import org.quorate.cib.Element;
+import org.quorate.model.Durations;
+import org.quorate.model.Printable;
+import org.quorate.model.Role;
+import org.quorate.pacemaker.Display.Section;
+import org.quorate.pacemaker.Display.Style;
+import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
+import org.quorate.state.Fencing;
+import org.quorate.state.Progress;
 
-/** The state of a cluster as {@code crm_mon -1} and {@code crm_resource --list} print it. */
-final class MonitorText {
+/**
+ * The state of a cluster as {@code crm_mon -1} prints it. Checks search its lines.
+ *
+ * @param fencings the fencing history, oldest first
+ */
+record MonitorText(Report report, Display display, List<Fencing> fencings) {
 
-    private MonitorText() {}
-
-    static String of(Report report) {
-        var lines = new ArrayList<String>();
-        var dc = report.cluster().nodes().stream().filter(node -> node.is(Node.Flag.DC)).map(Node::name)
-                .findFirst().orElse("NONE");
-        lines.add("Cluster Summary:");
-        lines.add("  * Current DC: " + dc + " - partition "
-                + (report.cluster().hasQuorum() ? "with quorum" : "WITHOUT quorum"));
-        lines.add("");
-        lines.add("Node List:");
-        report.cluster().nodes().forEach(node -> lines.add("  * Node " + node.name() + ": " + state(node)));
-        lines.add("");
-        lines.addAll(resources(report));
-        return text(lines);
-    }
+    private static final String ITEM = "  * ";
 
     static String text(List<String> lines) {
         return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
-    private static String state(Node node) {
-        var state = (node.is(Node.Flag.UNCLEAN) ? "UNCLEAN " : "")
-                + (node.is(Node.Flag.ONLINE) ? "online" : "OFFLINE");
-        return node.is(Node.Flag.STANDBY)
-                ? state + ", standby"
-                : node.is(Node.Flag.MAINTENANCE) ? state + ", maintenance" : state;
+    String whole() {
+        var past = PastOperations.of(report, display);
+        var sections = List.of(section("Cluster Summary", summary()), maintenance(),
+                section(Section.NODES, "Node List", this::nodes),
+                display.has(Section.RESOURCES)
+                        ? new ResourceLines(report, display).section()
+                        : List.<String>of(),
+                section(Section.ATTRIBUTES, "Node Attributes", this::attributes),
+                section(Section.OPERATIONS, "Operations", () -> history(past)),
+                display.has(Section.OPERATIONS)
+                        ? List.<String>of()
+                        : section(Section.FAILCOUNTS, "Migration Summary",
+                                () -> history(past.stream().filter(PastOperations::hasFailed).toList())),
+                section(Section.FAILURES, "Failed Resource Actions", () -> past.stream()
+                        .flatMap(one -> one.failures().stream().map(entry -> ITEM + failure(one, entry)))
+                        .toList()),
+                section(Section.FENCING_FAILED, "Failed Fencing Actions", () -> fencings(false)),
+                section(Section.FENCING_SUCCEEDED, "Fencing History", () -> fencings(true)),
+                section(Section.TICKETS, "Tickets", this::tickets),
+                section(Section.BANS, "Negative Location Constraints", this::bans));
+        return sections.stream().filter(lines -> !lines.isEmpty()).map(MonitorText::text)
+                .collect(Collectors.joining("\n"));
     }
 
-    static List<String> resources(Report report) {
+    private List<String> section(Section section, String heading, Supplier<List<String>> lines) {
+        return display.has(section) ? section(heading, lines.get()) : List.of();
+    }
+
+    private static List<String> section(String heading, List<String> lines) {
+        return lines.isEmpty() ? lines : Stream.concat(Stream.of(heading + ":"), lines.stream()).toList();
+    }
+
+    private List<String> summary() {
+        var cluster = report.cluster();
+        var root = cluster.cib().root();
         var lines = new ArrayList<String>();
-        lines.add("Full List of Resources:");
-        report.cluster().resources().forEach(resource -> add(resource, "  * ", lines));
+        if (display.has(Section.STACK)) {
+            lines.add("Stack: " + report.option("cluster-infrastructure", "quorate"));
+        }
+        if (display.has(Section.DC)) {
+            lines.add("Current DC: " + report.dc()
+                    .map(dc -> name(dc) + " (version " + report.option("dc-version", Tools.VERSION) + ")")
+                    .orElse("NONE")
+                    + (report.dc().isEmpty() && cluster.hasQuorum()
+                            ? ""
+                            : " - partition " + (cluster.hasQuorum() ? "with" : "WITHOUT") + " quorum"));
+        }
+        if (display.has(Section.TIMES)) {
+            lines.add("Last updated: " + Report.time(cluster.now(), display.zone()));
+            lines.add("Last change: "
+                    + " " + report.lastChange(display.zone()) + phrase(" by ", root, "update-user")
+                    + phrase(" via ", root, "update-client") + phrase(" on ", root, "update-origin"));
+        }
+        if (display.has(Section.COUNTS)) {
+            lines.add(counted(cluster.nodes().size(), "node") + " configured");
+            lines.add(counted(report.count(_ -> true), "resource instance") + " configured" + exceptions());
+        }
+        return lines.stream().map(line -> ITEM + line).toList();
+    }
+
+    private static String phrase(String word, Element root, String name) {
+        return root.attribute(name).filter(text -> !text.isEmpty()).map(text -> word + text).orElse("");
+    }
+
+    private static String counted(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    private String exceptions() {
+        long disabled = report.count(Report::isDisabled);
+        long blocked = report.count(primitive -> primitive.is(Flag.BLOCKED));
+        var parts = Stream.of(disabled + " DISABLED", blocked + " BLOCKED from further action due to failure")
+                .filter(part -> !part.startsWith("0 ")).toList();
+        return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
+    }
+
+    private List<String> maintenance() {
+        return display.has(Section.OPTIONS) && report.cluster().options().isMaintenance()
+                ? List.of("              *** Resource management is DISABLED ***",
+                        "  The cluster will not attempt to start, stop or recover services")
+                : List.of();
+    }
+
+    private String name(Node node) {
+        return node.name() + (display.has(Style.SHOW_DETAIL) ? " (" + node.id() + ")" : "");
+    }
+
+    private List<String> nodes() {
+        var lines = new ArrayList<String>();
+        var plain = new TreeMap<String, List<String>>(Comparator.reverseOrder());
+        for (var node : report.cluster().nodes().stream().filter(display::shows).toList()) {
+            var state = state(node);
+            if (display.has(Style.GROUP_BY_NODE)) {
+                lines.add(ITEM + "Node " + name(node) + ": " + state + ":");
+                lines.add("  " + ITEM + "Resources:");
+                node.running().stream().filter(display::shows)
+                        .flatMap(resource -> resource.primitives().stream())
+                        .forEach(primitive -> lines.add("   "
+                                + " " + ITEM + ResourceLines.line(primitive, false)));
+            } else if (!display.has(Style.SHOW_DETAIL) && state.matches("online|OFFLINE")) {
+                plain.computeIfAbsent(state.replace("online", "Online"), _ -> new ArrayList<>())
+                        .add(node.name());
+            } else {
+                lines.add(ITEM + "Node " + name(node) + ": " + state);
+            }
+        }
+        plain.forEach((state, names) -> lines.add(ITEM + state + ": [ " + String.join(" ", names) + " ]"));
         return lines;
     }
 
-    private static void add(ScheduledResource resource, String indent, List<String> lines) {
-        if (resource instanceof Primitive primitive) {
-            lines.add(indent + line(primitive));
-            return;
+    private static String state(Node node) {
+        boolean isOnline = node.is(Node.Flag.ONLINE);
+        if (node.is(Node.Flag.UNCLEAN)) {
+            return "UNCLEAN (" + (isOnline ? "online" : "offline") + ")";
         }
-        var kind = resource instanceof Clone clone
-                ? "Clone Set" + (clone.isPromotable() ? " (promotable)" : "")
-                : "Resource Group";
-        lines.add(indent + kind + ": " + Report.name(resource) + ":");
-        resource.children().forEach(child -> add(child, "  " + indent, lines));
+        if (node.is(Node.Flag.PENDING)) {
+            return "pending";
+        }
+        var mode = node.is(Node.Flag.STANDBY_BY_FAILURE)
+                ? "standby (on-fail)"
+                : node.is(Node.Flag.STANDBY)
+                        ? "standby" + (isOnline && !node.running().isEmpty()
+                                ? " (with active "
+                                        + "resources)"
+                                : "")
+                        : node.is(Node.Flag.MAINTENANCE) ? "maintenance" : "";
+        if (isOnline) {
+            return mode.isEmpty() ? "online" : mode;
+        }
+        return mode.isEmpty() ? "OFFLINE" : "OFFLINE (" + mode + ")";
     }
 
-    private static String line(Primitive primitive) {
-        var places = primitive.active().stream().map(Node::name).collect(Collectors.joining(" "));
-        return Report.name(primitive) + "\t(" + Report.agent(primitive) + "):\t "
-                + (primitive.status().isFailed() ? "FAILED " : "") + Report.role(primitive).word()
-                + (places.isEmpty() ? "" : " " + places)
-                + (MonitorXml.isDisabled(primitive) ? " (disabled)" : "")
-                + (primitive.is(Flag.MANAGED) ? "" : " (unmanaged)");
+    private List<String> attributes() {
+        var lines = new ArrayList<String>();
+        for (var node : report.cluster().nodes()) {
+            var shown = Report.attributes(node);
+            if (display.shows(node) && node.is(Node.Flag.ONLINE) && !shown.isEmpty()) {
+                lines.add(ITEM + "Node: " + name(node) + ":");
+                shown.forEach((name, value) -> lines
+                        .add("  " + ITEM + "%-32s\t: %-10s".formatted(name, Printable.line(value))));
+            }
+        }
+        return lines;
+    }
+
+    private List<String> history(List<PastOperations> all) {
+        var lines = new ArrayList<String>();
+        var nodes = new HashSet<Node>();
+        for (var past : all) {
+            if (nodes.add(past.node())) {
+                lines.add(ITEM + "Node: " + name(past.node()) + ":");
+            }
+            lines.add("  " + ITEM + past.name() + ": migration-threshold=" + past.threshold()
+                    + (past.hasFailed()
+                            ? " fail-count=" + past.count().value() + " last-failure='"
+                                    + Report.time(past.lastFailure(), display.zone()) + "'"
+                            : "")
+                    + (display.has(Section.OPERATIONS) ? ":" : ""));
+            if (display.has(Section.OPERATIONS)) {
+                past.entries().forEach(entry -> lines.add("    " + ITEM + operation(entry)));
+            }
+        }
+        return lines;
+    }
+
+    private String operation(HistoryEntry entry) {
+        return "(" + PastOperations.detail(entry, "call-id", "0") + ") " + PastOperations.task(entry)
+                + (entry.intervalMs() > 0 || display.has(Style.TIMING_DETAILS) ? ":" : "")
+                + (entry.intervalMs() > 0 ? " interval=\"" + entry.intervalMs() + "ms\"" : "")
+                + (display.has(Style.TIMING_DETAILS)
+                        ? " last-rc-change=\"" + Report.time(entry.detail().at(), display.zone()) + "\" "
+                                + "exec-time=\""
+                                + PastOperations.detail(entry, "exec-time", "0") + "ms\" queue-time=\"0ms\" "
+                                + "rc="
+                                + entry.exit() + " (" + PastOperations.exit(entry) + ")"
+                        : "");
+    }
+
+    private String failure(PastOperations past, HistoryEntry entry) {
+        var reason = Printable.line(PastOperations.detail(entry, "exit-reason", ""));
+        var at = Report.time(entry.detail().at(), display.zone());
+        var took = PastOperations.detail(entry, "exec-time", "0");
+        if (display.has(Style.SHOW_DETAIL)) {
+            return past.key(entry) + " on " + past.node().name() + " '" + PastOperations.exit(entry) + "' ("
+                    + entry.exit() + "): call=" + PastOperations.detail(entry, "call-id", "0") + ", status='"
+                    + PastOperations.status(entry) + "'" + (reason.isEmpty()
+                            ? ""
+                            : ", "
+                                    + "exitreason='" + reason + "'")
+                    + ", last-rc-change='" + at + "', queued=0ms, exec=" + took + "ms";
+        }
+        var interval = entry.intervalMs() == 0
+                ? ""
+                : Durations.text(Duration.ofMillis(entry.intervalMs())) + "-interval ";
+        return past.name() + " " + interval + PastOperations.task(entry) + " on " + past.node().name()
+                + (entry.status() == 0
+                        ? " returned "
+                                + "'" + PastOperations.exit(entry) + "'"
+                                + (reason.isEmpty() ? "" : " (" + reason + ")")
+                        : " could not be executed (" + PastOperations.status(entry)
+                                + (reason.isEmpty() ? "" : ": " + reason) + ")")
+                + " at " + at + (took.equals("0") ? "" : " after " + took + "ms");
+    }
+
+    private List<String> fencings(boolean isDone) {
+        return fencings.reversed().stream()
+                .filter(one -> (one.ending() == Progress.Ending.SUCCEEDED) == isDone)
+                .map(one -> ITEM + "reboot of " + one.target() + (isDone ? " successful" : " failed") + ": "
+                        + "delegate="
+                        + one.how() + ", completed='" + Report.time(one.at(), display.zone()) + "'")
+                .toList();
+    }
+
+    private List<String> tickets() {
+        return report.cluster().tickets().values().stream().map(ticket -> ITEM + ticket.id() + ":\t"
+                + (ticket.isGranted() ? "granted" : "revoked") + (ticket.isStandby() ? " [standby]" : ""))
+                .toList();
+    }
+
+    private List<String> bans() {
+        return report.bans().stream().filter(ban -> display.shows(ban.node()))
+                .map(ban -> ITEM + ban.location().id() + "\tprevents " + ban.location().resource().id()
+                        + " from running " + (ban.location().role() == Role.PROMOTED
+                                ? "as "
+                                        + "Promoted "
+                                : "")
+                        + "on "
+                        + name(ban.node()))
+                .toList();
+    }
+
+    /** The one line of {@code --simple-status}. It is a warning if it begins with CLUSTER WARN. */
+    String simple() {
+        var nodes = report.cluster().nodes();
+        var warnings = new ArrayList<String>();
+        if (report.dc().isEmpty()) {
+            warnings.add("No DC");
+        }
+        nodes.stream().filter(node -> !node.is(Node.Flag.ONLINE))
+                .forEach(node -> warnings.add("offline node: " + node.name()));
+        long standby = nodes.stream().filter(node -> node.is(Node.Flag.STANDBY)).count();
+        long maintained = nodes.stream().filter(node -> node.is(Node.Flag.MAINTENANCE)).count();
+        return warnings.isEmpty()
+                ? "CLUSTER OK: " + counted(nodes.size() - standby - maintained, "node") + " online"
+                        + (standby > 0 ? ", " + counted(standby, "standby node") : "")
+                        + (maintained > 0 ? ", " + counted(maintained, "maintenance node") : "") + ", "
+                        + counted(report.count(_ -> true), "resource instance") + " configured"
+                : "CLUSTER WARN: " + String.join(", ", warnings);
     }
 }

@@ -1,24 +1,95 @@
 package org.quorate.pacemaker;
 
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.quorate.cib.Cib;
-import org.quorate.membership.NodeName;
 import org.quorate.model.Role;
+import org.quorate.model.Score;
 import org.quorate.model.Suggestion;
 import org.quorate.policy.Policy;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.Location;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
+import org.quorate.policy.input.Constraints;
 
 /** What runs where, as Pacemaker reads it from a CIB. */
 record Report(Cluster cluster) {
 
+    private static final DateTimeFormatter CTIME = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy",
+            Locale.US);
+
     static Report of(Cib cib, Instant now) {
         return new Report(Policy.read(cib, now));
+    }
+
+    /** A time as ctime(3) writes it. */
+    static String time(Instant at, ZoneId zone) {
+        return CTIME.format(at.atZone(zone));
+    }
+
+    /** When the configuration last changed. Quorate's CIB has that in UTC, and Pacemaker's in local time. */
+    String lastChange(ZoneId zone) {
+        var written = cluster.cib().root().attribute("cib-last-written", "");
+        return written.isEmpty() || !SavedStatus.isOfQuorate(cluster.cib())
+                ? written
+                : time(LocalDateTime.parse(written, CTIME).toInstant(ZoneOffset.UTC), zone);
+    }
+
+    Optional<Node> dc() {
+        return cluster.nodes().stream().filter(node -> node.is(Node.Flag.DC)).findFirst();
+    }
+
+    String option(String name, String otherwise) {
+        return cluster.cib().section("crm_config").tree()
+                .filter(pair -> pair.attribute("name", "").equals(name))
+                .map(pair -> pair.attribute("value", "")).findFirst()
+                .filter(_ -> !SavedStatus.isOfQuorate(cluster.cib())).orElse(otherwise);
+    }
+
+    long count(Predicate<Primitive> which) {
+        return cluster.primitives().stream().filter(primitive -> !primitive.is(Flag.REMOVED)).filter(which)
+                .count();
+    }
+
+    static boolean isDisabled(ScheduledResource resource) {
+        return resource.meta("target-role").flatMap(Role::parse).filter(Role.STOPPED::equals).isPresent()
+                || resource.parent().filter(Report::isDisabled).isPresent();
+    }
+
+    static boolean isActive(ScheduledResource resource) {
+        return resource.primitives().stream().anyMatch(primitive -> !primitive.active().isEmpty());
+    }
+
+    /** The attributes that crm_mon shows. */
+    static SortedMap<String, String> attributes(Node node) {
+        var shown = new TreeMap<>(node.attributes());
+        shown.keySet().removeIf(
+                name -> name.matches("#.*|fail-count-.*|last-failure-.*|shutdown|terminate|standby"));
+        return shown;
+    }
+
+    /** A node on which a location forbids a resource. */
+    record Ban(Location location, Node node, Score score) {}
+
+    /** Call this once. */
+    List<Ban> bans() {
+        Constraints.read(cluster);
+        return cluster.locations().stream().flatMap(location -> location.scores().entrySet().stream()
+                .filter(score -> score.getValue().compareTo(Score.ZERO) < 0)
+                .map(score -> new Ban(location, score.getKey(), score.getValue()))).toList();
     }
 
     /** A role on a node. */
@@ -89,7 +160,4 @@ record Report(Cluster cluster) {
                 + (primitive.provider().isEmpty() ? "" : primitive.provider() + ":") + primitive.agentType();
     }
 
-    static NodeName nodeName(Node node) {
-        return new NodeName(node.name());
-    }
 }

@@ -111,7 +111,7 @@ final class ResourceRecords {
 
     private void add(String key, OpRecord record, int expected, boolean isPast) {
         var status = switch (record.status()) {
-            case DONE, PAUSED -> record.exit() == expected || key.equals("monitor_0") ? 0 : 4;
+            case DONE, PAUSED -> 0;
             case TIMED_OUT -> 2;
             case NOT_INSTALLED -> 7;
             case COULD_NOT_RUN -> 4;

@@ -2,12 +2,18 @@ package org.quorate.pacemaker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
+import org.quorate.model.AgentName;
 import org.quorate.model.Durations;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.state.Command;
+import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Fencing;
+import org.quorate.state.NodeStatus;
 import org.quorate.state.Progress.Ending;
 
 /** {@code stonith_admin}: fences nodes and shows the fencing history. */
@@ -15,7 +21,10 @@ final class StonithAdmin {
 
     static final ToolOptions OPTIONS = ToolOptions.common().value("fence", "-F").value("reboot", "-B")
             .value("last", "-h").value("history", "-H").flag("list-registered", "-L").value("timeout", "-t")
-            .value("delay", "-y").value("tolerance").value("tag", "-T").flag("quiet", "-q");
+            .value("delay", "-y").value("tolerance").value("tag", "-T").flag("quiet", "-q")
+            .value("confirm", "-C")
+            .flag("broadcast", "-b").flag("cleanup", "-c").flag("list-installed", "-I").flag("metadata", "-M")
+            .value("agent", "-a");
 
     private static final Duration USUAL = Duration.ofMinutes(2);
     private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -28,14 +37,30 @@ final class StonithAdmin {
         this.cluster = cluster;
     }
 
-    static ToolStep run(Given given, LocalCluster cluster) {
+    static ToolStep run(Given given, Files files) {
+        var cluster = files.cluster();
         var command = new StonithAdmin(given, cluster);
-        var what = given.oneOf("list-registered", "fence", "reboot", "last", "history");
+        var what = given.oneOf("list-registered", "fence", "reboot", "last", "history", "confirm",
+                "list-installed",
+                "metadata");
         return switch (what) {
             case "fence", "reboot" -> command.fence(cluster.node(given.needed(what)));
-            case "last", "history" -> command.history(cluster.node(given.needed(what)));
+            case "last", "history" -> command.history(given.needed(what));
+            case "confirm" -> command.confirm(cluster.node(given.needed(what)), files.around().user());
+            case "list-installed" -> ToolStep.Says.lines(files.around().agents().agents().stream()
+                    .filter(agent -> agent.standard().equals("stonith")).map(AgentName::type).toList());
+            case "metadata" -> MetadataXml.ofAgent(AgentName.parse("stonith:" + given.needed("agent"))
+                    .orElseThrow(() -> new Refused(CrmExit.USAGE, "--agent is not a fence agent")),
+                    files.around().agents());
             default -> command.devices();
         };
+    }
+
+    private ToolStep confirm(NodeName node, String user) {
+        var known = Optional.ofNullable(cluster.state().nodes().get(node)).map(NodeStatus::incarnation);
+        return new ToolStep.Submits(key -> new Command.ConfirmDead(key, node, known.orElse(Incarnation.NONE),
+                new Origin(user, cluster.self().value(), "stonith_admin"), cluster.now()),
+                ToolStep.Says.NOTHING);
     }
 
     /** The cluster option {@code fencing-action} decides between reboot and off. */
@@ -62,9 +87,15 @@ final class StonithAdmin {
         return cluster.state().fencings().stream().filter(done -> done.target().equals(target)).toList();
     }
 
-    private ToolStep history(NodeName target) {
-        return new ToolStep.Says(CrmExit.OK, MonitorText.text(fencings(target).stream()
-                .map(done -> target + " was " + (done.ending() == Ending.SUCCEEDED ? "" : "not ")
+    /** The name {@code *} means all nodes. */
+    private ToolStep history(String name) {
+        if (given.has("cleanup")) {
+            throw new Refused(CrmExit.NOT_IMPLEMENTED,
+                    "the history keeps the last " + Fencing.HISTORY + " fencings, and is not cleaned up");
+        }
+        var all = name.equals("*") ? cluster.state().fencings() : fencings(cluster.node(name));
+        return new ToolStep.Says(CrmExit.OK, MonitorText.text(all.stream()
+                .map(done -> done.target() + " was " + (done.ending() == Ending.SUCCEEDED ? "" : "not ")
                         + "fenced by " + done.how() + " at " + done.at())
                 .toList()), "");
     }

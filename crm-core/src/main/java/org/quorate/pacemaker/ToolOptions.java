@@ -31,7 +31,7 @@ final class ToolOptions {
     /** The options that all commands have. */
     static ToolOptions common() {
         return new ToolOptions().with(Value.NONE, "verbose", "-V").with(Value.NONE, "help", "-?")
-                .with(Value.NONE, "version", "-$");
+                .with(Value.NONE, "version", "-$").with(Value.NONE, "help-all");
     }
 
     /** Lists all spellings of the options, and marks those that take a value. */

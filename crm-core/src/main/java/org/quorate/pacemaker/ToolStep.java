@@ -3,6 +3,7 @@ package org.quorate.pacemaker;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
@@ -18,6 +19,10 @@ public sealed interface ToolStep {
         /** Success without output. */
         public static final Says NOTHING = new Says(CrmExit.OK, "", "");
 
+        static Says lines(List<String> lines) {
+            return new Says(CrmExit.OK, MonitorText.text(lines), "");
+        }
+
         static Says out(String line) {
             return new Says(CrmExit.OK, line + "\n", "");
         }
@@ -28,6 +33,12 @@ public sealed interface ToolStep {
 
     /** Write this file of the caller, then exit. */
     record Writes(String path, String content, Says then) implements ToolStep {}
+
+    /** Write this file of the caller, and run the command again with it among the files. */
+    record WritesFirst(String path, String content) implements ToolStep {}
+
+    /** Commit the change, if there is one, and exit when the cluster has settled. It fails at the limit. */
+    record Settles(Optional<Change> change, Duration limit, Says then) implements ToolStep {}
 
     /** Apply these edits to the configuration that the command saw, then exit. */
     record Edits(List<ConfigurationEdit> edits, Says then) implements ToolStep {

@@ -22,6 +22,9 @@ public final class Tools {
     private static final Map<String, Tool> TOOLS = new TreeMap<>(Map.ofEntries(
             entry("attrd_updater", AttrdUpdater.OPTIONS, ofCluster(AttrdUpdater::run)),
             entry("cibadmin", CibAdmin.OPTIONS, CibAdmin::run),
+            entry("corosync-cfgtool", CorosyncTools.CFGTOOL, CorosyncTools::links),
+            entry("corosync-cmapctl", CorosyncTools.CMAPCTL, CorosyncTools::keys),
+            entry("corosync-quorumtool", CorosyncTools.QUORUMTOOL, CorosyncTools::quorum),
             entry("crm_attribute", CrmAttribute.OPTIONS, CrmAttribute::attribute),
             entry("crm_diff", CrmDiff.OPTIONS, CrmDiff::run),
             entry("crm_failcount", CrmFailcount.OPTIONS, ofCluster(CrmFailcount::run)),
@@ -31,10 +34,15 @@ public final class Tools {
             entry("crm_resource", CrmResource.OPTIONS, CrmResource::run),
             entry("crm_simulate", CrmSimulate.OPTIONS, CrmSimulate::run),
             entry("crm_ticket", CrmTicket.OPTIONS, ofCluster(CrmTicket::run)),
+            entry("crm_verify", CrmVerify.OPTIONS, CrmVerify::run),
             entry("crmadmin", CrmAdmin.OPTIONS, ofCluster(CrmAdmin::run)),
+            entry("pacemaker-based", ToolOptions.common(), MetadataXml::ofDaemon),
+            entry("pacemaker-controld", ToolOptions.common(), MetadataXml::ofDaemon),
+            entry("pacemaker-fenced", ToolOptions.common(), MetadataXml::ofDaemon),
+            entry("pacemaker-schedulerd", ToolOptions.common(), MetadataXml::ofDaemon),
             entry("pacemakerd", ToolOptions.common(), (_, _) -> {
                 throw new Refused(CrmExit.NOT_IMPLEMENTED, "the daemon is quorated; only --version works");
-            }), entry("stonith_admin", StonithAdmin.OPTIONS, ofCluster(StonithAdmin::run))));
+            }), entry("stonith_admin", StonithAdmin.OPTIONS, StonithAdmin::run)));
 
     private static Map.Entry<String, Tool> entry(String name, ToolOptions options, Work work) {
         return Map.entry(name, new Tool(options, work));
@@ -50,7 +58,7 @@ public final class Tools {
      * Runs a command. After {@link ToolStep.Reads}, call it again with the file. If its change conflicts with
      * another, call it again with the newer cluster state.
      */
-    public static ToolStep run(Invocation call, LocalCluster cluster, Xml xml) {
+    public static ToolStep run(Invocation call, LocalCluster cluster, Surroundings around) {
         try {
             var tool = TOOLS.get(call.command());
             if (tool == null) {
@@ -60,10 +68,10 @@ public final class Tools {
             if (given.has("version")) {
                 return ToolStep.Says.out("Pacemaker " + VERSION + "\nas emulated by Quorate");
             }
-            if (given.has("help")) {
-                return ToolStep.Says.out(call.command() + " for agents supports: " + tool.options().help());
+            if (given.has("help") || given.has("help-all")) {
+                return ToolStep.Says.out(call.command() + " supports: " + tool.options().help());
             }
-            return onlyInFile(call, tool.work().step(given, new Files(call, cluster, xml)));
+            return onlyInFile(call, tool.work().step(given, new Files(call, cluster, around)));
         } catch (Files.Wanted wanted) {
             return new ToolStep.Reads(wanted.path());
         } catch (Refused refused) {
@@ -75,7 +83,8 @@ public final class Tools {
     private static ToolStep onlyInFile(Invocation call, ToolStep step) {
         var changesCluster = switch (step) {
             case ToolStep.Edits _,ToolStep.Submits _,ToolStep.Attributes _,ToolStep.Fences _ -> true;
-            case ToolStep.Says _,ToolStep.Reads _,ToolStep.Writes _ -> false;
+            case ToolStep.Settles(var change, _, _) -> change.isPresent();
+            case ToolStep.Says _,ToolStep.Reads _,ToolStep.Writes _,ToolStep.WritesFirst _ -> false;
         };
         if (changesCluster && call.variable("CIB_file").isPresent()) {
             throw new Refused(CrmExit.NOT_IMPLEMENTED,

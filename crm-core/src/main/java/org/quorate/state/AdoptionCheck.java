@@ -9,7 +9,6 @@ import org.quorate.model.Problem;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
-import org.quorate.transition.Readiness;
 
 /**
  * Finds the reasons to refuse a transition:
@@ -87,12 +86,12 @@ final class AdoptionCheck {
             }
         }
         for (var action : InFlight.of(state)) {
-            if (Readiness.changesSomething(action.work()) && transition.action(action.id()).isEmpty()) {
+            if (InFlight.changesSomething(action.work()) && transition.action(action.id()).isEmpty()) {
                 refuse(action, "may have begun, but is left out");
             }
         }
         if (state.hasGraces()) {
-            Readiness.overtaken(state.progress(), transition)
+            InFlight.overtaken(state.progress(), transition)
                     .forEach(action -> refuse(action, "has run since, but is left out"));
         }
     }

@@ -71,4 +71,26 @@ public final class InFlight {
             case Work.Fence fence -> fence.by();
         };
     }
+
+    /**
+     * The actions that {@code next} drops although they have run. Expected results do not make a decision
+     * outdated. But while the DC decides, an action that it drops can become ready and end. It shows by
+     * waiting for one that the DC still saw in flight.
+     */
+    public static List<Action> overtaken(Progress progress, Transition next) {
+        return progress.transition().actions().stream()
+                .filter(action -> changesSomething(action.work()) && progress.hasSucceeded(action.id())
+                        && next.action(action.id()).isEmpty()
+                        && action.after().stream().anyMatch(first -> next.action(first).isPresent()))
+                .toList();
+    }
+
+    /** Whether a decision must know the result of this work. */
+    static boolean changesSomething(Work work) {
+        return switch (work) {
+            case Work.Run run -> run.task() != Work.Task.MONITOR && run.task() != Work.Task.NOTIFY;
+            case Work.Cancel _ -> false;
+            case Work.Fence _ -> true;
+        };
+    }
 }

@@ -13,7 +13,6 @@ import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.InFlight;
 import org.quorate.state.Progress;
-import org.quorate.state.Transition;
 import org.quorate.state.Work;
 
 /**
@@ -58,28 +57,6 @@ public final class Readiness {
     /** The actions that may be running, by id; see {@link InFlight}. */
     public static List<Action> inFlight(ClusterState state) {
         return InFlight.of(state);
-    }
-
-    /**
-     * The actions that {@code next} drops although they have run. Expected results do not make a decision
-     * outdated. But while the DC decides, an action that it drops can become ready and end. It shows by
-     * waiting for one that the DC still saw in flight.
-     */
-    public static List<Action> overtaken(Progress progress, Transition next) {
-        return progress.transition().actions().stream()
-                .filter(action -> changesSomething(action.work()) && progress.hasSucceeded(action.id())
-                        && next.action(action.id()).isEmpty()
-                        && action.after().stream().anyMatch(first -> next.action(first).isPresent()))
-                .toList();
-    }
-
-    /** Whether a decision must know the result of this work. */
-    public static boolean changesSomething(Work work) {
-        return switch (work) {
-            case Work.Run run -> run.task() != Work.Task.MONITOR && run.task() != Work.Task.NOTIFY;
-            case Work.Cancel _ -> false;
-            case Work.Fence _ -> true;
-        };
     }
 
     /** Whether no action can run any more: each has ended, or waits for one that failed. */

@@ -1,7 +1,6 @@
 package org.quorate.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -194,7 +193,7 @@ class ApiServerTest {
     }
 
     @Test
-    void refusesOneConnectionTooManyUntilAnotherEnds() throws IOException {
+    void idleConnectionsKeepNobodyOut() throws IOException {
         var clients = new ArrayList<RawClient>();
         for (int i = 0; i < CONNECTIONS; i++) {
             var client = new RawClient(socket);
@@ -203,20 +202,14 @@ class ApiServerTest {
         }
 
         try (var oneMore = new RawClient(socket)) {
-            assertThat(oneMore.hear().status()).isEqualTo(503);
-            assertThat(oneMore.isAtEnd()).isTrue();
-            // A client that is still sending when it is refused must be able to read the reply.
-            assertThatCode(() -> oneMore.send("GET /v1/log HTTP/1.1\r\n\r\n")).doesNotThrowAnyException();
+            assertThat(oneMore.get("/v1/log").status()).isEqualTo(200);
         }
+
+        assertThat(clients.getFirst().isAtEnd()).isTrue();
+        assertThat(clients.getLast().get("/v1/log").status()).isEqualTo(200);
         for (var client : clients) {
             client.close();
         }
-
-        await().atMost(Duration.ofSeconds(5)).ignoreExceptions().until(() -> {
-            try (var again = new RawClient(socket)) {
-                return again.get("/v1/log").status() == 200;
-            }
-        });
     }
 
     @Test

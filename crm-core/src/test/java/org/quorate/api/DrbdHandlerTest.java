@@ -62,7 +62,7 @@ class DrbdHandlerTest {
 
         assertThat(shell.out("crm_node -q; crm_node -p")).isEqualTo("0\nn1\n");
         assertThat(shell.out("crm_node -l")).contains("n1 member", "n2 lost");
-        assertThat(shell.out("crm_mon -1")).contains("WITHOUT quorum", "n2: UNCLEAN OFFLINE");
+        assertThat(shell.out("crm_mon -1")).contains("WITHOUT quorum", "n2: UNCLEAN (offline)");
         assertThat(shell.sh("crmadmin -S n2").exit()).isEqualTo(124);
         assertThat(shell.sh("crmadmin -S n1").exit()).isZero();
     }

@@ -3,11 +3,14 @@ package org.quorate.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -115,5 +118,22 @@ class RoleServerTest {
         assertThat(ask("/v1/status")).isEqualTo(404);
         assertThat(ask("/")).isEqualTo(404);
         assertThat(ask("POST", "/role/web")).isEqualTo(405);
+    }
+
+    @Test
+    void halfSentRequestsKeepNoCheckOut() throws IOException, InterruptedException {
+        var sockets = new ArrayList<Socket>();
+        try {
+            while (sockets.size() < 700) {
+                sockets.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+                sockets.getLast().getOutputStream().write('G');
+            }
+
+            assertThat(ask("/role/web")).isEqualTo(503);
+        } finally {
+            for (var socket : sockets) {
+                socket.close();
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.model;
 
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -36,5 +37,14 @@ class SecretsTest {
                 .contains("ab, or abcd");
         assertThat(Secrets.masked("a password is ab, or abcd", Map.of("password", "abcd")))
                 .isEqualTo("a password is ab, or ******");
+    }
+
+    /** A search that goes back at each character would take hours. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aVeryLongWordIsReadOnce() {
+        var word = "passw".repeat(200_000);
+
+        assertThat(Secrets.inText(word + " password=geheim")).isEqualTo(word + " password=******");
     }
 }

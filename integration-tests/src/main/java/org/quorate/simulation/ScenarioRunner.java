@@ -55,7 +55,11 @@ final class ScenarioRunner {
     }
 
     static Result run(Scenario scenario, Seams seams, Trace.Reader reader) {
-        var world = new World(scenario, seams, invariants(), reader);
+        return run(scenario, seams, invariants(), reader);
+    }
+
+    static Result run(Scenario scenario, Seams seams, List<Invariant> invariants, Trace.Reader reader) {
+        var world = new World(scenario, seams, invariants, reader);
         Optional<Violation> violation = Optional.empty();
         try {
             play(world, scenario);

@@ -258,7 +258,8 @@ class FailoverIT {
                     .containsExactlyInAnyOrder("web-vip", "mysql-drbd", "checked-web",
                             "crossed-addresses", "haresources", "mysql-azure-endpoint",
                             "mysql-azure-balancer", "alibaba-vpc", "haproxy", "two-routers",
-                            "lvs-pair", "mysql-replication", "pair-gateway", "mysql-drbd-pair");
+                            "lvs-pair", "mysql-replication", "pair-gateway", "mysql-drbd-pair",
+                            "postgresql-paf");
         }
         assertThat(service.configuration()).contains("group service vip web");
     }

@@ -61,6 +61,25 @@ class AliyunTest {
         assertThat(agent(HA_VIP, "monitor").status()).isEqualTo(7);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {HA_VIP, EIP})
+    void everyCallGoesToTheNamedEndpoint(String agent) throws IOException {
+        assertThat(agent(agent, "start", "endpoint=vpc-vpc.example").status()).isZero();
+
+        assertThat(cloud.calls()).isNotEmpty().allMatch(call -> call.contains(" --endpoint "
+                + "vpc-vpc.example "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SystemBusy", "LastTokenProcessing", "InvalidBindingStatus", "i/o timeout"})
+    void aPassingErrorIsTriedAgain(String error) throws IOException {
+        cloud.set("refuse", error);
+
+        agent(EIP, "monitor", "CRM_meta_timeout=4000");
+
+        assertThat(cloud.calls()).hasSizeGreaterThan(1);
+    }
+
     @Test
     void aStartThatTheCloudDoesNotNoticeHasFailed() throws IOException {
         cloud.set("bound", "i-1");

@@ -81,13 +81,42 @@ class AzureEndpointTest {
                 "vm endpoint list VM2");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"n1:DB1VMNic", "n1:DB1VMNic/ipconfigDB1", "n1:DB1VMNic/ipconfigdb1"})
+    void findsTheConfigurationThatAzureNamedAfterTheMachine(String machines) throws IOException {
+        azure.set("configurations-DB1VMNic", "ipconfigDB1");
+        var rule = with(kind("nat-rule"), "machines=" + machines);
+
+        assertThat(agent("n1", "start", rule)).isEqualTo(new Namespace.Ended(0, ""));
+        assertThat(agent("n1", "stop", rule)).isEqualTo(new Namespace.Ended(0, ""));
+        assertThat(agent("n1", "monitor", rule).status()).isEqualTo(7);
+    }
+
+    @Test
+    void anAddressWithACapitalInItsNameMoves() {
+        var address = with(kind("address"), "name=VIP");
+        agent("n1", "start", address);
+
+        assertThat(agent("n2", "start", address)).isEqualTo(new Namespace.Ended(0, ""));
+        assertThat(agent("n2", "stop", address)).isEqualTo(new Namespace.Ended(0, ""));
+    }
+
+    @Test
+    void theSameAddressOfAnotherMachineIsLeftAlone() throws IOException {
+        azure.set("has/addresses", "10.0.0.9\t/x/networkInterfaces/other/ipConfigurations/second");
+
+        assertThat(agent("n1", "start", kind("address")).status()).isZero();
+
+        assertThat(azure.calls()).noneMatch(call -> call.contains("delete"));
+    }
+
     @Test
     void triesAgainWhenThereAreTooManyRequests() throws IOException {
         azure.set("throttle", "2");
 
         assertThat(agent("n1", "start", kind("pool")).status()).isZero();
 
-        assertThat(azure.calls()).hasSize(5);
+        assertThat(azure.calls()).hasSize(6);
     }
 
     @Test
@@ -124,7 +153,7 @@ class AzureEndpointTest {
 
         assertThat(ended.status()).isEqualTo(1);
         assertThat(ended.text()).startsWith("ocf-exit-reason:the cloud was told to ")
-                .contains("pool mysql", "nic1/ipconfig1", "it still says that the owner is: ");
+                .contains("pool mysql", "nic1", "it still says that the owner is: ");
     }
 
     @Test

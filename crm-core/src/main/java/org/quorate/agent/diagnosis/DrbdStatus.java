@@ -69,14 +69,16 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
         var disks = new ArrayList<Disk>();
         var links = new ArrayList<Link>();
         boolean isCopying = false;
-        for (var line : output.lines().toList()) {
-            var fields = fields(line);
+        // Lines mean nothing, because drbdsetup wraps them at 80 columns, also into a pipe.
+        for (var object : output.strip().split("\\s+(?=volume:|[^\\s:]+(?:\\s|$))", -1)) {
+            var fields = fields(object);
+            if (fields.containsKey("connection")) {
+                links.add(new Link(object.split("\\s", 2)[0], Connection.of(fields.get("connection"))));
+            } else if (role.isEmpty()) {
+                role = fields.getOrDefault("role", "");
+            }
             if (fields.containsKey("disk") && !fields.getOrDefault("client", "no").equals("yes")) {
                 disks.add(new Disk(fields.getOrDefault("minor", "?"), fields.get("disk")));
-            } else if (fields.containsKey("connection")) {
-                links.add(new Link(line.strip().split(" ", 2)[0], Connection.of(fields.get("connection"))));
-            } else if (fields.containsKey("role")) {
-                role = fields.get("role");
             }
             isCopying |= COPYING.contains(fields.getOrDefault("replication", ""));
         }
@@ -89,9 +91,9 @@ public record DrbdStatus(String role, List<Disk> disks, List<Link> links) {
         return new DrbdStatus(role, known, links);
     }
 
-    private static Map<String, String> fields(String line) {
+    private static Map<String, String> fields(String object) {
         var fields = new TreeMap<String, String>();
-        for (var word : line.strip().split(" +", -1)) {
+        for (var word : object.split("\\s+", -1)) {
             int colon = word.indexOf(':');
             if (colon > 0) {
                 fields.put(word.substring(0, colon), word.substring(colon + 1));

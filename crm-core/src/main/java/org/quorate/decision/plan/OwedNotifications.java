@@ -46,8 +46,11 @@ record OwedNotifications(List<Draft> drafts, List<Edge> edges) {
                 // would add copies with every decision.
                 var notices = causes.stream().filter(cause -> namesNodeOf(told, cause))
                         .map(cause -> new Notice(told.resource(), told.node(), cause)).toList();
-                if (!situation.inFlight().contains(action) && listens(situation, told)
-                        && !isPlanned(situation, told, running, causes) && covered.addAll(notices)) {
+                if (situation.inFlight().contains(action)) {
+                    notices.stream().filter(notice -> notice.cause().id().compareTo(action.id()) < 0)
+                            .forEach(covered::add);
+                } else if (listens(situation, told) && !isPlanned(situation, told, running, causes)
+                        && covered.addAll(notices)) {
                     owed.add(Draft.fresh(told, action.reason()), causes, next(situation, told, planned));
                 }
             }

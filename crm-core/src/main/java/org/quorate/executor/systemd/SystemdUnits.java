@@ -27,7 +27,10 @@ public final class SystemdUnits implements AutoCloseable {
     /** The polling interval while a unit changes state. */
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final List<String> KINDS = List.of(".service", ".socket", ".mount", ".timer", ".path",
-            ".target");
+            ".target", ".swap", ".automount");
+    /** How long a new unit is watched if systemd cannot tell when it is ready. */
+    private static final Duration PROBATION = Duration.ofSeconds(1);
+    private static final String RUNNING = "active|reloading|refreshing";
     /** Our own unit. */
     private static final String DAEMON = "quorated.service";
     private static final String OURS = "50-quorate.conf";
@@ -98,7 +101,7 @@ public final class SystemdUnits implements AutoCloseable {
     public List<Long> mainProcess(AgentCall call) {
         var unit = unit(call.agent().type());
         try {
-            long pid = unit.endsWith(".service")
+            long pid = isService(unit)
                     ? Long.parseLong(open().serviceProperty(unit, "MainPID"))
                     : 0;
             return pid == 0 ? List.of() : List.of(pid);
@@ -118,7 +121,7 @@ public final class SystemdUnits implements AutoCloseable {
     private static AgentOutcome monitor(Bus bus, String unit, Wait wait) throws DBusException, Late {
         return wait.until(() -> bus.property(unit, "ActiveState"),
                 state -> !state.equals("activating") && !state.equals("deactivating"))
-                .matches("active|reloading")
+                .matches(RUNNING)
                         ? new AgentOutcome.Exited(ExitCode.OK, "", "")
                         : new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "", "");
     }
@@ -132,16 +135,36 @@ public final class SystemdUnits implements AutoCloseable {
                 [Unit]
                 Description=%s, by the cluster
                 Before=%s
-
-                [Service]
-                Restart=no
-                """.formatted(unit, DAEMON));
+                """.formatted(unit, DAEMON) + (isService(unit) ? "[Service]\nRestart=no\n" : ""));
         bus.reload();
-        return ended(bus, unit, wait.ask(() -> bus.manager().startUnit(unit, "replace").getPath()), wait);
+        var job = wait.ask(() -> bus.manager().startUnit(unit, "replace").getPath());
+        var outcome = ended(bus, unit, job, wait);
+        return outcome.code() == ExitCode.OK ? stillRuns(bus, unit, wait) : outcome;
     }
 
+    /** A job is also done if a condition of the unit does not hold, or its process exits at once. */
+    private static AgentOutcome stillRuns(Bus bus, String unit, Wait wait) throws DBusException, Late {
+        boolean isReady = !isService(unit)
+                || !wait.ask(() -> bus.serviceProperty(unit, "Type")).matches("simple|exec|idle");
+        long now = System.nanoTime();
+        long end = isReady ? now : now + Math.min(PROBATION.toNanos(), (wait.until() - now) / 2);
+        var state = wait.until(() -> bus.property(unit, "ActiveState"),
+                seen -> !seen.matches(RUNNING) || System.nanoTime() - end >= 0);
+        return state.matches(RUNNING)
+                ? new AgentOutcome.Exited(ExitCode.OK, "", "")
+                : new AgentOutcome.Exited(ExitCode.ERROR,
+                        "it is " + state + " right after its start; see: systemctl status " + unit, "");
+    }
+
+    private static boolean isService(String unit) {
+        return unit.endsWith(KINDS.getFirst());
+    }
+
+    /** A unit whose file is gone or broken may still run. Systemd refuses to stop it only if it does not. */
     private AgentOutcome stop(Bus bus, String unit, Wait wait) throws DBusException, IOException, Late {
-        if (wait.ask(() -> bus.property(unit, "LoadState")).equals("not-found")) {
+        if (!wait.ask(() -> bus.property(unit, "LoadState")).equals("loaded")
+                && wait.ask(() -> bus.property(unit, "ActiveState")).equals("inactive")) {
+            Files.deleteIfExists(dropIns(unit).resolve(OURS));
             return new AgentOutcome.Exited(ExitCode.OK, "", "");
         }
         var job = wait.ask(() -> bus.manager().stopUnit(unit, "replace").getPath());

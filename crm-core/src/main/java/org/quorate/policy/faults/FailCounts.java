@@ -70,6 +70,11 @@ public final class FailCounts {
         return tally(resource, node).count;
     }
 
+    /** The time of the last recorded failure; the epoch if there is none. */
+    public Instant last(Primitive resource, Node node) {
+        return tally(resource, node).last;
+    }
+
     private static boolean isPartOfBundle(ScheduledResource resource) {
         return resource.parent().filter(parent -> parent instanceof Bundle).isPresent();
     }

@@ -45,7 +45,7 @@ public final class Player {
      */
     public record Failure(String resource, String task, long intervalMs, String node, int exit) {
 
-        boolean isOf(Plan.What what) {
+        public boolean isOf(Plan.What what) {
             return resource.equals(what.resource()) && task.equals(what.task())
                     && intervalMs == what.intervalMs()
                     && node.equals(what.node());

@@ -2,13 +2,14 @@ package org.quorate.policy.play;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.cib.Cib;
 import org.quorate.policy.Plan;
 import org.quorate.policy.Policy;
 import org.quorate.policy.cluster.Cluster;
-import org.quorate.policy.play.Player.Failure;
 import org.quorate.policy.play.ClusterSummary.NodeState;
+import org.quorate.policy.play.Player.Failure;
 import org.quorate.state.Reason;
 
 /**
@@ -18,8 +19,10 @@ import org.quorate.state.Reason;
  * @param before where everything is now
  * @param after where everything is after the plan
  * @param cib the CIB after the plan
+ * @param absent why resources do not run afterwards, or none of their instances is promoted
  */
-public record Simulation(Plan plan, Cluster decided, ClusterSummary before, ClusterSummary after, Cib cib) {
+public record Simulation(Plan plan, Cluster decided, ClusterSummary before, ClusterSummary after, Cib cib,
+        SortedMap<String, List<Reason>> absent) {
 
     /** Simulates a decision in which every action succeeds. */
     public static Simulation of(Cib cib, Instant now) {
@@ -34,11 +37,11 @@ public record Simulation(Plan plan, Cluster decided, ClusterSummary before, Clus
                 .anyMatch(primitive -> !primitive.status().pendingTask().isEmpty());
         var plan = Policy.decide(cluster);
         if (!isPending && plan.steps().isEmpty()) {
-            return new Simulation(plan, cluster, before, before, cib);
+            return new Simulation(plan, cluster, before, before, cib, WhyNot.of(cluster, before));
         }
         var played = new Player(cluster, failures).play(plan);
-        return new Simulation(plan, cluster, before, ClusterSummary.settled(Policy.read(played, now)),
-                played);
+        var after = ClusterSummary.settled(Policy.read(played, now));
+        return new Simulation(plan, cluster, before, after, played, WhyNot.of(cluster, after));
     }
 
     /**
@@ -59,7 +62,7 @@ public record Simulation(Plan plan, Cluster decided, ClusterSummary before, Clus
                                         .map(reason -> since(former, change.resource(), reason))))
                         .toList(),
                 plan.warnings());
-        return new Simulation(explained, decided, before, after, cib);
+        return new Simulation(explained, decided, before, after, cib, absent);
     }
 
     private Reason since(ClusterSummary former, String resource, Reason reason) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
+import org.quorate.model.EnumWords;
 import org.quorate.model.Suggestion;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
@@ -48,6 +49,23 @@ public sealed interface WhatIf {
         public enum State {
             GRANTED, REVOKED, STANDBY
         }
+    }
+
+    /** The change for an option of {@code crm simulate} without its dashes; empty if there is none. */
+    static Optional<WhatIf> named(String what, String value) {
+        return Optional.ofNullable(switch (what) {
+            case "node-up" -> new NodeUp(value);
+            case "node-down" -> new NodeDown(value);
+            case "node-lost" -> new NodeLost(value);
+            case "node-standby" -> new NodeStandby(value);
+            case "node-online" -> new NodeOnline(value);
+            case "resource-failed" -> new ResourceFailed(value);
+            case "ticket-granted" -> new Ticket(value, Ticket.State.GRANTED);
+            case "ticket-revoked" -> new Ticket(value, Ticket.State.REVOKED);
+            case "ticket-standby" -> new Ticket(value, Ticket.State.STANDBY);
+            case "quorum" -> EnumWords.parse(Quorum.State.class, value).map(Quorum::new).orElse(null);
+            default -> null;
+        });
     }
 
     /** Why the change is invalid for that cluster; empty if it is valid. */

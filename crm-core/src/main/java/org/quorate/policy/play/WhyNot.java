@@ -19,7 +19,7 @@ import org.quorate.policy.faults.FenceMarks;
 import org.quorate.state.Reason;
 
 /** Why resources do not run after a transition, or none of their instances is promoted. */
-public final class WhyNot {
+final class WhyNot {
 
     private final Cluster cluster;
     private final ClusterSummary after;
@@ -30,16 +30,16 @@ public final class WhyNot {
     }
 
     /** The reasons by resource name, only for resources that are stopped or have no promoted instance. */
-    public static SortedMap<String, List<Reason>> of(Simulation simulation) {
-        var why = new WhyNot(simulation.decided(), simulation.after());
+    static SortedMap<String, List<Reason>> of(Cluster decided, ClusterSummary after) {
+        var why = new WhyNot(decided, after);
         var reasons = new TreeMap<String, List<Reason>>();
-        for (var primitive : simulation.decided().primitives()) {
+        for (var primitive : decided.primitives()) {
             var name = ClusterSummary.name(primitive);
-            if (!simulation.after().resources().containsKey(name)) {
+            if (!after.resources().containsKey(name)) {
                 reasons.computeIfAbsent(name, _ -> why.stopped(primitive));
             }
         }
-        simulation.decided().resources().forEach(resource -> why.addUnpromoted(resource, reasons));
+        decided.resources().forEach(resource -> why.addUnpromoted(resource, reasons));
         return reasons;
     }
 

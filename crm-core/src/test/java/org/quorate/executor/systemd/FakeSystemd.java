@@ -11,6 +11,7 @@ import org.freedesktop.dbus.DBusPath;
 import org.freedesktop.dbus.connections.impl.DBusConnection;
 import org.freedesktop.dbus.connections.impl.DBusConnectionBuilder;
 import org.freedesktop.dbus.exceptions.DBusException;
+import org.freedesktop.dbus.exceptions.DBusExecutionException;
 import org.freedesktop.dbus.interfaces.Properties;
 import org.freedesktop.dbus.types.UInt32;
 import org.freedesktop.dbus.types.Variant;
@@ -27,6 +28,10 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
     final Map<String, String> states = new ConcurrentHashMap<>();
     /** The job result for each unit whose jobs do not end as {@code done}. */
     final Map<String, String> results = new ConcurrentHashMap<>();
+    /** The LoadState of each unit whose file is missing or broken. */
+    final Map<String, String> loadStates = new ConcurrentHashMap<>();
+    /** The ActiveState in which each unit is that does not outlive its start job. */
+    final Map<String, String> shortLived = new ConcurrentHashMap<>();
     final AtomicInteger reloads = new AtomicInteger();
     private final AtomicInteger jobs = new AtomicInteger();
     private final Map<String, PlayedUnit> exported = new ConcurrentHashMap<>();
@@ -77,7 +82,7 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
 
     @Override
     public DBusPath startUnit(String name, String mode) {
-        return job(name, "active");
+        return job(name, shortLived.getOrDefault(name, "active"));
     }
 
     /**
@@ -86,6 +91,11 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
      */
     @Override
     public DBusPath stopUnit(String name, String mode) {
+        if ((loadStates.containsKey(name) || !states.containsKey(name))
+                && states.getOrDefault(name, "inactive").equals("inactive")) {
+            // As bus_unit_queue_job in systemd's dbus-unit.c.
+            throw new DBusExecutionException("Unit " + name + " not loaded.");
+        }
         boolean waits = "deactivating".equals(states.get("quorated.service")) && mode.equals("replace");
         return waits
                 ? new DBusPath(PATH + "/job/" + jobs.incrementAndGet())
@@ -162,7 +172,8 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
             var state = states.get(name);
             return (A) switch (property) {
                 case "ActiveState" -> state == null ? "inactive" : state;
-                case "LoadState" -> state == null ? "not-found" : "loaded";
+                case "LoadState" -> loadStates.getOrDefault(name, state == null ? "not-found" : "loaded");
+                case "Type" -> name.startsWith("simple") ? "simple" : "notify";
                 default -> throw new IllegalArgumentException(property);
             };
         }

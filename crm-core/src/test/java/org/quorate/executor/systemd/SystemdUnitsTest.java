@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
@@ -91,6 +93,41 @@ class SystemdUnitsTest {
         run("web", STOP);
 
         assertThat(systemd.reloads.get()).isEqualTo(1);
+    }
+
+    @Test
+    void aRunningUnitWhoseFileIsGoneIsStopped() {
+        run("web", START);
+        systemd.loadStates.put("web.service", "not-found");
+
+        assertThat(run("web", MONITOR).code()).isEqualTo(ExitCode.OK);
+        assertThat(run("web", STOP).code()).isEqualTo(ExitCode.OK);
+
+        assertThat(systemd.states).containsEntry("web.service", "inactive");
+    }
+
+    @Test
+    void aBrokenUnitThatDoesNotRunIsStopped() {
+        systemd.loadStates.put("web.service", "bad-setting");
+
+        assertThat(run("web", STOP).code()).isEqualTo(ExitCode.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"simple.service,failed", "web.service,inactive", "data.mount,inactive"})
+    void aUnitThatDoesNotOutliveItsJobHasNotStarted(String unit, String state) {
+        systemd.states.put(unit, "inactive");
+        systemd.shortLived.put(unit, state);
+
+        assertThat(run(unit, START)).isEqualTo(new AgentOutcome.Exited(ExitCode.ERROR,
+                "it is " + state + " right after its start; see: systemctl status " + unit, ""));
+    }
+
+    @Test
+    void aServiceThatCannotSayWhenItIsReadyIsWatchedWithinItsTimeout() {
+        systemd.states.put("simple.service", "inactive");
+
+        assertThat(run("simple", START, Duration.ofSeconds(2)).code()).isEqualTo(ExitCode.OK);
     }
 
     @Test

@@ -52,10 +52,14 @@ public final class AddressBook {
 
     /** Returns a literal or cached address, without a lookup. */
     private Optional<InetAddress> cached(String host) {
+        return literal(host).or(() -> Optional.ofNullable(known.get(host)));
+    }
+
+    static Optional<InetAddress> literal(String host) {
         try {
             return Optional.of(InetAddress.ofLiteral(host));
         } catch (IllegalArgumentException e) {
-            return Optional.ofNullable(known.get(host));
+            return Optional.empty();
         }
     }
 

@@ -55,6 +55,8 @@ public final class Heartbeats implements AutoCloseable {
     private final Queue<MembershipEvent> pendingEvents = new ConcurrentLinkedQueue<>();
     /** How long incoming datagrams are batched. They arrive in bursts, and waking up is the main cost. */
     private final long batchNanos;
+    /** Whether the others look this node up, and so may not have its newest address yet. */
+    private final boolean hasName;
     private final Thread thread;
     private volatile HeartbeatState state;
     private volatile boolean closing;
@@ -70,6 +72,7 @@ public final class Heartbeats implements AutoCloseable {
         this.log = ports.log();
         this.listener = ports.listener();
         this.links = links;
+        this.hasName = PeerResolver.hasName(settings.own());
         this.resolver = new PeerResolver(links::wakeUp);
         this.progress = ports.progress();
         this.core = new HeartbeatCore(settings.self(), settings.timings());
@@ -94,7 +97,7 @@ public final class Heartbeats implements AutoCloseable {
         var places = heartbeats.resolver.cached(settings.peers());
         heartbeats.transport.setPeers(places);
         heartbeats.thread.start();
-        if (places.size() < settings.peers().size()) {
+        if (PeerResolver.haveNames(settings.peers())) {
             heartbeats.setPeers(settings.peers());
         }
         return heartbeats;
@@ -222,7 +225,9 @@ public final class Heartbeats implements AutoCloseable {
         if (!rejection.isEmpty()) {
             return;
         }
-        var patience = timings().heartbeatPeriod().multipliedBy(3);
+        var patience = hasName
+                ? PeerResolver.LOOK_UP_AGAIN.multipliedBy(3)
+                : timings().heartbeatPeriod().multipliedBy(3);
         transport.duplicateNames().rejection(others -> state.isMajority(settings.self(), others), patience,
                 clock.nanos()).ifPresent(why -> {
                     rejection = "the other nodes refuse this one: " + why;

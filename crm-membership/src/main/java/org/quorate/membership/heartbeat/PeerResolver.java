@@ -15,7 +15,7 @@ import org.quorate.membership.NodeName;
 /** Resolves the peers' host names in the background, so that the heartbeat thread never waits for DNS. */
 final class PeerResolver {
 
-    private static final Duration LOOK_UP_AGAIN = Duration.ofSeconds(10);
+    static final Duration LOOK_UP_AGAIN = Duration.ofSeconds(5);
 
     private final AddressBook addresses = new AddressBook();
     private final AtomicReference<@Nullable NewPeers> newPeers = new AtomicReference<>();
@@ -36,19 +36,30 @@ final class PeerResolver {
         return addresses.cached(peers);
     }
 
-    /** Returns at once. Unresolved names are retried every {@link #LOOK_UP_AGAIN} until the next call. */
+    /** Returns at once. Names are looked up again every {@link #LOOK_UP_AGAIN} until the next call. */
     void resolve(SortedMap<NodeName, List<HostPort>> peers) {
         long order = peersOrder.incrementAndGet();
         Thread.ofVirtual().name("heartbeat-peers").start(() -> {
             offer(new NewPeers(order, addresses.cached(peers)));
             var places = addresses.found(peers);
             offer(new NewPeers(order, places));
-            while (places.size() < peers.size() && order == peersOrder.get() && !closing) {
+            while (haveNames(peers) && order == peersOrder.get() && !closing) {
                 LockSupport.parkNanos(LOOK_UP_AGAIN.toNanos());
-                places = addresses.found(peers);
-                offer(new NewPeers(order, places));
+                var found = addresses.found(peers);
+                if (!found.equals(places) && order == peersOrder.get()) {
+                    offer(new NewPeers(order, found));
+                }
+                places = found;
             }
         });
+    }
+
+    static boolean haveNames(SortedMap<NodeName, List<HostPort>> peers) {
+        return peers.values().stream().anyMatch(PeerResolver::hasName);
+    }
+
+    static boolean hasName(List<HostPort> addresses) {
+        return addresses.stream().anyMatch(address -> AddressBook.literal(address.host()).isEmpty());
     }
 
     private void offer(NewPeers peers) {

@@ -6,8 +6,10 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.quorate.membership.ThreadPriority;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,7 @@ public final class RealTime {
     public static final int HIGHEST = Level.HEARTBEATS.priority;
 
     private static final Logger LOG = LoggerFactory.getLogger(RealTime.class);
+    private static final Map<String, Long> SCHED_SETSCHEDULER = Map.of("amd64", 144L, "aarch64", 119L);
     private static final int CALLING_THREAD = 0;
     private static final int SCHED_OTHER = 0;
     private static final int SCHED_RR = 2;
@@ -103,9 +106,17 @@ public final class RealTime {
         }
     }
 
+    /** The system call itself where its number is known, because musl's function only fails. */
     private static MethodHandle scheduler() {
-        return find("sched_setscheduler", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
-                ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
+        var call = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
+                ValueLayout.ADDRESS);
+        var number = SCHED_SETSCHEDULER.get(System.getProperty("os.arch"));
+        return number == null
+                ? find("sched_setscheduler", call)
+                : MethodHandles.insertArguments(find("syscall",
+                        call.insertArgumentLayouts(0, ValueLayout.JAVA_LONG),
+                        Linker.Option.firstVariadicArg(1)),
+                        0, number);
     }
 
     private static ThreadPriority favour(int thread, MethodHandle scheduler, Arena arena) throws Throwable {
@@ -121,8 +132,8 @@ public final class RealTime {
     }
 
     @SuppressWarnings("restricted") // native access is enabled on the command line
-    private static MethodHandle find(String name, FunctionDescriptor descriptor) {
+    private static MethodHandle find(String name, FunctionDescriptor descriptor, Linker.Option... options) {
         var linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), descriptor);
+        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), descriptor, options);
     }
 }

@@ -1,5 +1,8 @@
 package org.quorate.membership.ratis;
 
+import java.lang.reflect.Proxy;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.InvocationHandler;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -14,8 +17,8 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ratis' gRPC transport with two faults of its log appender mended. The protocol is unchanged. Ratis creates
- * this class by its name.
+ * Ratis' gRPC transport with three faults of its log appender mended. The protocol is unchanged. Ratis
+ * creates this class by its name.
  */
 public final class MendedGrpc implements RpcType {
 
@@ -31,9 +34,33 @@ public final class MendedGrpc implements RpcType {
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState state,
                     FollowerInfo follower) {
-                return new MendedAppender(server, state, follower);
+                return new MendedAppender(server, heedingEveryTerm(server, state), follower);
             }
         };
+    }
+
+    /**
+     * Ratis ignores the higher term of a replica that is being added, and that replica refuses the leader for
+     * ever. One that returns to a pair can have stood for election. Stepping down takes over its term.
+     */
+    private static LeaderState heedingEveryTerm(RaftServer.Division server, LeaderState state) {
+        InvocationHandler handler = (_, method, arguments) -> {
+            try {
+                if (method.getName().equals("onFollowerTerm") && arguments[1] instanceof Long term
+                        && term > server.getInfo().getCurrentTerm()) {
+                    var stepDown = state.getClass().getDeclaredMethod("submitStepDownEvent", long.class,
+                            LeaderState.StepDownReason.class);
+                    stepDown.setAccessible(true);
+                    stepDown.invoke(state, term, LeaderState.StepDownReason.HIGHER_TERM);
+                    return true;
+                }
+                return method.invoke(state, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (LeaderState) Proxy.newProxyInstance(LeaderState.class.getClassLoader(),
+                new Class<?>[]{LeaderState.class}, handler);
     }
 
     private static final class MendedAppender extends GrpcLogAppender {

@@ -1,5 +1,6 @@
 package org.quorate.membership.ratis;
 
+import java.security.Signature;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -53,7 +54,11 @@ final class PeerTls {
             var authority = certificate(files.authority());
             var own = certificate(files.certificate());
             check(files, authority, own, cluster, self);
-            var keys = keyManager(privateKey(files.privateKey()), own);
+            var key = privateKey(files.privateKey());
+            if (!isPair(key, own)) {
+                throw wrong("the private key does not belong to the certificate", files.privateKey());
+            }
+            var keys = keyManager(key, own);
             var builder = GrpcTlsConfig.newBuilder();
             builder.setKeyManager(keys);
             builder.setTrustManager(new ClusterCaTrust(trustManager(authority), calls));
@@ -94,6 +99,15 @@ final class PeerTls {
             throw wrong("the certificate is valid from " + own.getNotBefore().toInstant()
                     + " on, and the clock of this machine is behind that", files.certificate());
         }
+    }
+
+    private static boolean isPair(PrivateKey key, X509Certificate certificate)
+            throws GeneralSecurityException {
+        var signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(key);
+        var signed = signature.sign();
+        signature.initVerify(certificate.getPublicKey());
+        return signature.verify(signed);
     }
 
     private static LogStartFailed wrong(String what, Path file) {

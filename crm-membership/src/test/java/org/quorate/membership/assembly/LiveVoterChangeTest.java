@@ -88,6 +88,22 @@ class LiveVoterChangeTest {
     }
 
     @Test
+    void aReplicaWithAHigherTermIsAdded() throws IOException, LogStartFailed {
+        places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), MemberRole.NODE));
+        cluster.close(startNew(N4, 1));
+        try (var files = Files.walk(cluster.dataFolder(N4))) {
+            Files.writeString(files.filter(file -> file.endsWith("current")).findFirst().orElseThrow()
+                    .resolve("raft-meta"), "term=500\nvotedFor=\n");
+        }
+        var n4 = start(N4);
+
+        addPeer(new LogPeer(N4, 1, place(N4)));
+
+        await().until(() -> n4.membership().log().leadership() instanceof Leadership.Follows(_, var term)
+                && term > 500);
+    }
+
+    @Test
     void aWipedVoterRejoinsUnderANewNumberThatSurvivesARestart()
             throws IOException, LogStartFailed {
         agreed("before");

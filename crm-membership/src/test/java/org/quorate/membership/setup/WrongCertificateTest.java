@@ -113,6 +113,13 @@ class WrongCertificateTest {
     }
 
     @Test
+    void refusesAnotherNodesKey() throws IOException {
+        take(ours.folder(N2), List.of("node-key.pem"));
+
+        isRefusedBecause("the private key does not belong to the certificate");
+    }
+
+    @Test
     void refusesAnotherClustersCertificate() throws IOException, InterruptedException {
         take(made("theirs").folder(N1), FILES);
 

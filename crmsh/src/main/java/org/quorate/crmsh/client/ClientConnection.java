@@ -15,7 +15,8 @@ import java.util.Locale;
 final class ClientConnection {
 
     private static final int LONGEST_LINE = 16_384;
-    private static final int LONGEST_BODY = 64 * 1024 * 1024;
+    /** More than any answer about a state of the largest size, 64 MiB. */
+    private static final int LONGEST_BODY = 256 * 1024 * 1024;
 
     private final SocketChannel channel;
     private final Selector selector;
@@ -34,7 +35,14 @@ final class ClientConnection {
 
     Response call(String method, String path, byte[] body, Duration limit) throws IOException {
         deadline = System.nanoTime() + limit.toNanos();
-        send(method, path, body);
+        try {
+            send(method, path, body);
+        } catch (IOException e) {
+            // A daemon that refuses a call closes the connection, and its reason can still be read.
+            if (e instanceof InterruptedIOException || !fill()) {
+                throw e;
+            }
+        }
         var status = line();
         var words = status.split(" ", 3);
         if (words.length < 2 || !words[0].startsWith("HTTP/1.")) {

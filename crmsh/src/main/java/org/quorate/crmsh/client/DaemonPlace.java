@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.SavedFile;
+import org.quorate.codec.SettingValue;
 
 /**
  * The socket and log paths of the local daemon.
@@ -66,7 +67,9 @@ public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> c
             for (var line : SavedFile.of(Files.readAllBytes(settings)).settings()) {
                 int equals = line.indexOf('=');
                 if (equals > 0 && !line.strip().startsWith("#")) {
-                    values.put(line.substring(0, equals).strip(), line.substring(equals + 1).strip());
+                    var key = line.substring(0, equals).strip();
+                    values.put(key, SettingValue.of(key, line.substring(equals + 1).strip(),
+                            settings.toAbsolutePath().resolveSibling("")));
                 }
             }
         } catch (IOException | CodecException e) {

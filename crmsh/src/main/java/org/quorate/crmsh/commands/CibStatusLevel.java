@@ -47,7 +47,7 @@ final class CibStatusLevel implements Level {
                         this::ticket),
                 ShellCommand.of("run", SimulatedStatus.USAGE, Arity.ANY, status::run),
                 ShellCommand.of("simulate", SimulatedStatus.USAGE, Arity.ANY,
-                        words -> status.change(status.run(words), words))));
+                        words -> status.change(status.simulate(words), words))));
     }
 
     @Override
@@ -115,7 +115,7 @@ final class CibStatusLevel implements Level {
         change.problem(Policy.read(cib, now)).ifPresent(problem -> {
             throw Refusal.because(problem);
         });
-        status.change(WhatIf.apply(cib, List.of(change), now), arguments);
+        status.suppose(change, WhatIf.apply(cib, List.of(change), now), arguments);
     }
 
     private void operation(Arguments arguments) {

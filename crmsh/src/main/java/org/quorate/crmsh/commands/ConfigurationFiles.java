@@ -63,6 +63,11 @@ final class ConfigurationFiles {
                 : CrmLanguage.parse(saved.text(), session.agents(), () -> isUpdate
                         ? staging.now()
                         : Configuration.EMPTY.withNodes(staging.now().nodes()));
+        if (!isUpdate && !staging.isForced() && read.problems().isEmpty() && read.edits().isEmpty()
+                && read.nodes().isEmpty() && !staging.now().resources().isEmpty()) {
+            throw Refusal.because(file + " defines nothing, so everything would be deleted; use crm -F for "
+                    + "that");
+        }
         var parsed = staging.forTarget(read);
         var edits = isUpdate
                 ? parsed.edits()

@@ -3,6 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import org.quorate.crmsh.heartbeat.Haresources;
 import org.quorate.crmsh.imported.SavedText;
+import org.quorate.model.Limits;
 
 /**
  * {@code crm import haresources}: prints the configuration, and warns about settings that have no equivalent.
@@ -10,6 +11,9 @@ import org.quorate.crmsh.imported.SavedText;
 final class HaresourcesCommand {
 
     static final String USAGE = "<haresources> [<ha.cf>] [--load]";
+
+    /** Heartbeat's files have a few lines. */
+    private static final int LONGEST = 1_000_000;
 
     private final Session session;
 
@@ -29,6 +33,13 @@ final class HaresourcesCommand {
     }
 
     private SavedText read(String file) {
-        return new SavedText(file, NamedFiles.read(file));
+        var text = NamedFiles.read(file);
+        if (text.isBlank() && !session.options().has(ShellOptions.Flag.FORCE)) {
+            throw Refusal.because(file + ": the file is empty");
+        }
+        if (text.length() > LONGEST) {
+            throw Refusal.because(file + ": " + Limits.exceeded(text.length(), "characters", LONGEST));
+        }
+        return new SavedText(file, text);
     }
 }

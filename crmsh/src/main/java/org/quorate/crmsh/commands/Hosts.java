@@ -1,7 +1,11 @@
 package org.quorate.crmsh.commands;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,7 +189,28 @@ final class Hosts {
         }
         boolean needsSudo = host.contains("@") && !host.startsWith("root@");
         return "exec ssh " + line(sshOptions.toArray(String[]::new)) + " " + line("-o", "BatchMode=yes", "-o",
-                "ConnectTimeout=10", host, needsSudo ? line("sudo", "-n", "sh", "-c", command) : command);
+                "ConnectTimeout=10", reachable(host),
+                needsSudo ? line("sudo", "-n", "sh", "-c", command) : command);
+    }
+
+    /** A node's name need not be a host name. Its address in the settings is used then. */
+    private String reachable(String host) {
+        var known = NodeSettings.read(session.place().settings()).host(host);
+        try {
+            return known.isEmpty() || InetAddress.getAllByName(host).length > 0 ? host : known.get();
+        } catch (UnknownHostException e) {
+            return isInSshConfiguration(host) ? host : known.orElse(host);
+        }
+    }
+
+    private boolean isInSshConfiguration(String host) {
+        var file = Path.of(session.environment().getOrDefault("HOME", "/root"), ".ssh/config");
+        try (var lines = Files.lines(file)) {
+            return lines.map(line -> List.of(line.strip().split("\\s+")))
+                    .anyMatch(words -> words.getFirst().equalsIgnoreCase("Host") && words.contains(host));
+        } catch (IOException | UncheckedIOException e) {
+            return false;
+        }
     }
 
     /** Prints each host's output under its name. Refuses if the command failed anywhere. */

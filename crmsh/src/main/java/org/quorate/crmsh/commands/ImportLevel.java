@@ -58,8 +58,8 @@ final class ImportLevel implements Level {
         imported.notes().forEach(note -> session.screen().errorLine("# " + note));
         if (imported.configuration().nodes().size() == 2) {
             session.screen().errorLine(
-                    "# two machines alone have no majority when one fails, and then nothing moves;"
-                            + " add an arbiter as the third vote: crm help cluster add");
+                    "# on two machines alone, at-least-one resources always fail over; all others need"
+                            + " a fence device, or an arbiter as the third vote: crm help cluster add");
         }
         var differences = new ArrayList<>(imported.problems());
         Lint.findings(imported.configuration(), LintCommand.MACHINE)

@@ -17,10 +17,8 @@ final class NamedFiles {
 
     /** Like {@link #read}, but also returns the file's format. */
     static SavedFile readFile(String file) {
-        try {
-            var saved = SavedFile.of(file.equals("-")
-                    ? System.in.readAllBytes()
-                    : java.nio.file.Files.readAllBytes(Path.of(file)));
+        try (var in = file.equals("-") ? null : java.nio.file.Files.newInputStream(Path.of(file))) {
+            var saved = SavedFile.read(in == null ? System.in : in);
             if (!saved.problems().isEmpty()) {
                 throw Refusal.of(saved.problems());
             }

@@ -35,6 +35,7 @@ final class NodeLevel implements Level {
                 ShellCommand.of("confirm-dead", "<node>", Arity.of(1, 1), this::confirmDead)
                         .alias("clearstate"),
                 ShellCommand.of("delete", "<node>", Arity.of(1, 1), new VoterCommands(session)::remove),
+                ShellCommand.of("rename", "<node> <new name>", Arity.of(2, 2), NodeLevel::rename),
                 ShellCommand.of("server", "[<node> ...]", Arity.ANY, this::server),
                 ShellCommand.of("attribute", "<node> show|set|delete [<name> [<value>]]", Arity.of(2, 4),
                         attributes::permanent).withJson(),
@@ -115,6 +116,14 @@ final class NodeLevel implements Level {
         node.texts("transient")
                 .forEach((name, value) -> session.say("\t" + Printable.line(name + "=" + value)
                         + " (until it leaves)"));
+    }
+
+    private static void rename(Arguments arguments) {
+        throw Refusal.because("a node's name is in its certificate, so it leaves and joins anew: crm cluster "
+                + "stop on "
+                + arguments.text(0) + "; then here crm cluster remove " + arguments.text(0) + " and crm "
+                + "cluster add "
+                + arguments.text(1) + " ADDRESSES, which prints the remaining steps");
     }
 
     private void server(Arguments arguments) {

@@ -1,12 +1,16 @@
 package org.quorate.crmsh.commands;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.quorate.cib.Cib;
+import org.quorate.cib.ConfigurationCib;
+import org.quorate.cib.Element;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.HistoryJson;
 import org.quorate.crmsh.client.ShadowCibs;
@@ -15,7 +19,7 @@ import org.quorate.crmsh.drawing.DotDrawing;
 import org.quorate.crmsh.drawing.PlanGraph;
 import org.quorate.crmsh.history.HistoryText;
 import org.quorate.crmsh.history.TimeWords;
-import org.quorate.crmsh.simulate.LiveInput;
+import org.quorate.crmsh.simulate.StatusOverlay;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.HistoryEvent.Kind;
 
@@ -143,6 +147,18 @@ record PastTransitions(Session session, HistoryScope scope) {
         return new PlanGraph(boxes, edges);
     }
 
+    /** A report of an earlier release has no node states. */
+    private Element status(HistoryEvent adoption) {
+        try {
+            return CibXml.readElement(scope.get("node-states?index=" + adoption.index()).text("xml")
+                    .getBytes(StandardCharsets.UTF_8));
+        } catch (Refusal refusal) {
+            session.screen().errorLine("warning: only the configuration is "
+                    + "saved: " + refusal.lines().getFirst());
+            return Element.of("status");
+        }
+    }
+
     private void save(HistoryEvent adoption, String shadow) {
         var shadows = ShadowCibs.of(session.environment());
         var file = shadows.file(shadow)
@@ -150,8 +166,12 @@ record PastTransitions(Session session, HistoryScope scope) {
         if (Files.exists(file)) {
             throw Refusal.because("the shadow CIB " + shadow + " exists; name another, or delete it first");
         }
-        var cib = LiveInput.of(scope.get("cib?index=" + adoption.index()).field("configuration"),
-                scope.get("status?index=" + adoption.index()));
+        var configuration = ConfigurationCib
+                .element(PastQueries.configuration(scope.get("cib?index=" + adoption.index())));
+        var cib = StatusOverlay.withConfiguration(
+                new Cib(Element.of("cib", "have-quorum", "1", "validate-with", "pacemaker-3.9")
+                        .withChild(status(adoption))),
+                configuration);
         try {
             shadows.write(file, CibXml.write(cib.root()));
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import java.nio.file.Files;
 import java.util.List;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.DaemonPlace;
@@ -45,6 +46,10 @@ record Replies(DaemonPlace place) {
         if (why.contains("Permission denied")) {
             return Refusal.because("you may not use " + place.socket()
                     + ": be root, or a member of the group that the daemon's settings name (callers)");
+        }
+        if (Files.exists(place.settings()) && !Files.isReadable(place.settings())) {
+            return Refusal.because(place.settings() + " cannot be read, so the daemon's socket is not known;"
+                    + " be root, or set QUORATE_SOCKET");
         }
         return Refusal.because(NOT_RUNNING + " on this node: nobody answers at " + place.socket()
                 + " (" + why + ")\n  its log:  " + place.log() + "\n  start it: crm cluster start");

@@ -118,7 +118,7 @@ final class ReportContents {
             return;
         }
         events().reversed().stream().filter(event -> event.kind() == HistoryEvent.Kind.TRANSITION)
-                .limit(MOST_IN_FULL).forEach(event -> Stream.of("cib", "status", "graph")
+                .limit(MOST_IN_FULL).forEach(event -> Stream.of("cib", "status", "graph", "node-states")
                         .forEach(call -> ask("/v1/history/" + call + "?index=" + event.index(), "")));
         versions().stream().filter(each -> !each.objects().isEmpty() && !each.at().isBefore(options.from())
                 && !each.at().isAfter(options.until())).limit(MOST_IN_FULL)

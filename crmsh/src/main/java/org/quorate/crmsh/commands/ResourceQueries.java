@@ -88,12 +88,25 @@ final class ResourceQueries {
         } else {
             for (var resource : states().primitives(arguments.texts())) {
                 var nodes = ResourceStates.nodes(resource);
-                session.say("resource " + resource.text("primitive")
-                        + (nodes.isEmpty()
-                                ? " is NOT running"
-                                : " is running on: " + String.join(" ", nodes)));
+                var name = "resource " + resource.text("primitive");
+                var places = resource.list("running", place -> place);
+                if (places.stream().anyMatch(place -> place.text("role").equals("Promoted"))) {
+                    places.forEach(place -> session.say(name + " is running on: " + place.text("node")
+                            + (place.text("role").equals("Promoted") ? " Promoted" : "")
+                            + lastKnown(List.of(place))));
+                } else {
+                    session.say(name + (nodes.isEmpty()
+                            ? " is NOT running"
+                            : " is running on: " + String.join(" ", nodes) + lastKnown(places)));
+                }
             }
         }
+    }
+
+    private static String lastKnown(List<JsonAt> places) {
+        return places.stream().anyMatch(place -> place.flag("lastKnown", false))
+                ? " (as last known; this node has no quorum)"
+                : "";
     }
 
     void operations(Arguments arguments) {

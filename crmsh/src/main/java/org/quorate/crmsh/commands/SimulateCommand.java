@@ -8,29 +8,31 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.quorate.cib.Cib;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.SimulationJson;
+import org.quorate.codec.SimulationText;
 import org.quorate.crmsh.drawing.DotDrawing;
 import org.quorate.crmsh.drawing.PlanGraph;
 import org.quorate.crmsh.drawing.SvgDrawing;
 import org.quorate.crmsh.simulate.Batch;
 import org.quorate.crmsh.simulate.InputFile;
-import org.quorate.crmsh.simulate.LiveInput;
-import org.quorate.crmsh.simulate.RecoveriesNeedingFencing;
 import org.quorate.crmsh.simulate.SimulateArguments;
 import org.quorate.crmsh.simulate.SimulateOptions;
 import org.quorate.crmsh.simulate.SimulateOptions.Format;
 import org.quorate.crmsh.simulate.SimulateOptions.Scores;
 import org.quorate.crmsh.simulate.SimulateOptions.Source;
-import org.quorate.crmsh.simulate.SimulationText;
 import org.quorate.crmsh.simulate.StatusOverlay;
+import org.quorate.model.Configuration;
+import org.quorate.pacemaker.SavedStatus;
+import org.quorate.policy.Plan;
 import org.quorate.policy.Policy;
+import org.quorate.policy.play.AssumedDigests;
 import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.Player.Failure;
 import org.quorate.policy.play.Simulation;
-import org.quorate.policy.play.AssumedDigests;
 import org.quorate.policy.play.WhatIf;
 
 /** {@code crm simulate}: shows the actions that a cluster would take, and the resulting state. */
@@ -52,21 +54,32 @@ final class SimulateCommand {
             case Source.Directory(var inputs, var out) -> runBatch(inputs, out);
             case Source.File(var file) -> run(options, name(file), read(file));
             case Source.Live() -> {
-                session.screen().errorLine("note: running resources are assumed to have the parameters"
-                        + " that are configured now");
-                run(options, "live", StatusOverlay.of(live(session, clock.instant()),
-                        Workspace.read(session).configuration()));
+                if (session.place().cib().isPresent()) {
+                    run(options, "live", StatusOverlay.of(live(session, clock.instant()),
+                            Workspace.read(session).configuration()));
+                } else {
+                    ask(options, session.shadow().map(_ -> Workspace.read(session).configuration()));
+                }
             }
         }
     }
 
+    /** Lets the daemon simulate, and prints the result. */
+    LiveSimulation ask(SimulateOptions options, Optional<Configuration> configuration) {
+        var simulation = LiveSimulation.ask(session, options, configuration);
+        checkFailures(options.failures(), simulation.plan());
+        simulation.print();
+        options.output().graph().ifPresent(file -> write(file, picture(file, simulation.plan())));
+        options.output().save().ifPresent(file -> write(file, CibXml.write(AssumedDigests
+                .assume(CibXml.read(simulation.cib().getBytes(StandardCharsets.UTF_8)), clock.instant())
+                .root())));
+        return simulation;
+    }
+
     /** Reads the live CIB with its status, or {@code CIB_file} if that is set; never a shadow CIB. */
     static Cib live(Session session, Instant now) {
-        return session.place().cib().map(SimulateCommand::read).orElseGet(() -> session.api().onCluster(
-                () -> AssumedDigests.assume(
-                        LiveInput.of(session.get("/v1/cib").field("configuration"),
-                                session.get("/v1/status")),
-                        now)));
+        return session.place().cib().map(SimulateCommand::read)
+                .orElseGet(() -> AssumedDigests.assume(new PacemakerTools(session).liveCib(), now));
     }
 
     private static SimulateOptions options(List<String> words) {
@@ -100,20 +113,19 @@ final class SimulateCommand {
     Simulation run(SimulateOptions options, String name, Cib cib) {
         var now = options.date().or(() -> Batch.recordedClock(cib)).orElseGet(clock::instant);
         check(options, cib, now);
-        var asked = WhatIf.apply(cib, options.whatIfs(), now);
-        if (LiveInput.isLive(cib)) {
-            var unproven = RecoveriesNeedingFencing.of(asked, now);
-            unproven.warnings().forEach(warning -> session.screen().errorLine("warning: " + warning));
-            asked = unproven.cib();
+        if (SavedStatus.isOfQuorate(cib)) {
+            session.screen().errorLine("note: a saved status is simulated by Pacemaker's rules; the cluster "
+                    + "may hold a start back, and says so in crm simulate --live");
         }
-        var supposed = Simulation.of(asked, now, options.failures());
+        var asked = WhatIf.apply(cib, options.whatIfs(), now);
+        var supposed = SavedStatus.simulate(asked, now, options.failures());
         var simulation = asked.equals(cib)
                 ? supposed
                 : supposed.since(ClusterSummary.of(Policy.read(cib, now)));
         warn(cib, simulation);
-        checkFailures(options.failures(), simulation);
+        checkFailures(options.failures(), simulation.plan());
         say(options, name, simulation);
-        options.output().graph().ifPresent(file -> write(file, picture(file, simulation)));
+        options.output().graph().ifPresent(file -> write(file, picture(file, simulation.plan())));
         options.output().save().ifPresent(file -> write(file,
                 new String(CibXml.write(simulation.cib()), StandardCharsets.UTF_8)));
         return simulation;
@@ -144,14 +156,9 @@ final class SimulateCommand {
     }
 
     /** Warns of a failure for an operation that is not in the plan: it is probably a typo. */
-    private void checkFailures(List<Failure> failures, Simulation simulation) {
+    private void checkFailures(List<Failure> failures, Plan plan) {
         for (var failure : failures) {
-            var takesPlace = simulation.plan().steps().stream().map(step -> step.what())
-                    .anyMatch(what -> what.task().equals(failure.task())
-                            && what.resource().equals(failure.resource())
-                            && what.node().equals(failure.node())
-                            && what.intervalMs() == failure.intervalMs());
-            if (!takesPlace) {
+            if (plan.steps().stream().map(Plan.Step::what).noneMatch(failure::isOf)) {
                 session.screen().errorLine("warning: " + failure.task() + " of " + failure.resource() + " on "
                         + failure.node() + " does not take place, so it does not fail");
             }
@@ -174,8 +181,8 @@ final class SimulateCommand {
         }
     }
 
-    private static String picture(Path file, Simulation simulation) {
-        var graph = PlanGraph.of(simulation.plan());
+    private static String picture(Path file, Plan plan) {
+        var graph = PlanGraph.of(plan);
         return file.toString().endsWith(".dot") ? DotDrawing.draw(graph) : SvgDrawing.draw(graph);
     }
 

@@ -8,16 +8,21 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.cib.Cib;
+import org.quorate.codec.SimulationText;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.drawing.PlanGraph;
 import org.quorate.crmsh.language.Token;
 import org.quorate.crmsh.simulate.SimulateArguments;
-import org.quorate.crmsh.simulate.SimulationText;
+import org.quorate.crmsh.simulate.SimulateOptions;
 import org.quorate.crmsh.simulate.StatusOverlay;
 import org.quorate.model.Validation;
+import org.quorate.policy.Plan;
+import org.quorate.policy.play.WhatIf;
 
 /** The status that {@code configure ptest} simulates with, and that {@code cibstatus} loads and edits. */
 final class SimulatedStatus {
@@ -30,6 +35,8 @@ final class SimulatedStatus {
     private final Staging staging;
     private final ShadowCibs shadows;
     private final List<String> changes = new ArrayList<>();
+    /** The changes of a live status, as long as the daemon can suppose them all. */
+    private Optional<List<WhatIf>> supposed = Optional.of(List.of());
     /** The loaded or edited status, which no longer follows the cluster; empty until there is one. */
     private Optional<Sourced> held = Optional.empty();
 
@@ -45,13 +52,16 @@ final class SimulatedStatus {
         return shadows;
     }
 
-    /** A shadow CIB uses its own status if it has one, or if no daemon runs here. */
     private Sourced current() {
+        return otherThanLive().orElseGet(() -> new Sourced(LIVE, read(LIVE)));
+    }
+
+    /** A shadow CIB uses its own status if it has one, or if no daemon runs here. */
+    private Optional<Sourced> otherThanLive() {
         return held.or(() -> session.shadow().map(name -> new Sourced(SHADOW + name, read(SHADOW + name)))
                 .filter(own -> !own.cib().nodeStates().isEmpty() || session.api().onCluster(
                         () -> session.api().tryGet("/v1/status",
-                                ShellOptions.LIMIT) instanceof CallResult.Unreachable)))
-                .orElseGet(() -> new Sourced(LIVE, read(LIVE)));
+                                ShellOptions.LIMIT) instanceof CallResult.Unreachable)));
     }
 
     /** Reads {@code live}, {@code shadow:NAME} or a file. */
@@ -73,7 +83,7 @@ final class SimulatedStatus {
     }
 
     String origin() {
-        return current().origin();
+        return otherThanLive().map(Sourced::origin).orElse(LIVE);
     }
 
     List<String> changes() {
@@ -82,11 +92,13 @@ final class SimulatedStatus {
 
     void load(String origin) {
         held = Optional.of(new Sourced(origin, read(origin)));
+        supposed = Optional.empty();
         changes.clear();
     }
 
     void forget() {
         held = Optional.empty();
+        supposed = Optional.of(List.of());
         changes.clear();
     }
 
@@ -99,34 +111,60 @@ final class SimulatedStatus {
         return StatusOverlay.of(current().cib(), staging.now());
     }
 
+    void suppose(WhatIf change, Cib changed, Arguments command) {
+        var all = supposed.map(earlier -> Stream.concat(earlier.stream(), Stream.of(change)).toList());
+        change(changed, command);
+        supposed = all;
+    }
+
     void change(Cib changed, Arguments command) {
+        supposed = Optional.empty();
         held = Optional.of(new Sourced(origin(), changed));
         changes.add(command.line().stream().map(Token::text).collect(Collectors.joining(" ")));
     }
 
-    /** Prints what the cluster would do, and returns the CIB after that. */
-    Cib run(Arguments arguments) {
-        Keywords.check(arguments.command().text(),
-                arguments.texts().stream().filter(word -> !word.matches("v+")).toList(),
-                List.of("nograph", "scores", "actions", "utilization"));
+    /** Prints what the cluster would do. The daemon answers for the live status. */
+    void run(Arguments arguments) {
+        if (supposed.isEmpty() || session.place().cib().isPresent() || !origin().equals(LIVE)) {
+            var _ = simulate(arguments);
+            return;
+        }
+        var asked = options(arguments);
+        var simulation = new SimulateCommand(session, InstantSource.system()).ask(
+                new SimulateOptions(asked.source(), asked.date(), supposed.get(), List.of(), asked.output()),
+                Optional.of(staging.now()).filter(_ -> staging.isChanged() || session.isOnFile()));
+        printDetails(arguments, simulation.plan(), simulation::capacities);
+    }
+
+    /** Simulates on a copy of the status, prints the result, and returns the CIB after it. */
+    Cib simulate(Arguments arguments) {
+        var options = options(arguments);
         if (held.isPresent()) {
             session.screen().errorLine("note: the status is a copy of " + origin()
                     + (changes.isEmpty() ? "" : ", after: " + String.join("; ", changes)));
         }
-        var simulation = new SimulateCommand(session, InstantSource.system()).run(
-                SimulateArguments
-                        .read(arguments.has("scores") ? List.of("--live", "--scores") : List.of("--live")),
-                LIVE, cib());
+        var simulation = new SimulateCommand(session, InstantSource.system()).run(options, LIVE, cib());
+        printDetails(arguments, simulation.plan(), () -> SimulationText.capacities(simulation));
+        return simulation.cib();
+    }
+
+    private static SimulateOptions options(Arguments arguments) {
+        Keywords.check(arguments.command().text(),
+                arguments.texts().stream().filter(word -> !word.matches("v+")).toList(),
+                List.of("nograph", "scores", "actions", "utilization"));
+        return SimulateArguments
+                .read(arguments.has("scores") ? List.of("--live", "--scores") : List.of("--live"));
+    }
+
+    private void printDetails(Arguments arguments, Plan plan, Supplier<List<String>> capacities) {
         if (arguments.has("actions")) {
             session.say("\nActions:");
-            PlanGraph.of(simulation.plan()).boxes().stream()
-                    .filter(box -> box.kind() == PlanGraph.Kind.ACTION)
+            PlanGraph.of(plan).boxes().stream().filter(box -> box.kind() == PlanGraph.Kind.ACTION)
                     .forEach(box -> session.say("  " + box.label().replace("\n", " on ")));
         }
         if (arguments.has("utilization")) {
             session.say("\nCapacity left:");
-            SimulationText.capacities(simulation).forEach(line -> session.say("  " + line));
+            capacities.get().forEach(line -> session.say("  " + line));
         }
-        return simulation.cib();
     }
 }

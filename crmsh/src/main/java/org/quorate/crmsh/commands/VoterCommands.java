@@ -128,6 +128,11 @@ final class VoterCommands {
         }
         awaited(session.api().post(PATH, request)).ifPresent(voter -> {
             session.say("node " + name + " is to return as voter " + voter.number() + ". On " + name + ":");
+            if (arguments.size() > 1) {
+                session.say("  in /etc/quorate/quorated.conf: "
+                        + "peer." + name + " = " + voter.kind() + " " + voter.log() + " "
+                        + String.join(" ", voter.heartbeats()));
+            }
             session.say("  quorated rejoin --number " + voter.number());
             session.say("  crm cluster start");
             session.say(

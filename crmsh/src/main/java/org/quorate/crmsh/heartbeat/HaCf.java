@@ -1,14 +1,15 @@
 package org.quorate.crmsh.heartbeat;
 
-import org.quorate.crmsh.imported.Word;
-import org.quorate.crmsh.imported.SavedText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.quorate.crmsh.imported.SavedText;
+import org.quorate.crmsh.imported.Word;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 import org.quorate.model.Suggestion;
@@ -101,7 +102,7 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
         private void directive(List<Word> words) {
             var name = words.getFirst();
             var rest = words.subList(1, words.size());
-            switch (name.text()) {
+            switch (name.text().toLowerCase(Locale.ROOT)) {
                 case "node" -> rest.forEach(this::node);
                 case "auto_failback" -> value(name, rest, Map.of("on", Failback.BACK, "off", Failback.STAYS,
                         "legacy", Failback.BACK));
@@ -132,7 +133,8 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
 
         private void value(Word name, List<Word> rest, Map<String, Failback> meanings) {
             var said = rest.isEmpty() ? "" : rest.getFirst().text();
-            Optional.ofNullable(meanings.get(said)).ifPresentOrElse(meant -> failback = meant,
+            Optional.ofNullable(meanings.get(said.toLowerCase(Locale.ROOT))).ifPresentOrElse(
+                    meant -> failback = meant,
                     () -> problems.add(name.problem(name.text() + " is "
                             + String.join(" or ", new TreeSet<>(meanings.keySet())) + ", not '" + said
                             + "'")));

@@ -21,6 +21,7 @@ final class ConfText {
     private static final int MOST_LINES = 100_000;
 
     private static final Pattern INCLUDE = Pattern.compile("include[rmwba]?(_check)?\\s+(.+)");
+    private static final Pattern CURLY = Pattern.compile("\\s[\u201c\u201d\u201e].*[\u201c\u201d]");
     private static final Pattern FOR_NODE = Pattern.compile("@(\\^?)(\\S+)\\s+(.*)", Pattern.DOTALL);
     private static final Pattern DEFINITION = Pattern.compile("\\$([A-Za-z_]\\w*)=(.*)", Pattern.DOTALL);
     private static final Pattern PARAMETER = Pattern.compile("\\$\\{(\\w+)}|\\$(\\w+)(?=\\s|$)");
@@ -30,6 +31,9 @@ final class ConfText {
     private final Map<String, String> parameters = new TreeMap<>();
     private final List<Line> lines = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
+    /** The files that are being read, the outermost first. */
+    private final List<String> reading = new ArrayList<>();
+    private boolean isAbandoned;
 
     /** Resolves includes. */
     @FunctionalInterface
@@ -66,6 +70,7 @@ final class ConfText {
     private void file(SavedText file, int depth) {
         var folder = file.name().contains("/") ? file.name().substring(0, file.name().lastIndexOf('/')) : ".";
         parameters.put("_PWD", folder);
+        reading.add(file.name());
         int number = 0;
         int begun = 0;
         var joined = new StringBuilder();
@@ -73,6 +78,10 @@ final class ConfText {
             number++;
             begun = joined.isEmpty() ? number : begun;
             var said = withoutComment(raw).replace('\u00a0', ' ').strip();
+            if (CURLY.matcher(said).find() && said.indexOf('"') < 0) {
+                problems.add(new Line(said, file.name(), number).problem("keepalived takes curly quotes as "
+                        + "part of the word; write straight ones: \""));
+            }
             boolean goesOn = said.endsWith("\\");
             joined.append(goesOn ? said.substring(0, said.length() - 1) : said);
             if (goesOn) {
@@ -83,6 +92,7 @@ final class ConfText {
             joined.setLength(0);
         }
         line(new Line(joined.toString().strip(), file.name(), begun), depth);
+        reading.removeLast();
     }
 
     /** Strips a comment. An unquoted {@code #} or {@code !} starts one anywhere in the line. */
@@ -109,12 +119,15 @@ final class ConfText {
     }
 
     private void line(Line line, int depth) {
-        if (line.text().isEmpty()) {
+        if (line.text().isEmpty() || isAbandoned) {
             return;
         }
         if (depth > MAX_DEPTH || lines.size() > MOST_LINES) {
-            refuseOnce(line,
-                    "files or parameters contain each other, or " + MOST_LINES + " lines are too many");
+            refuseOnce(line, depth > MAX_DEPTH
+                    ? "includes and parameters are nested more than " + MAX_DEPTH + " deep; does one contain "
+                            + "itself?"
+                    : "there are more than " + MOST_LINES + " lines");
+            isAbandoned = true;
             return;
         }
         var meant = FOR_NODE.matcher(line.text());
@@ -152,7 +165,14 @@ final class ConfText {
                             + " line out"));
         }
         var folder = parameters.get("_PWD");
-        found.forEach(file -> file(file, depth + 1));
+        for (var file : found) {
+            if (reading.contains(file.name())) {
+                refuseOnce(line, file.name() + " includes "
+                        + "itself: " + String.join(" -> ", reading) + " -> " + file.name());
+            } else {
+                file(file, depth + 1);
+            }
+        }
         parameters.put("_PWD", String.valueOf(folder));
     }
 

@@ -113,12 +113,17 @@ public final class AgentResolver {
         boolean isService = name.standard().equals("service") && known.stream().anyMatch(
                 agent -> agent.type().equals(name.type())
                         && List.of("lsb", "systemd").contains(agent.standard()));
-        if (known.isEmpty() || known.contains(name) || isService) {
+        if (known.isEmpty() || known.contains(name) || isService || isUnit(name)) {
             return List.of();
         }
         var names = new ArrayList<String>();
         known.forEach(agent -> names.add(agent.toString()));
         return List.of("there is no agent '" + name + "' here" + Suggestion.hint(name.toString(), names));
+    }
+
+    /** The list of agents has only plain services, and no instances of templates or other kinds of units. */
+    private boolean isUnit(AgentName name) {
+        return List.of("systemd", "service").contains(name.standard()) && agents.metadata(name).isPresent();
     }
 
     /** The shortest name that {@link #resolve} maps to this agent. crmsh prints agents this way. */

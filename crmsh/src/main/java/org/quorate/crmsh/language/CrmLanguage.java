@@ -13,11 +13,12 @@ import java.util.stream.Stream;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Extras;
-import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.Layouts;
+import org.quorate.model.Limits;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
@@ -79,7 +80,10 @@ public final class CrmLanguage {
      */
     public static Parsed parse(String text, AgentKnowledge agents, Supplier<Configuration> base) {
         var language = new CrmLanguage(Source.TEXT, agents, base);
-        language.statements(Lexer.lex(text));
+        for (var portions = Lexer.portions(text); portions.hasNext()
+                && language.problems.size() <= Limits.ERRORS;) {
+            language.statements(portions.next());
+        }
         return language.parsed();
     }
 
@@ -98,6 +102,11 @@ public final class CrmLanguage {
             comments = List.copyOf(lexed.comments().subMap(from, words.getLast().line()).values());
             from = words.getLast().line();
             statement(words);
+            if (problems.size() >= Limits.ERRORS) {
+                problems.add(words.getLast().problem("the rest is not read, "
+                        + "after " + Limits.ERRORS + " errors"));
+                return;
+            }
         }
     }
 

@@ -2,10 +2,14 @@ package org.quorate.crmsh.language;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.model.Limits;
 import org.quorate.model.Problem;
 
 /**
@@ -24,6 +28,9 @@ public final class Lexer {
 
     private static final Pattern ATTRIBUTE = Pattern
             .compile("#[\\w-]+[\\s\\\\]+(?:\\w+:)?(?:eq|ne|lt|gt|lte|gte)\\s", Pattern.CASE_INSENSITIVE);
+
+    /** The number of statements in a portion. */
+    private static final int PORTION = 1_000;
 
     private final String text;
     private final List<List<Token>> lines = new ArrayList<>();
@@ -58,7 +65,7 @@ public final class Lexer {
 
     public static Lexed lex(String text) {
         var lexer = new Lexer(text);
-        lexer.run();
+        lexer.run(Integer.MAX_VALUE);
         return new Lexed(lexer.lines, lexer.problems, lexer.comments);
     }
 
@@ -73,9 +80,34 @@ public final class Lexer {
         return words;
     }
 
-    private void run() {
+    /** Splits a long text a portion at a time, so that its reader can give up early. */
+    static Iterator<Lexed> portions(String text) {
+        var lexer = new Lexer(text);
+        return Stream.generate(lexer::nextPortion).takeWhile(Optional::isPresent).map(Optional::orElseThrow)
+                .iterator();
+    }
+
+    private Optional<Lexed> nextPortion() {
+        if (at >= text.length()) {
+            return Optional.empty();
+        }
+        lines.clear();
+        problems.clear();
+        comments.clear();
+        run(PORTION);
+        return Optional.of(new Lexed(lines, problems, comments));
+    }
+
+    private void run(int mostLines) {
         var prompt = PROMPT.matcher(text);
-        while (at < text.length()) {
+        while (at < text.length() && lines.size() < mostLines) {
+            if (words.size() > Limits.WORDS) {
+                problems.add(words.getFirst().problem("this statement has more "
+                        + "than " + Limits.WORDS + " words"));
+                words.clear();
+                at = text.length();
+                break;
+            }
             char c = text.charAt(at);
             if (c == '\n') {
                 endLogicalLine();
@@ -90,7 +122,7 @@ public final class Lexer {
             } else if (isAfterPrompt && c == '>' && text.substring(lineStart, at).isBlank()) {
                 // The prompt of a continuation line.
                 at++;
-            } else if (c == '#' && (words.isEmpty() || beginsComment())) {
+            } else if (c == '#' && (words.isEmpty() || beginsComment() || endsInComment())) {
                 skipComment();
             } else if (c == '<' && words.size() == 1 && words.getFirst().is("xml")) {
                 restOfLine();
@@ -129,6 +161,14 @@ public final class Lexer {
         boolean isFirst = text.substring(lineStart, at).chars().allMatch(c -> Typography.isBlank((char) c));
         boolean isTested = words.getLast().is("defined") || words.getLast().is("not_defined");
         return isFirst && !isTested && !ATTRIBUTE.matcher(text).region(at, text.length()).lookingAt();
+    }
+
+    /** Whether a {@code #} after a statement's words stands alone. No attribute or value is written so. */
+    private boolean endsInComment() {
+        return at + 1 < text.length() && Typography.isBlank(text.charAt(at + 1))
+                && text.charAt(at + 1) != '\n'
+                && !words.getLast().text().matches("(?i)(?:\\w+:)?(?:eq|ne|lt|gt|lte|gte)|set|-m|--message")
+                && !(words.size() > 2 && words.get(words.size() - 2).is("set"));
     }
 
     private void newLine() {

@@ -10,6 +10,7 @@ import org.quorate.cib.Element;
 import org.quorate.model.EnumWords;
 import org.quorate.model.Expression.Junction;
 import org.quorate.model.Expression.ValueType;
+import org.quorate.model.Limits;
 import org.quorate.model.Role;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
@@ -25,6 +26,8 @@ final class RuleParser {
             List.of("lt", "gt", "lte", "gte", "eq", "ne"));
 
     private final Cursor cursor;
+    private int depth;
+    private boolean isAbandoned;
 
     RuleParser(Cursor cursor) {
         this.cursor = cursor;
@@ -116,8 +119,17 @@ final class RuleParser {
             return Optional.empty();
         }
         if (cursor.takeIf("(")) {
+            if (depth == Limits.NESTING) {
+                cursor.problem(cursor.atEnd() ? new Token("", 0, 0) : cursor.peek(),
+                        "a rule is nested more than " + Limits.NESTING + " deep");
+                cursor.skipRest();
+                isAbandoned = true;
+                return Optional.empty();
+            }
+            depth++;
             var inner = expression(Element.of("rule"));
-            if (!cursor.takeIf(")")) {
+            depth--;
+            if (!isAbandoned && !cursor.takeIf(")")) {
                 cursor.expected("')'");
             }
             return inner;

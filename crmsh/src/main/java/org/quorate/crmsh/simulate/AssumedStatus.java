@@ -19,13 +19,13 @@ final class AssumedStatus {
         return whole(configuration, states);
     }
 
-    static Element member(String name) {
+    private static Element member(String name) {
         return Element.of("node_state", "id", name, "uname", name, "in_ccm", "true", "crmd", "online", "join",
                 "member",
                 "expected", "member");
     }
 
-    static Cib whole(Element configuration, List<Element> states) {
+    private static Cib whole(Element configuration, List<Element> states) {
         return new Cib(Element.of("cib", "have-quorum", "1", "validate-with", "pacemaker-3.9").withChildren(
                 List.of(configuration, Element.of("status").withChildren(states))));
     }

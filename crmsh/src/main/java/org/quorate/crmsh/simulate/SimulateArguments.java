@@ -60,7 +60,7 @@ public final class SimulateArguments {
      * Parses all arguments.
      *
      * @throws Wrong with the first invalid argument and the expected form
-     * @throws Wrong naming the first that is wrong, and what would be right
+
      */
     public static SimulateOptions read(List<String> words) {
         var reader = new SimulateArguments();
@@ -151,22 +151,8 @@ public final class SimulateArguments {
     }
 
     private static WhatIf whatIf(String name, String value) {
-        return switch (name) {
-            case "--node-up" -> new WhatIf.NodeUp(value);
-            case "--node-down" -> new WhatIf.NodeDown(value);
-            case "--node-lost" -> new WhatIf.NodeLost(value);
-            case "--node-standby" -> new WhatIf.NodeStandby(value);
-            case "--node-online" -> new WhatIf.NodeOnline(value);
-            case "--resource-failed" -> new WhatIf.ResourceFailed(value);
-            case "--ticket-granted" -> new WhatIf.Ticket(value, WhatIf.Ticket.State.GRANTED);
-            case "--ticket-revoked" -> new WhatIf.Ticket(value, WhatIf.Ticket.State.REVOKED);
-            case "--ticket-standby" -> new WhatIf.Ticket(value, WhatIf.Ticket.State.STANDBY);
-            default -> new WhatIf.Quorum(switch (value) {
-                case "lost" -> WhatIf.Quorum.State.LOST;
-                case "held" -> WhatIf.Quorum.State.HELD;
-                default -> throw new Wrong("--quorum " + value + ": expected lost or held");
-            });
-        };
+        return WhatIf.named(name.substring(2), value)
+                .orElseThrow(() -> new Wrong(name + " " + value + ": expected lost or held"));
     }
 
     private SimulateOptions options() {

@@ -5,6 +5,7 @@ import org.quorate.cib.Cib;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.model.Configuration;
+import org.quorate.pacemaker.SavedStatus;
 
 /** Combines the status of one CIB with another configuration, to see what that configuration would do. */
 public final class StatusOverlay {
@@ -16,14 +17,12 @@ public final class StatusOverlay {
         if (status.nodeStates().isEmpty()) {
             return AssumedStatus.allMembers(ConfigurationCib.element(configuration));
         }
-        return withConfiguration(status, ConfigurationCib.element(
-                LiveInput.isLive(status)
-                        ? LiveInput.inForce(configuration, status.nodeStates())
-                        : configuration));
+        return withConfiguration(status, ConfigurationCib.element(configuration));
     }
 
     public static Cib withConfiguration(Cib status, Element configuration) {
         return new Cib(status.root().withChildren(
-                List.of(configuration, Element.of("status").withChildren(status.status().children()))));
+                List.of(SavedStatus.withMembers(configuration, status),
+                        Element.of("status").withChildren(status.status().children()))));
     }
 }

@@ -98,7 +98,8 @@ class CommitCommandsTest {
     void simulatesStagedChangesWithTheLiveStatus() {
         configure("set a.fake 2\nptest");
 
-        assertThat(String.join("\n", screen.out)).containsPattern("Restart +a +on n1");
+        assertThat(daemon.posted("/v1/simulate")).singleElement().asString()
+                .contains("\"fake\":\"2\"");
     }
 
     @ParameterizedTest

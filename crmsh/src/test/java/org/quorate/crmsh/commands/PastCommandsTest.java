@@ -73,6 +73,7 @@ class PastCommandsTest {
             case "history/version" -> version(Integer.parseInt(target.replaceFirst(".*=", "")));
             case "history/changes" -> FakeDaemon.Answer.ok(Json.object()
                     .put("changes", Json.list(List.of(4, 3, 2, 1), PastCommandsTest::change)).done().line());
+            case "history/node-states" -> FakeDaemon.Answer.ok("{\"xml\":\"<status/>\"}");
             case "history/events" -> FakeDaemon.Answer.ok(EVENTS);
             default -> new FakeDaemon.Answer(target.startsWith("/v1/agents") ? 404 : 200, "{\"version\":5}");
         };

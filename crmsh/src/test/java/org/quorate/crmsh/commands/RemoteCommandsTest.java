@@ -62,7 +62,7 @@ class RemoteCommandsTest {
 
         crm.ok("cluster start --all");
 
-        assertThat(crm.calls()).containsExactlyInAnyOrder("n1: crm cluster start", "n7: crm cluster start");
+        assertThat(crm.calls()).containsExactlyInAnyOrder("n1: crm cluster start", "b: crm cluster start");
     }
 
     @Test

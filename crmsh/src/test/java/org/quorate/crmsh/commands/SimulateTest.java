@@ -139,55 +139,19 @@ class SimulateTest extends SimulateFixture {
     }
 
     @Test
-    void simulatesTheLiveCluster() throws IOException {
-        var status = """
-                {"v":1,"revision":1,"at":"2026-01-01T00:10:00Z","cluster":"demo","node":"n1","settled":true,
-                 "quorum":{"quorate":true},"nodes":[{"node":"n1","kind":"node","presence":"member"},
-                 {"node":"n2","kind":"node","presence":"left"},
-                 {"node":"q","kind":"arbiter","presence":"member"}],
-                 "resources":[{"primitive":"web","agent":"ocf:quorate:Dummy",
-                 "running":[{"node":"n1","role":"Started"}]}]}""";
-        var configuration = """
-                {"v":1,"version":7,"configuration":{"nodes":[
-                 {"node":"n1","attributes":{"values":{}}},{"node":"n2","attributes":{"values":{}}}],
-                 "resources":[{"primitive":"web","agent":"ocf:quorate:Dummy"}],"constraints":[],
-                 "properties":[{"values":{"fencing-enabled":"false"}}]}}""";
-        try (var daemon = FakeDaemon.start(request -> FakeDaemon.Answer.ok(
-                request.line().startsWith("GET /v1/cib") ? configuration : status))) {
-            assertThat(simulate(daemon.socket(), "--live")).isEqualTo(ExitStatus.DONE);
-            assertThat(screen.out).startsWith("Nothing is to be done.")
-                    .contains("  n2                   offline", "  web                  Started on n1")
-                    .noneMatch(line -> line.contains("  q "));
-            assertThat(screen.err).singleElement().asString().startsWith("note: running resources");
+    void asksTheDaemonAboutTheLiveCluster() throws IOException {
+        var reply = """
+                {"v":1,"lines":["Transition:"],"simulation":{"actions":[{"id":"1","op":"stop","rsc":"web","node":"n1"},
+                 {"id":"2","op":"start","rsc":"web","node":"n2"}],"precedence":[["1","2"]],"warnings":["odd"]}}""";
+        try (var daemon = FakeDaemon.start(_ -> FakeDaemon.Answer.ok(reply))) {
+            assertThat(simulate(daemon.socket(), "--live", "--node-lost", "n1", "--operation-fails",
+                    "web_start_0@n2=1", "--graph", file("plan.dot").toString())).isEqualTo(ExitStatus.DONE);
 
-            simulate(daemon.socket(), "--live", "--node-up", "n2", "--node-standby", "n1");
-            assertThat(screen.out).contains("  web                  Started on n2");
-        }
-    }
-
-    @Test
-    void usesUnconfiguredMembersAndBlocksRecoveryThatNeedsFencing() throws IOException {
-        var status = """
-                {"v":1,"revision":1,"at":"2026-01-01T00:10:00Z","cluster":"demo","node":"n1","settled":true,
-                 "quorum":{"quorate":true},"nodes":[{"node":"n1","kind":"node","presence":"member"},
-                 {"node":"n2","kind":"node","presence":"member"}],
-                 "resources":[{"primitive":"web","running":[{"node":"n1","role":"Started"}]},
-                 {"primitive":"disk","running":[{"node":"n1","role":"Started"}]}]}""";
-        var configuration = """
-                {"v":1,"version":7,"configuration":{"nodes":[],"constraints":[],"resources":[
-                 {"primitive":"web","agent":"ocf:quorate:Dummy"},
-                 {"primitive":"disk","agent":"ocf:heartbeat:Filesystem"}]}}""";
-        try (var daemon = FakeDaemon.start(request -> FakeDaemon.Answer.ok(
-                request.line().startsWith("GET /v1/cib") ? configuration : status))) {
-            simulate(daemon.socket(), "--live", "--node-down", "n1");
-            assertThat(screen.out).contains("  web                  Started on n2",
-                    "  disk                 Started on n2");
-
-            simulate(daemon.socket(), "--live", "--node-lost", "n1");
-            assertThat(screen.out).contains("  web                  Started on n2")
-                    .noneMatch(line -> line.matches("  disk +Started on n2.*"));
-            assertThat(screen.err).anySatisfy(line -> assertThat(line)
-                    .startsWith("warning: disk is not recovered: n1 may still run it"));
+            assertThat(daemon.posted("/v1/simulate")).singleElement().asString()
+                    .contains("{\"what\":\"node-lost\",\"value\":\"n1\"}", "\"operation\":\"start\"");
+            assertThat(screen.out).containsExactly("Transition:");
+            assertThat(screen.err).containsExactly("warning: odd");
+            assertThat(file("plan.dot")).content().contains("stop web", "start web", "->");
         }
     }
 

@@ -104,6 +104,15 @@ class StagedChangesTest extends ShellOnFakeDaemon {
     }
 
     @Test
+    void anEmptyFileReplacesNothing(@TempDir Path folder) throws IOException {
+        var file = Files.writeString(folder.resolve("x.crm"), "# only a comment\n");
+
+        assertThat(oneShot("configure load replace " + file)).isEqualTo(ExitStatus.REFUSED);
+
+        assertThat(daemon.posted("/v1/edit")).isEmpty();
+    }
+
+    @Test
     void replacesByObjectsSoThatOthersChangesStay(@TempDir Path folder) throws IOException {
         var file = folder.resolve("x.crm");
         Files.writeString(file, "primitive b ocf:quorate:Dummy\nprimitive a ocf:quorate:Dummy "

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.cib.Cib;
-import org.quorate.crmsh.simulate.SimulationText;
+import org.quorate.codec.SimulationText;
 import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.AssumedDigests;
 

@@ -1,4 +1,4 @@
-package org.quorate.crmsh.simulate;
+package org.quorate.codec;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,6 @@ import org.quorate.policy.Plan.Place;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.Simulation;
-import org.quorate.policy.play.WhyNot;
 import org.quorate.state.Reason;
 
 /** Formats a simulation for operators: the changes, and the resulting cluster state. */
@@ -24,7 +23,7 @@ public final class SimulationText {
 
     private SimulationText(Simulation simulation) {
         this.simulation = simulation;
-        absent = WhyNot.of(simulation);
+        absent = simulation.absent();
     }
 
     /** Lists the changes with their reasons, then the resulting state of nodes and resources. */

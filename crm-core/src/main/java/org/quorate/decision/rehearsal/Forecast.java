@@ -1,9 +1,7 @@
-package org.quorate.decision;
+package org.quorate.decision.rehearsal;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,35 +9,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
-import org.quorate.transition.Readiness;
 
-/**
- * Predicts what a command would do to running resources. It simulates the following transitions and assumes
- * that every agent succeeds. It cannot predict what agents do by themselves, such as setting a promotion
- * score.
- */
+/** Predicts what a command would do to running resources, and how long their service would be interrupted. */
 public final class Forecast {
 
-    private static final int MOST_TRANSITIONS = 10;
-
     private final ClusterState before;
-    private final Instant now;
+
     private final Function<Run, Optional<Duration>> recorded;
     /** The simulated actions of each resource, in order. */
     private final Map<ResourceId, List<Played>> played = new LinkedHashMap<>();
-    private ClusterState state;
+
     private Duration elapsed = Duration.ZERO;
 
     /**
@@ -58,11 +47,9 @@ public final class Forecast {
 
     private record Played(Run run, Duration begins, Duration ends) {}
 
-    private Forecast(ClusterState before, Instant now, Function<Run, Optional<Duration>> recorded) {
+    private Forecast(ClusterState before, Function<Run, Optional<Duration>> recorded) {
         this.before = before;
-        this.now = now;
         this.recorded = recorded;
-        state = before;
     }
 
     /**
@@ -72,32 +59,22 @@ public final class Forecast {
      */
     public static List<Effect> of(ClusterState state, Command command,
             Function<Run, Optional<Duration>> recorded) {
-        var forecast = new Forecast(state, command.at(), recorded);
-        if (forecast.apply(command)) {
-            for (int round = 0; round < MOST_TRANSITIONS && forecast.playNext(); round++) {
-                // Repeat until the cluster is idle.
-            }
+        var rehearsal = new Rehearsal(state, command.at(), List.of());
+        if (rehearsal.apply(command) instanceof Outcome.Accepted) {
+            rehearsal.settle();
         }
+        var forecast = new Forecast(state, recorded);
+        rehearsal.transitions().forEach(forecast::time);
         return forecast.played.entrySet().stream()
                 .filter(one -> state.resource(one.getKey()).nodes().values().stream()
                         .anyMatch(known -> known.activity() instanceof Activity.Active))
                 .map(one -> effect(one.getKey(), one.getValue())).toList();
     }
 
-    private boolean apply(Command command) {
-        var applied = Apply.apply(state, state.position().index() + 1, command);
-        state = applied.state();
-        return applied.outcome() instanceof Outcome.Accepted;
-    }
-
-    private boolean playNext() {
-        var transition = Scheduler.schedule(state, now).transition();
-        if (transition.actions().isEmpty() || !apply(new Command.AdoptTransition(transition, now))) {
-            return false;
-        }
+    private void time(List<Action> transition) {
         var start = elapsed;
         var ends = new HashMap<ActionId, Duration>();
-        for (var action : transition.actions()) {
+        for (var action : transition) {
             var begins = action.after().stream().map(id -> ends.getOrDefault(id, start))
                     .max(Duration::compareTo).orElse(start);
             var end = begins;
@@ -107,27 +84,14 @@ public final class Forecast {
                         .add(new Played(run, begins, end));
             }
             ends.put(action.id(), end);
-            succeed(action);
         }
-        elapsed = Collections.max(ends.values());
-        return true;
+        elapsed = ends.values().stream().max(Duration::compareTo).orElse(start);
     }
 
     private Duration lastTime(Run run) {
         return before.resource(run.resource()).nodes().values().stream()
                 .flatMap(known -> Stream.ofNullable(known.operations().get(run.key()))).map(OpRecord::took)
                 .max(Duration::compareTo).or(() -> recorded.apply(run)).orElse(Duration.ZERO);
-    }
-
-    private void succeed(Action action) {
-        var node = Readiness.runsOn(action.work());
-        var exit = action.work() instanceof Run run ? run.expected() : ExitCode.OK;
-        Optional.ofNullable(state.nodes().get(node))
-                .ifPresent(status -> apply(new Command.ActionResult(action.id(), node,
-                        status.incarnation(),
-                        new OpRecord(action.id(), exit.number(), OpRecord.Status.DONE, now, Duration.ZERO, "",
-                                ""),
-                        now)));
     }
 
     /** The stop after a live migration does not interrupt the service. */

@@ -1,0 +1,53 @@
+package org.quorate.api;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.TreeSet;
+import org.quorate.decision.fencing.Unclean;
+import org.quorate.membership.Leadership;
+import org.quorate.pacemaker.LocalCluster;
+import org.quorate.pacemaker.Surroundings;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Owners;
+import org.quorate.state.Voters;
+
+/** Gives Pacemaker's commands their view of the cluster. */
+final class LocalClusters {
+
+    private LocalClusters() {}
+
+    static LocalCluster of(ClusterView source, ClusterState state, Instant now) {
+        var view = source.view();
+        var dc = switch (view.leadership()) {
+            case Leadership.Leads _ -> view.node().value();
+            case Leadership.Follows(var leader, _) -> leader.value();
+            case Leadership.NoLeader _,Leadership.Elected _ -> "";
+        };
+        return new LocalCluster(state, view.node(), dc,
+                view.quorum().isQuorate() ? LocalCluster.Quorum.HELD : LocalCluster.Quorum.LOST,
+                Unclean.nodes(state, now), now);
+    }
+
+    /** The state as the status shows it. Without quorum it lacks what this node has released. */
+    static ClusterState shown(ClusterView source) {
+        return source.view().quorum().isQuorate() ? source.state() : source.alone().state();
+    }
+
+    static Surroundings around(ClusterControl control, Call call, Instant now) {
+        var view = control.view();
+        var state = control.state();
+        var detection = Owners.timings(state.configuration()).failureDetection();
+        var heard = new TreeSet<>(List.of(view.node()));
+        view.heard().heard().forEach((node, ago) -> {
+            if (ago.compareTo(detection) <= 0) {
+                heard.add(node);
+            }
+        });
+        var voters = state.voters().or(control.votersAtSetUp(), now).listed().values().stream()
+                .map(Voters.Listed::voter).toList();
+        return new Surroundings(state.configuration().property("cluster-name").orElse(view.cluster()), voters,
+                heard,
+                call.caller().user(), ZoneId.systemDefault(), control.agents(), new AgentXml());
+    }
+}

@@ -1,0 +1,171 @@
+package org.quorate.decision.rehearsal;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.agent.ExitCode;
+import org.quorate.decision.Decision;
+import org.quorate.decision.Scheduler;
+import org.quorate.model.Role;
+import org.quorate.policy.play.Player.Failure;
+import org.quorate.state.Action;
+import org.quorate.state.ActionId;
+import org.quorate.state.Activity;
+import org.quorate.state.Apply;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.Graces;
+import org.quorate.state.OpRecord;
+import org.quorate.state.Outcome;
+import org.quorate.state.Transition;
+import org.quorate.state.Work.Run;
+import org.quorate.transition.Readiness;
+
+/**
+ * Plays the cluster's next transitions on a copy of its state. Agents and fence devices succeed unless a
+ * failure is supposed, and nodes that are away stay away. What agents do by themselves, such as setting a
+ * promotion score, is not foreseen. Not thread-safe.
+ */
+public final class Rehearsal {
+
+    private static final int MOST_DECISIONS = 30;
+    /** How far the clock is advanced for a resource that waits, as after a row of failures. */
+    private static final Duration HORIZON = Duration.ofMinutes(1);
+
+    private final Instant begin;
+    private final List<Failure> failures;
+    private final List<List<Action>> transitions = new ArrayList<>();
+    private final Set<ActionId> failed = new HashSet<>();
+    private ClusterState state;
+    private Instant now;
+
+    /** @param failures the operations that fail, each once */
+    public Rehearsal(ClusterState state, Instant now, List<Failure> failures) {
+        this.state = state;
+        this.begin = now;
+        this.now = now;
+        this.failures = new ArrayList<>(failures);
+    }
+
+    public ClusterState state() {
+        return state;
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    /** The actions that have run, for each transition. */
+    public List<List<Action>> transitions() {
+        return List.copyOf(transitions);
+    }
+
+    boolean hasFailed(Action action) {
+        return failed.contains(action.id());
+    }
+
+    public Outcome apply(Command command) {
+        var applied = Apply.apply(state, state.position().index() + 1, command);
+        state = applied.state();
+        return applied.outcome();
+    }
+
+    /** Records what a node does without the log. */
+    void record(List<Action> actions, ClusterState after) {
+        transitions.add(actions);
+        state = after;
+    }
+
+    /** Goes on until the cluster is at rest. */
+    public void settle() {
+        // The DC decides anew only when something unforeseen has happened.
+        if (state.position().relevant() <= state.progress().transition().basedOn()) {
+            runTheRest();
+        }
+        for (int round = 0; round < MOST_DECISIONS; round++) {
+            var decision = Scheduler.schedule(state, now);
+            if (!play(decision.transition()) && !endAGrace() && !await(decision)) {
+                return;
+            }
+        }
+    }
+
+    /** Adopts a transition and runs its actions. Returns false if there is nothing to run. */
+    boolean play(Transition transition) {
+        if (transition.actions().isEmpty()
+                || !(apply(new Command.AdoptTransition(transition, now)) instanceof Outcome.Accepted)) {
+            return false;
+        }
+        runTheRest();
+        return true;
+    }
+
+    private void runTheRest() {
+        var run = new ArrayList<Action>();
+        for (var action : state.progress().transition().actions()) {
+            if (!state.progress().hasEnded(action)
+                    && action.after().stream().allMatch(state.progress()::hasSucceeded)) {
+                end(action);
+                run.add(action);
+            }
+        }
+        if (!run.isEmpty()) {
+            transitions.add(List.copyOf(run));
+        }
+    }
+
+    private void end(Action action) {
+        var node = Readiness.runsOn(action.work());
+        int exit = action.work() instanceof Run run ? exitOf(action, run) : ExitCode.OK.number();
+        Optional.ofNullable(state.nodes().get(node))
+                .ifPresent(status -> apply(new Command.ActionResult(action.id(), node, status.incarnation(),
+                        new OpRecord(action.id(), exit, OpRecord.Status.DONE, now, Duration.ZERO, "", ""),
+                        now)));
+    }
+
+    private int exitOf(Action action, Run run) {
+        var what = RehearsedPlan.what(run);
+        var failure = failures.stream().filter(one -> one.isOf(what)).findFirst();
+        failure.ifPresent(one -> {
+            failures.remove(one);
+            failed.add(action.id());
+        });
+        return failure.map(Failure::exit)
+                .orElseGet(() -> run.isProbe() ? found(run) : run.expected().number());
+    }
+
+    /** A probe finds what was last seen there. */
+    private int found(Run probe) {
+        var known = state.resource(probe.resource()).on(probe.node());
+        return switch (known.activity()) {
+            case Activity.Active(var role) ->
+                (role == Role.PROMOTED ? ExitCode.PROMOTED : ExitCode.OK).number();
+            default -> ExitCode.NOT_RUNNING.number();
+        };
+    }
+
+    private boolean endAGrace() {
+        for (var node : state.nodes().entrySet()) {
+            var silence = Graces.next(state, node.getKey());
+            if (silence.isPresent()) {
+                return apply(
+                        new Command.SilenceNoted(node.getKey(), node.getValue().changedAt(), silence.get(),
+                                now)) instanceof Outcome.Accepted;
+            }
+        }
+        return false;
+    }
+
+    private boolean await(Decision decision) {
+        if (decision.blocked().isEmpty() || decision.nextLook().isAfter(begin.plus(HORIZON))
+                || !decision.nextLook().isAfter(now)) {
+            return false;
+        }
+        now = decision.nextLook();
+        return true;
+    }
+}

@@ -1,0 +1,101 @@
+package org.quorate.pacemaker;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.quorate.model.Score;
+import org.quorate.policy.cluster.HistoryEntry;
+import org.quorate.policy.cluster.Node;
+import org.quorate.policy.cluster.Primitive;
+import org.quorate.policy.faults.FailCounts;
+
+/**
+ * The recorded operations of one resource on one node.
+ *
+ * @param count the fail count
+ * @param lastFailure the epoch if there is none
+ */
+record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries, Score count,
+        Instant lastFailure) {
+
+    private static final int NOT_RUNNING = 7;
+    private static final int PROMOTED = 8;
+    private static final Map<Integer, String> EXITS = Map.ofEntries(Map.entry(0, "ok"), Map.entry(1, "error"),
+            Map.entry(2, "invalid parameter"), Map.entry(3, "unimplemented feature"),
+            Map.entry(4, "insufficient privileges"), Map.entry(5, "not installed"), Map.entry(6, "not "
+                    + "configured"),
+            Map.entry(NOT_RUNNING, "not running"), Map.entry(PROMOTED, "promoted"), Map.entry(9, "promoted "
+                    + "(failed)"),
+            Map.entry(190, "OCF_DEGRADED"), Map.entry(191, "OCF_DEGRADED_PROMOTED"));
+    private static final Map<Integer, String> STATUSES = Map.of(-1, "pending", 0, "complete", 1, "Cancelled",
+            2,
+            "Timed Out", 3, "NOT SUPPORTED", 4, "Error", 7, "Not installed");
+
+    /** Those of the nodes and resources to show, node by node. */
+    static List<PastOperations> of(Report report, Display display) {
+        var counts = new FailCounts(report.cluster());
+        var all = new ArrayList<PastOperations>();
+        for (var primitive : report.cluster().primitives()) {
+            primitive.history().stream()
+                    .filter(recorded -> display.shows(primitive) && display.shows(recorded.node()))
+                    .forEach(recorded -> all
+                            .add(new PastOperations(primitive, recorded.node(), recorded.entries(),
+                                    counts.recorded(primitive, recorded.node()),
+                                    counts.last(primitive, recorded.node()))));
+        }
+        all.sort(Comparator.comparing(PastOperations::node));
+        return all;
+    }
+
+    String name() {
+        return Report.name(resource);
+    }
+
+    int threshold() {
+        return resource.migrationThreshold() == 0 ? Score.INFINITY.value() : resource.migrationThreshold();
+    }
+
+    boolean hasFailed() {
+        return count.value() != 0;
+    }
+
+    /**
+     * The last failure of each operation. A probe that finds the resource, or finds nothing, has not failed.
+     */
+    List<HistoryEntry> failures() {
+        var failures = new LinkedHashMap<String, HistoryEntry>();
+        for (var entry : entries) {
+            boolean isProbe = entry.task().equals("monitor") && entry.intervalMs() == 0;
+            boolean isOrdinary = entry.status() == 0 && (entry.exit() == entry.expectedExit()
+                    || (isProbe && List.of(0, NOT_RUNNING, PROMOTED).contains(entry.exit())));
+            if (!entry.isPending() && !isOrdinary && entry.expectedExit() >= 0) {
+                failures.put(key(entry), entry);
+            }
+        }
+        return List.copyOf(failures.values());
+    }
+
+    String key(HistoryEntry entry) {
+        return name() + "_" + entry.task() + "_" + entry.intervalMs();
+    }
+
+    static String exit(HistoryEntry entry) {
+        return EXITS.getOrDefault(entry.exit(), "unknown");
+    }
+
+    static String status(HistoryEntry entry) {
+        return STATUSES.getOrDefault(entry.status(), "UNKNOWN!");
+    }
+
+    static String detail(HistoryEntry entry, String name, String otherwise) {
+        return entry.detail().xml().attribute(name, otherwise);
+    }
+
+    /** A probe has a name of its own. */
+    static String task(HistoryEntry entry) {
+        return entry.task().equals("monitor") && entry.intervalMs() == 0 ? "probe" : entry.task();
+    }
+}

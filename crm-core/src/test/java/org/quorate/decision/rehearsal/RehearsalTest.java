@@ -1,0 +1,151 @@
+package org.quorate.decision.rehearsal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.state.Story.NOON;
+import static org.quorate.state.Story.n;
+import static org.quorate.state.Story.primitive;
+import static org.quorate.state.Story.r;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.quorate.cib.Cib;
+import org.quorate.cib.Element;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.Constraint;
+import org.quorate.model.Resource;
+import org.quorate.model.Score;
+import org.quorate.policy.play.Player.Failure;
+import org.quorate.policy.play.Simulation;
+import org.quorate.policy.play.WhatIf;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Story;
+import org.quorate.state.Voter;
+
+class RehearsalTest {
+
+    private static final Resource.Primitive DISK = primitive("disk", "ocf:heartbeat:Filesystem", Map.of(),
+            Map.of());
+    private static final Resource.Primitive DEVICE = primitive("power", "stonith:fence_ipmilan", Map.of(),
+            Map.of());
+
+    private static List<Voter> voters(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> new Voter(n("n" + number), NodeStatus.Kind.NODE, 1, "h:" + number,
+                        List.of("h:9")))
+                .toList();
+    }
+
+    /** A cluster at rest, in which all of these resources prefer n1. */
+    private static ClusterState running(int nodes, Resource.Primitive... more) {
+        var story = Story.withGraces(nodes).configure(more);
+        story.apply(new Command.FormPair(voters(nodes), NOON));
+        story.state().configuration().primitives().forEach(one -> story.apply(story.edit(
+                new ConfigurationEdit.PutConstraint(new Constraint.Location(r(one.id() + "-home"), one.id(),
+                        new Constraint.Preference.OfNode(n("n1"), new Score(10)))))));
+        var rehearsal = new Rehearsal(story.state(), NOON, List.of());
+        rehearsal.settle();
+        return rehearsal.state();
+    }
+
+    private static Simulation suppose(ClusterState state, List<Failure> failures, WhatIf... changes) {
+        var rehearsal = new Rehearsal(state, NOON, failures);
+        var suppositions = new Suppositions(rehearsal, voters(state.nodes().size()));
+        var warnings = suppositions.play(List.of(changes));
+        return RehearsedSimulation.of(state, new RehearsedSimulation.Ending(rehearsal, warnings,
+                suppositions.lacksQuorum(), new Cib(Element.of("cib"))));
+    }
+
+    private static List<String> changes(ClusterState state, WhatIf... changes) {
+        return words(suppose(state, List.of(), changes));
+    }
+
+    private static List<String> words(Simulation simulation) {
+        return simulation.plan().changes().stream().map(change -> Stream
+                .of(change.verb(), change.resource(), change.from().node(), change.to().node())
+                .filter(word -> !word.isEmpty()).collect(Collectors.joining(" "))).toList();
+    }
+
+    @Test
+    void aClusterAtRestDoesNothing() {
+        assertThat(changes(running(3))).isEmpty();
+    }
+
+    @Test
+    void aRequestedMoveLasts() {
+        var rehearsal = new Rehearsal(running(3), NOON, List.of());
+        rehearsal.apply(new Command.MoveResource("k", r("db"), n("n2"), NOON.plusSeconds(600), NOON));
+        rehearsal.settle();
+
+        assertThat(changes(rehearsal.state())).isEmpty();
+    }
+
+    @Test
+    void aLostNodesDiskWaitsForAProof() {
+        var simulation = suppose(running(3, DISK), List.of(), new WhatIf.NodeLost("n1"));
+
+        assertThat(words(simulation)).containsExactly("Start db n2");
+        assertThat(simulation.plan().warnings()).singleElement().asString()
+                .startsWith("disk is not recovered: node n1 is lost and may still run "
+                        + "it")
+                .contains("confirm-dead");
+    }
+
+    @Test
+    void aFenceDeviceIsThatProof() {
+        assertThat(changes(running(3, DISK, DEVICE), new WhatIf.NodeLost("n1"))).startsWith("Fence n1")
+                .anyMatch(change -> change.startsWith("Start disk"));
+    }
+
+    @Test
+    void aNodeThatShutsDownHandsEverythingOver() {
+        assertThat(changes(running(3, DISK), new WhatIf.NodeDown("n1"))).hasSize(2)
+                .allMatch(change -> change.matches("Move \\w+ n1 n[23]"));
+    }
+
+    @Test
+    void aFailedStartIsFollowedToItsRecovery() {
+        var simulation = suppose(running(3), List.of(new Failure("db", "start", 0, "n2", 1)),
+                new WhatIf.NodeStandby("n1"));
+
+        assertThat(simulation.after().resources().get("db")).containsOnlyKeys("n3");
+    }
+
+    @Test
+    void aFailureIsRecoveredInPlace() {
+        assertThat(changes(running(3), new WhatIf.ResourceFailed("db"))).containsExactly("Recover db n1 n1");
+    }
+
+    @Test
+    void aFailureWithoutAMonitorIsNotNoticed() {
+        var simulation = suppose(running(3, DISK), List.of(), new WhatIf.ResourceFailed("disk"));
+
+        assertThat(words(simulation)).isEmpty();
+        assertThat(simulation.plan().warnings()).singleElement().asString().contains("has no monitor");
+    }
+
+    @Test
+    void withoutAMajorityNothingMoves() {
+        assertThat(changes(running(3), new WhatIf.NodeLost("n2"), new WhatIf.NodeLost("n3")))
+                .containsExactly("Stop db n1");
+    }
+
+    @Test
+    void aPairNeedsADeviceForData() {
+        assertThat(changes(running(2), new WhatIf.NodeLost("n1"))).isEmpty();
+        assertThat(changes(running(2, DEVICE), new WhatIf.NodeLost("n1"))).contains("Fence n1", "Start db "
+                + "n2");
+    }
+
+    @Test
+    void aPairServesAnAddressWithoutOne() {
+        assertThat(changes(running(2, primitive("vip", "exclusivity", "at-least-one")),
+                new WhatIf.NodeLost("n1")))
+                .containsExactly("Start vip n2");
+    }
+}

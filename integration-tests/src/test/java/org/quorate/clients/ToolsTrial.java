@@ -1,0 +1,133 @@
+package org.quorate.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.cluster.PowerSwitch;
+import org.quorate.crmsh.lab.BundledScript;
+import org.quorate.crmsh.lab.LabCommand;
+import org.quorate.crmsh.lab.LabNode;
+
+/**
+ * {@code ./verify --clients}: Debian's pcs, ha_cluster_exporter, crmsh and fence_scsi with Quorate's
+ * commands.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class ToolsTrial {
+
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    private ClusterUnderTest test;
+    private LabNode node;
+
+    @BeforeAll
+    void start() throws IOException {
+        test = ClusterUnderTest.start(List.of("n1", "n2", "n3"), List.of(), PowerSwitch::install);
+        node = test.node("n1");
+        must("sh", "-c", BundledScript.of(ToolsTrial.class, "without-pacemaker.sh"), "sh",
+                ClusterUnderTest.HOME.toString());
+    }
+
+    @AfterAll
+    void end() {
+        test.close();
+    }
+
+    private String must(String... words) throws IOException {
+        var output = node.exec(List.of(words), LIMIT);
+        assertThat(output.exit()).as("%s: %s", List.of(words), output.text()).isZero();
+        return output.text();
+    }
+
+    @Test
+    @Order(1)
+    void pcsDoesItsDailyWork() throws IOException {
+        var wrong = new ArrayList<String>();
+        for (var line : BundledScript.of(ToolsTrial.class, "pcs.txt").lines().skip(1).toList()) {
+            var parts = line.split(" [=!]> ", 2);
+            var output = node.exec(List.of(("pcs " + parts[0]).split(" ", -1)), LIMIT);
+            if (output.succeeded() == line.contains(" !> ")
+                    || (parts.length > 1 && !Pattern.compile(parts[1]).matcher(output.text()).find())) {
+                wrong.add(line + "\n" + output.text());
+            }
+        }
+
+        assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    @Order(2)
+    void crmshChangesNodesAndResources() throws IOException {
+        must("/usr/sbin/crm", "configure", "primitive", "own", "ocf:heartbeat:Dummy", "op", "monitor",
+                "interval=1s");
+        must("/usr/sbin/crm", "node", "standby", "n2");
+        assertThat(must("crm_mon", "-1")).contains("Node n2: standby");
+        must("/usr/sbin/crm", "node", "online", "n2");
+        assertThat(must("/usr/sbin/crm", "status")).contains("Online: [ n1 n2 n3 ]");
+        must("/usr/sbin/crm", "resource", "move", "own", "n1");
+        must("crm_resource", "--wait");
+        assertThat(must("/usr/sbin/crm", "resource", "locate", "own")).contains("running on: n1");
+        assertThat(must("/usr/sbin/crm", "ra", "info", "ocf:heartbeat:Dummy")).contains("fake");
+        assertThat(must("/usr/sbin/crm", "configure", "show")).contains("primitive own", "cli-prefer-own");
+    }
+
+    @Test
+    @Order(3)
+    void fenceScsiFindsItsKey() throws IOException {
+        assertThat(must("corosync-cmapctl", "totem.cluster_name")).isEqualTo("totem.cluster_name (str) = "
+                + "test\n");
+        assertThat(must("corosync-cmapctl", "nodelist")).containsPattern("\\.\\d+\\.name \\(str\\) = n2\n");
+    }
+
+    @Test
+    @Order(4)
+    void theExporterTellsTheTruthHealthyAndBroken() throws IOException {
+        test.crm(node, "-w", "configure", "primitive", "seen", "ocf:quorate:Dummy", "params",
+                "state=/run/seen", "op",
+                "monitor", "interval=1s");
+        test.crm(node, "-w", "configure", "location", "seen-here", "seen", "inf:", "n1");
+        node.start(LabCommand.of("ha_cluster_exporter"));
+        var running = "pacemaker_resources\\{.*node=\"n1\",resource=\"seen\",role=\"started\",status=\"active\"} 1";
+        awaitMetrics(running, "scrape_success\\{collector=\"pacemaker\"} 1",
+                "scrape_success\\{collector=\"corosync\"} 1", "corosync_quorate 1", "type=\"total_votes\"} 3",
+                "node=\"n2\",status=\"expected_up\",type=\"member\"} 1");
+
+        must("rm", "/run/seen");
+        awaitMetrics("pacemaker_fail_count\\{node=\"n1\",resource=\"seen\"} 1", running);
+        assertThat(must("crm_mon", "-1", "-r", "-f")).contains("fail-count=1", "Failed Resource Actions:",
+                "seen 1s-interval monitor on n1 returned 'not running'");
+
+        test.node("n2").kill9();
+        test.node("n3").kill9();
+        awaitMetrics("corosync_quorate 0", "resource=\"seen\",role=\"stopped\",status=\"active\"} 0",
+                "node=\"n2\",status=\"online\",type=\"member\"} 0");
+        assertThat(must("crm_mon", "-1")).contains("WITHOUT quorum");
+    }
+
+    private void awaitMetrics(String... patterns) {
+        Awaitility.await().atMost(ClusterUnderTest.RECOVERY).pollInterval(Duration.ofMillis(300))
+                .untilAsserted(() -> {
+                    var metrics = must("python3", "-c", "import urllib.request as u; "
+                            + "print(u.build_opener(u.ProxyHandler({})).open('http://127.0.0.1:9664/metrics').read().decode())");
+                    assertThat(patterns)
+                            .allMatch(pattern -> Pattern.compile(pattern).matcher(metrics).find());
+                });
+    }
+}
