@@ -34,6 +34,30 @@ class PlanRulesTest {
                 .isEqualTo(isFailure ? List.of("Recover") : List.of());
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 1s, true", "5, 1s, true", "5, 0, false"})
+    void aProbeThatFoundNoAgentIsRepeatedWhenItsFailureHasExpired(String exit, String timeout,
+            boolean isRepeated) {
+        var probe = record("web", "monitor", 0, exit, "last-rc-change='1'").replace("1:1:0:u", "1:1:7:u");
+
+        var xml = TwoNodeCibs.xml("", dummy("web", meta("failure-timeout", timeout)), "", probe)
+                .replace(property("enable-startup-probes", "false"), "");
+
+        var steps = steps(CibXml.read(xml.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(steps.contains("monitor web n1")).isEqualTo(isRepeated);
+    }
+
+    @Test
+    void aStopDoesNotNeedALaterSetWithoutRequireAllToBeActive() {
+        var steps = steps("", dummy("disk", meta("target-role", "Stopped")) + dummy("web", ""), """
+                <rsc_order id='o'><resource_set id='a'><resource_ref id='disk'/></resource_set>
+                <resource_set id='b' sequential='false' require-all='false'><resource_ref id='web'/>
+                </resource_set></rsc_order>""", record("disk", "start", 0, "0", ""));
+
+        assertThat(steps).contains("stop disk n1");
+    }
+
     @Test
     void onlyOcfAgentsCanBePromoted() {
         var plan = Policy.decide(cib("", """

@@ -79,7 +79,7 @@ class AgentCommandsIT {
         for (int i = 0; i < 2; i++) {
             test.await("the page is there", ClusterUnderTest.RECOVERY,
                     () -> node.exec("grep", "-q", "<pre>.*", "/run/page.html").succeeded());
-            assertThat(sh(node, "cat /run/page.html; rm /run/page.html")).contains("Node n3: online");
+            assertThat(sh(node, "cat /run/page.html; rm /run/page.html")).contains("Online: [ n1 n2 n3 ]");
         }
 
         sh(node, "kill -9 \"$(cat /run/page.pid)\"");

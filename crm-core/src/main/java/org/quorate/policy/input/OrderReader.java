@@ -226,7 +226,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
     private void addBetween(Element constraint, Element firsts, Element thens, Set<Relation> relations) {
         var left = names.of(firsts, constraint.id());
         var right = names.of(thens, constraint.id());
-        if (needsOnlyOne(firsts)) {
+        if (needsOnlyOne(firsts, action(firsts))) {
             var point = point("one-or-more:" + firsts.id(), 1);
             left.forEach(first -> addToPoint(constraint, first, action(firsts), point));
             right.forEach(
@@ -246,8 +246,10 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         }
     }
 
-    private static boolean needsOnlyOne(Element set) {
-        return set.attribute("require-all").filter(word -> !BooleanWords.isTrue(word)).isPresent();
+    /** What depends on one member of a set may depend on any. So all of them stop before what they need. */
+    private static boolean needsOnlyOne(Element set, String action) {
+        return !action.equals("stop") && !action.equals("demote")
+                && set.attribute("require-all").filter(word -> !BooleanWords.isTrue(word)).isPresent();
     }
 
     /** @param later the later set, whose inverse actions come first */
@@ -260,7 +262,7 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         if (left.isEmpty() || right.isEmpty() || undoLeft.isEmpty() || undoRight.isEmpty()) {
             return;
         }
-        if (needsOnlyOne(later)) {
+        if (needsOnlyOne(later, undoLeft.get())) {
             var point = point("one-or-more:" + later.id(), 1);
             left.forEach(first -> addToPoint(constraint, first, undoLeft.get(), point));
             right.forEach(then -> addFromPoint(constraint, point, Ordering.End.of(then, undoRight.get()),

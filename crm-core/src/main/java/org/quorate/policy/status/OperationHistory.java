@@ -43,6 +43,10 @@ final class OperationHistory {
         if (entry.status() == ExecutionStatus.CANCELLED) {
             return entry;
         }
+        if (age == Result.Age.EXPIRED && Result.isMasked(entry) && !isBundled(findings.resource())) {
+            // The agent may be installed by now, so the node is probed again.
+            return entry;
+        }
         var result = Result.of(cluster, findings, entry, age);
         if (age == Result.Age.EXPIRED && result.exit() != entry.expectedExit()) {
             if (entry.intervalMs() == 0) {
