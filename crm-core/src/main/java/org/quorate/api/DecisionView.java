@@ -27,6 +27,12 @@ public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId
         notes = List.copyOf(notes);
     }
 
+    /** Whether a failure with {@code on-fail=standby} keeps resources off the node. */
+    boolean isStandbyByFailure(NodeName node) {
+        return notes.stream().anyMatch(note -> note.kind() == Reason.Kind.NODE_STANDBY
+                && node.value().equals(note.facts().get("node")));
+    }
+
     /**
      * The decision for one resource.
      *

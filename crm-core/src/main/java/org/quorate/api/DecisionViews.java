@@ -54,7 +54,15 @@ public final class DecisionViews {
         // A cluster is not settled while a resource waits for a first check, although no action may be left.
         toCome += (int) decision.blocked().stream()
                 .filter(one -> one.reasons().stream().anyMatch(FirstChecks::isReason)).count();
-        return new DecisionView(state.position().index(), toCome, resources, List.of());
+        return new DecisionView(state.position().index(), toCome, resources, standbysByFailure(decision));
+    }
+
+    private static List<Reason> standbysByFailure(Decision decision) {
+        return decision.placements().stream().flatMap(placement -> placement.candidates().stream())
+                .flatMap(candidate -> candidate.reasons().stream())
+                .filter(reason -> reason.kind() == Reason.Kind.NODE_STANDBY
+                        && reason.facts().containsKey("operation"))
+                .distinct().toList();
     }
 
     /** See {@link ClusterView#explain}. */

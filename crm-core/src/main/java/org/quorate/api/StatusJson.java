@@ -140,7 +140,9 @@ final class StatusJson {
                     .put("incarnation", status.incarnation().value())
                     .put("isolation", EnumWords.word(Owners.isolationOf(snapshot.state(), status)));
         }
-        return fields.put("standby", snapshot.nodeIs(name, "standby"))
+        return fields
+                .put("standby",
+                        snapshot.nodeIs(name, "standby") || snapshot.decision().isStandbyByFailure(name))
                 .put("maintenance", snapshot.nodeIs(name, "maintenance"))
                 .putUnlessEmpty("attributes", texts(snapshot.attributes(name)))
                 .putUnlessEmpty("transient", texts(snapshot.transientAttributes(name)))

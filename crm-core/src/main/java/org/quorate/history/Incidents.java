@@ -21,11 +21,23 @@ public final class Incidents {
     /** A commit counts as a possible cause of failures for this long. */
     private static final Duration SUSPECT = Duration.ofMinutes(5);
 
+    /** A shorter time without quorum is the usual detection of a lost node. */
+    private static final Duration SHORTEST_STANDSTILL = Duration.ofSeconds(2);
+    /** After a standstill, the nodes that gave their resources up are declared lost within this time. */
+    private static final Duration AFTERMATH = Duration.ofSeconds(10);
+
     private final Consumer<Incident> reader;
     private final List<OpenIncident> open = new ArrayList<>();
     /** The incidents that have ended and may go on, by resource; at most {@link #MOST_OPEN}. */
     private final SequencedMap<String, OpenIncident> recent = new LinkedHashMap<>();
     private int count;
+    /** This node's last loss of quorum, until the log moves again. */
+    private Optional<HistoryEvent> quorumLost = Optional.empty();
+    private Optional<Standstill> standstill = Optional.empty();
+
+    /** The log stood still from this loss of quorum until then. */
+    private record Standstill(HistoryEvent loss, Instant end) {}
+
     private Optional<HistoryEvent> lastCommit = Optional.empty();
 
     private Incidents(Consumer<Incident> reader) {
@@ -40,7 +52,18 @@ public final class Incidents {
         incidents.open.forEach(each -> each.close(reader));
     }
 
+    private void followQuorum(HistoryEvent event) {
+        if (event.kind() == Kind.QUORUM_LOST) {
+            quorumLost = Optional.of(event);
+        } else if (quorumLost.isPresent() && event.at().isAfter(quorumLost.get().at())) {
+            standstill = quorumLost.filter(loss -> event.at().isAfter(loss.at().plus(SHORTEST_STANDSTILL)))
+                    .map(loss -> new Standstill(loss, event.at()));
+            quorumLost = Optional.empty();
+        }
+    }
+
     private void take(HistoryEvent event) {
+        followQuorum(event);
         boolean isTaken = false;
         for (var each = open.iterator(); each.hasNext();) {
             var incident = each.next();
@@ -84,6 +107,9 @@ public final class Incidents {
         }
         count++;
         var incident = new OpenIncident(count, cause.with(HistoryEvent.Fact.VERSION, suspect(cause)));
+        standstill.filter(one -> cause.kind() == Kind.NODE_LOST
+                && cause.at().isBefore(one.end().plus(AFTERMATH))).map(Standstill::loss)
+                .ifPresent(incident::follows);
         return last == null ? incident : incident.after(last);
     }
 

@@ -46,6 +46,8 @@ final class OpenIncident {
     /** The incident of the same resource that had ended just before this one. */
     private @Nullable OpenIncident earlier;
     private boolean isRepeated;
+    /** The loss of quorum that the log could record only afterwards, as the loss of a node. */
+    private @Nullable HistoryEvent quorumLost;
 
     OpenIncident(int number, HistoryEvent cause) {
         this.number = number;
@@ -74,6 +76,11 @@ final class OpenIncident {
     /** Whether the resource has failed twice in a row. A third failure makes one incident of them all. */
     boolean isRelapse() {
         return isRepeated || earlier != null;
+    }
+
+    /** Resources that must be started again have been down since this loss of quorum. */
+    void follows(HistoryEvent loss) {
+        quorumLost = loss;
     }
 
     OpenIncident after(OpenIncident ended) {
@@ -154,6 +161,10 @@ final class OpenIncident {
                 }
             }
             case RESULT -> {
+                if (quorumLost != null && downSince.containsKey(resource)
+                        && event.fact(Fact.OPERATION).equals("start")) {
+                    downSince.put(resource, quorumLost.at());
+                }
                 if (!downSince.containsKey(resource) && event.fact(Fact.OPERATION).equals("start")) {
                     recovering.remove(resource);
                 }
@@ -200,6 +211,10 @@ final class OpenIncident {
         var all = new ArrayList<>(outages);
         downSince.forEach((resource, from) -> all
                 .add(new Outage(resource, from, Duration.ZERO, isCutOff ? End.UNKNOWN : End.NOT_YET, "")));
-        return new Incident(number, timeline, omitted, all);
+        var events = new ArrayList<>(timeline);
+        if (quorumLost != null) {
+            events.add(1, quorumLost);
+        }
+        return new Incident(number, events, omitted, all);
     }
 }

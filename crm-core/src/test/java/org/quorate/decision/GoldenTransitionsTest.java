@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.api.DecisionViews;
 import org.quorate.state.Action;
 
 /**
@@ -38,6 +40,14 @@ class GoldenTransitionsTest {
 
         compare(folder.resolve("transition.txt"), CaseWriter.transition(decision, given.state()));
         compare(folder.resolve("after.txt"), CaseWriter.after(playback.state(), playback.decision()));
+    }
+
+    @Test
+    void theStatusNotesAStandbyByFailure() throws IOException {
+        var state = CaseReader.read(Files.readString(CASES.resolve("on-fail-standby/before.txt"))).state();
+
+        assertThat(DecisionViews.of(state, Scheduler.schedule(state, CaseReader.NOON)).notes())
+                .map(note -> note.facts().get("node")).containsExactly("n2");
     }
 
     private static void compare(Path file, String actual) throws IOException {

@@ -123,6 +123,24 @@ class IncidentsTest {
     }
 
     @Test
+    void anOutageWithoutQuorumCountsFromItsLoss() {
+        int before = past.events().size();
+        var loss = HistoryEvent.of(past.events().getLast().index(), past.now, HistoryEvent.Kind.QUORUM_LOST,
+                "");
+        past.now = past.now.plusSeconds(147);
+        past.apply(new Command.NodeLost(Story.n("n1"), Story.i(1), "silent", past.tick()));
+        past.apply(new Command.ConfirmDead("dead", Story.n("n1"), Story.i(1), Story.ORIGIN, past.tick()));
+        past.run(start("n2", 1, "db"));
+        var events = new ArrayList<>(past.events());
+        events.add(before, loss);
+
+        assertThat(incidents(events)).singleElement().satisfies(incident -> {
+            assertThat(outages(incident)).containsExactly("db 147300 RECOVERED n2");
+            assertThat(incident.timeline()).contains(loss);
+        });
+    }
+
+    @Test
     void anOutageThatRunsIntoAGapHasNoKnownEnd() {
         past.crash("");
         int gap = past.events().size();
