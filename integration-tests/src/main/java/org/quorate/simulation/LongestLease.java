@@ -9,14 +9,25 @@ final class LongestLease {
 
     private final Set<Incarnation> holders = new HashSet<>();
     private long until = Long.MIN_VALUE;
+    private long confirmedUntil = Long.MIN_VALUE;
 
     void told(Incarnation holder, long end) {
         holders.add(holder);
         until = Math.max(until, end);
     }
 
+    void confirmed(long end) {
+        confirmedUntil = Math.max(confirmedUntil, end);
+    }
+
+    /** Leaves out the leases of a sole voter, which say nothing about its peer. */
+    long confirmedUntil() {
+        return confirmedUntil;
+    }
+
     /** The holders stay, because what they have sent may still arrive. */
     void forget() {
+        confirmedUntil = Long.MIN_VALUE;
         until = Long.MIN_VALUE;
     }
 

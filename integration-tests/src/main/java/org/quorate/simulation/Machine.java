@@ -352,5 +352,13 @@ final class Machine {
     /** Records the reported end of the lease in {@link LongestLease}. */
     void recordLeaseEnd(Incarnation holder, long untilBoot) {
         longestLease.told(holder, clock.worldAt(untilBoot));
+        if (daemon == null || !isSoleVoter(daemon)) {
+            longestLease.confirmed(clock.worldAt(untilBoot));
+        }
+    }
+
+    private boolean isSoleVoter(SimulatedDaemon living) {
+        return world().log().newestVoters().stream()
+                .noneMatch(voter -> !voter.equals(name()) && living.state().voters().allow(voter));
     }
 }

@@ -8,7 +8,7 @@ final class ShotsAreEarned implements Invariant {
     @Override
     public void shoots(Machine machine, Machine target) {
         var configuration = machine.world().log().newest().configuration();
-        long leaseEnd = Math.max(0, machine.longestLease().until());
+        long leaseEnd = Math.max(0, machine.longestLease().confirmedUntil());
         long grace = Promise.beforeFencing(configuration);
         boolean isVoter = machine.world().log().newestVoters().contains(target.name());
         require(!isVoter || machine.promises().hasPassed(grace, leaseEnd) || hasOwnLease(machine, target),

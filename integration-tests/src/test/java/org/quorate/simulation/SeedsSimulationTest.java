@@ -268,6 +268,8 @@ class SeedsSimulationTest {
             "2613209042, 3",
             // Simulator bug: the operator confirmed a target dead without turning it off.
             "2613018600, 3",
+            // Simulator bug: the lease of a sole voter counted as a sign of its peer.
+            "2613432264, 2",
             // Simulator bugs: a target that was off was an owner; a withdrawn promise still counted.
             "2612275386, 3", "2612268411, 2+1"})
     void whatASeedWithMigrationOnceFoundStaysMended(long seed, String shape) {
