@@ -88,13 +88,41 @@ class RejoinIT {
 
     @Test
     @Order(4)
+    void aPairGetsAnArbiterAndLosesItWhileItsResourceRuns() throws IOException {
+        var active = test.active("kept");
+        var first = test.node("n1");
+        var arbiter = test.node("n3");
+        var settings = arbiter.seenFromHere(test.cluster().folder(arbiter)).resolve("quorated.conf");
+        var asNode = Files.readString(settings);
+        Files.writeString(settings, asNode.replaceFirst("(peer\\.n3 *= *)node", "$1arbiter"));
+
+        test.crm(first, "cluster", "add", "n3", "arbiter", arbiter.address() + ":7480",
+                arbiter.address() + ":7481");
+        test.rejoin(arbiter, "quorated rejoin --number 2");
+        test.mend();
+        awaitNoChangeUnderWay();
+        assertThat(test.status().field("quorum").flag("pair", false)).isFalse();
+        assertThat(test.crm(first, "status").text()).containsPattern("n3 .*arbiter");
+
+        test.crm(arbiter, "cluster", "stop");
+        assertThat(test.cluster().daemon(arbiter).waitFor(ClusterUnderTest.RECOVERY)).hasValue(0);
+        test.crm(first, "cluster", "remove", "n3");
+        awaitNoChangeUnderWay();
+        Files.writeString(settings, asNode);
+
+        assertThat(test.status().field("quorum").flag("pair", false)).isTrue();
+        assertThat(test.active("kept")).isEqualTo(active);
+    }
+
+    @Test
+    @Order(5)
     void aPairGetsAThirdVoterAgain() throws IOException {
         assertThat(test.status().field("quorum").flag("pair", false)).isTrue();
         var third = test.node("n3");
 
         test.crm(test.node("n1"), "cluster", "add", "n3", third.address() + ":7480",
                 third.address() + ":7481");
-        test.rejoin(third, "quorated rejoin --number 2");
+        test.rejoin(third, "quorated rejoin --number 3");
         test.mend();
 
         awaitNoChangeUnderWay();
@@ -102,7 +130,7 @@ class RejoinIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void theLastOfThreeForcesTheQuorumAndTheOthersAreToldTheWayIn() throws IOException {
         var last = test.another(test.active("kept"));
         var gone = test.lab().nodes().stream().filter(node -> !node.equals(last)).toList();
