@@ -59,6 +59,18 @@ class RefusalIT {
     }
 
     @Test
+    void aHostNameThatDoesNotResolveIsNoError() throws IOException {
+        var node = test.node("n1");
+
+        var second = node.exec("unshare", "--uts", "sh", "-c", "hostname nowhere.invalid && exec "
+                + "\"$@\"", "sh",
+                ClusterUnderTest.HOME.resolve("bin/quorated").toString(), "--settings",
+                test.cluster().folder(node).resolve("quorated.conf").toString());
+
+        assertThat(second.text()).contains("another quorated runs").doesNotContain("nowhere.invalid");
+    }
+
+    @Test
     void aVanishedDataFolderIsNotReplacedByAnEmptyOne() throws IOException {
         var node = test.node("n3");
         kill(node);

@@ -88,7 +88,8 @@ final class Submitter implements AutoCloseable {
 
     CompletionStage<Submission> submit(byte[] entry, Duration limit) {
         if (entry.length > LONGEST_ENTRY) {
-            return refused("the command is longer than " + (LONGEST_ENTRY - 1) + " bytes");
+            return refused("the command is longer than " + (LONGEST_ENTRY - 1) + " bytes; split it into "
+                    + "several commits");
         }
         if (limit.compareTo(LONGEST_LIMIT) > 0 || limit.isNegative() || limit.isZero()) {
             return refused("the time limit of a submission must be in (0 s, 60 s]");
