@@ -66,7 +66,7 @@ final class AgentCommandCalls {
     /** Commits the step's change and returns the step. */
     private ToolStep done(ToolStep step) throws InterruptedException {
         switch (step) {
-            case ToolStep.Says _,ToolStep.Reads _,ToolStep.Writes _,ToolStep.WritesFirst _,ToolStep.Edits _ -> {
+            default -> {
                 // nothing is left to commit
             }
             case ToolStep.Submits(var change, _) -> submit(change.command(UUID.randomUUID().toString()));

@@ -32,7 +32,7 @@ final class CrmMon {
     static ToolStep run(Given given, Files files) {
         var format = format(given);
         var report = Report.of(files.cibOrLive(), files.cluster().now());
-        var display = Display.of(given, files.zone(), format.equals("xml"));
+        var display = MonitorView.of(given, files.zone(), format.equals("xml"));
         var fencings = files.cibFile().isPresent() ? List.<Fencing>of() : files.cluster().state().fencings();
         var text = new MonitorText(report, display, fencings);
         if (given.has("simple-status")) {

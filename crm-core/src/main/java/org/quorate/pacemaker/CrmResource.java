@@ -81,7 +81,7 @@ final class CrmResource {
             case "cleanup" -> forget(Command.What.CLEANUP);
             case "refresh" -> forget(Command.What.REFRESH);
             case "fail" -> fail();
-            default -> lines(new ResourceLines(report(), Display.RESOURCES).section());
+            default -> lines(new ResourceLines(report(), MonitorView.RESOURCES).section());
         };
     }
 

@@ -61,7 +61,7 @@ final class CrmSimulate {
     private static List<String> lines(Given given, Cib before, Simulation simulation) {
         var now = simulation.decided().now();
         var lines = new ArrayList<>(List.of("Current cluster status:"));
-        lines.addAll(new ResourceLines(Report.of(before, now), Display.RESOURCES).section());
+        lines.addAll(new ResourceLines(Report.of(before, now), MonitorView.RESOURCES).section());
         lines.add("");
         if (given.has("show-scores")) {
             lines.add("Assignment Scores:");
@@ -80,7 +80,8 @@ final class CrmSimulate {
                     + "action: " + step.what().resource() + " "
                     + step.what().task() + " on " + step.what().node()));
             lines.addAll(List.of("", "Revised Cluster Status:"));
-            lines.addAll(new ResourceLines(Report.of(simulation.cib(), now), Display.RESOURCES).section());
+            lines.addAll(
+                    new ResourceLines(Report.of(simulation.cib(), now), MonitorView.RESOURCES).section());
         }
         return lines;
     }

@@ -13,8 +13,8 @@ import org.quorate.cib.Element;
 import org.quorate.model.Durations;
 import org.quorate.model.Printable;
 import org.quorate.model.Role;
-import org.quorate.pacemaker.Display.Section;
-import org.quorate.pacemaker.Display.Style;
+import org.quorate.pacemaker.MonitorView.Section;
+import org.quorate.pacemaker.MonitorView.Style;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
@@ -26,7 +26,7 @@ import org.quorate.state.Progress;
  *
  * @param fencings the fencing history, oldest first
  */
-record MonitorText(Report report, Display display, List<Fencing> fencings) {
+record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
 
     private static final String ITEM = "  * ";
 

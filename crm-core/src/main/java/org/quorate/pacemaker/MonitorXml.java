@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.quorate.cib.Element;
 import org.quorate.model.Durations;
 import org.quorate.model.Role;
-import org.quorate.pacemaker.Display.Section;
-import org.quorate.pacemaker.Display.Style;
+import org.quorate.pacemaker.MonitorView.Section;
+import org.quorate.pacemaker.MonitorView.Style;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Group;
@@ -31,7 +31,7 @@ import org.quorate.state.Progress;
  *
  * @param fencings the fencing history, oldest first
  */
-record MonitorXml(Report report, Display display, List<Fencing> fencings) {
+record MonitorXml(Report report, MonitorView display, List<Fencing> fencings) {
 
     private static final DateTimeFormatter UTC = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'")
             .withZone(ZoneOffset.UTC);

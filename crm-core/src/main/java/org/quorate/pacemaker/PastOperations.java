@@ -35,7 +35,7 @@ record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries,
             "Timed Out", 3, "NOT SUPPORTED", 4, "Error", 7, "Not installed");
 
     /** Those of the nodes and resources to show, node by node. */
-    static List<PastOperations> of(Report report, Display display) {
+    static List<PastOperations> of(Report report, MonitorView display) {
         var counts = new FailCounts(report.cluster());
         var all = new ArrayList<PastOperations>();
         for (var primitive : report.cluster().primitives()) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import org.quorate.model.Role;
-import org.quorate.pacemaker.Display.Style;
+import org.quorate.pacemaker.MonitorView.Style;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Node;
@@ -13,7 +13,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 
 /** The resources as {@code crm_mon} and {@code crm_resource --list} print them. */
-record ResourceLines(Report report, Display display) {
+record ResourceLines(Report report, MonitorView display) {
 
     private static final String ITEM = "  * ";
 

@@ -104,7 +104,8 @@ class ToolsTrial {
                 "monitor", "interval=1s");
         test.crm(node, "-w", "configure", "location", "seen-here", "seen", "inf:", "n1");
         node.start(LabCommand.of("ha_cluster_exporter"));
-        var running = "pacemaker_resources\\{.*node=\"n1\",resource=\"seen\",role=\"started\",status=\"active\"} 1";
+        var running = "pacemaker_resources\\{.*node=\"n1\",resource=\"seen\","
+                + "role=\"started\",status=\"active\"} 1";
         awaitMetrics(running, "scrape_success\\{collector=\"pacemaker\"} 1",
                 "scrape_success\\{collector=\"corosync\"} 1", "corosync_quorate 1", "type=\"total_votes\"} 3",
                 "node=\"n2\",status=\"expected_up\",type=\"member\"} 1");
@@ -125,7 +126,8 @@ class ToolsTrial {
         Awaitility.await().atMost(ClusterUnderTest.RECOVERY).pollInterval(Duration.ofMillis(300))
                 .untilAsserted(() -> {
                     var metrics = must("python3", "-c", "import urllib.request as u; "
-                            + "print(u.build_opener(u.ProxyHandler({})).open('http://127.0.0.1:9664/metrics').read().decode())");
+                            + "print(u.build_opener(u.ProxyHandler({}))"
+                            + ".open('http://127.0.0.1:9664/metrics').read().decode())");
                     assertThat(patterns)
                             .allMatch(pattern -> Pattern.compile(pattern).matcher(metrics).find());
                 });

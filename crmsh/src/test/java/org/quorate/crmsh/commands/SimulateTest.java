@@ -141,8 +141,10 @@ class SimulateTest extends SimulateFixture {
     @Test
     void asksTheDaemonAboutTheLiveCluster() throws IOException {
         var reply = """
-                {"v":1,"lines":["Transition:"],"simulation":{"actions":[{"id":"1","op":"stop","rsc":"web","node":"n1"},
-                 {"id":"2","op":"start","rsc":"web","node":"n2"}],"precedence":[["1","2"]],"warnings":["odd"]}}""";
+                {"v":1,"lines":["Transition:"],"simulation":{"actions":[
+                 {"id":"1","op":"stop","rsc":"web","node":"n1"},
+                 {"id":"2","op":"start","rsc":"web","node":"n2"}],
+                 "precedence":[["1","2"]],"warnings":["odd"]}}""";
         try (var daemon = FakeDaemon.start(_ -> FakeDaemon.Answer.ok(reply))) {
             assertThat(simulate(daemon.socket(), "--live", "--node-lost", "n1", "--operation-fails",
                     "web_start_0@n2=1", "--graph", file("plan.dot").toString())).isEqualTo(ExitStatus.DONE);

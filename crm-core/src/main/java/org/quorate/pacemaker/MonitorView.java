@@ -20,11 +20,17 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
  * @param node the only node to show, or {@code *}
  * @param resource the only resource to show, or {@code *}
  */
-record Display(Set<Section> sections, Set<Style> styles, String node, String resource, ZoneId zone) {
+record MonitorView(Set<Section> sections, Set<Style> styles, String node, String resource, ZoneId zone) {
 
     /** The parts of the report, as {@code --include} names them. */
     enum Section {
-        STACK, DC, TIMES, COUNTS, OPTIONS, NODES, RESOURCES, ATTRIBUTES, FAILCOUNTS, OPERATIONS, FAILURES, FENCING_FAILED, FENCING_PENDING, FENCING_SUCCEEDED, TICKETS, BANS
+        STACK, DC, TIMES, COUNTS, OPTIONS,
+        // These follow the summary.
+        NODES, RESOURCES, ATTRIBUTES, FAILCOUNTS, OPERATIONS, FAILURES,
+        // The history of fencing.
+        FENCING_FAILED, FENCING_PENDING, FENCING_SUCCEEDED,
+        // These come last.
+        TICKETS, BANS
     }
 
     /** The options that change how a section looks. */
@@ -41,11 +47,12 @@ record Display(Set<Section> sections, Set<Style> styles, String node, String res
             Section.OPERATIONS, "tickets", Section.TICKETS, "neg-locations", Section.BANS);
 
     /** All resources, as {@code crm_resource --list} shows them. */
-    static final Display RESOURCES = new Display(Set.of(Section.RESOURCES), Set.of(Style.INACTIVE), ALL, ALL,
+    static final MonitorView RESOURCES = new MonitorView(Set.of(Section.RESOURCES), Set.of(Style.INACTIVE),
+            ALL, ALL,
             ZoneOffset.UTC);
 
     /** XML has everything unless told otherwise. */
-    static Display of(Given given, ZoneId zone, boolean isXml) {
+    static MonitorView of(Given given, ZoneId zone, boolean isXml) {
         var sections = isXml ? EnumSet.allOf(Section.class) : usual();
         FLAGS.forEach((flag, section) -> {
             if (given.has(flag)) {
@@ -63,7 +70,7 @@ record Display(Set<Section> sections, Set<Style> styles, String node, String res
         if (isXml) {
             styles.add(Style.INACTIVE);
         }
-        return new Display(sections, styles, given.text("node").orElse(ALL),
+        return new MonitorView(sections, styles, given.text("node").orElse(ALL),
                 given.text("resource").orElse(ALL), zone);
     }
 
