@@ -66,8 +66,11 @@ final class AgentCommandCalls {
     /** Commits the step's change and returns the step. */
     private ToolStep done(ToolStep step) throws InterruptedException {
         switch (step) {
-            default -> {
+            case ToolStep.Says _,ToolStep.Edits _ -> {
                 // nothing is left to commit
+            }
+            case ToolStep.Reads _,ToolStep.Writes _,ToolStep.WritesFirst _ -> {
+                // the caller reads and writes files
             }
             case ToolStep.Submits(var change, _) -> submit(change.command(UUID.randomUUID().toString()));
             case ToolStep.Attributes attributes -> submit(attributes(attributes));
