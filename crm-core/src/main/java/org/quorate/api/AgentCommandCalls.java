@@ -50,8 +50,7 @@ final class AgentCommandCalls {
                 if (!(step instanceof ToolStep.Edits(var edits, _)) || edits.isEmpty()
                         || means.edits().commit(state.cib(),
                                 new EditCalls.Change(UUID.randomUUID().toString(),
-                                        edits, origin, "requested "
-                                                + "with "
+                                        edits, origin, "requested with "
                                                 + invocation.command())) == EditCalls.Effect.TAKEN) {
                     return reply(done(step));
                 }

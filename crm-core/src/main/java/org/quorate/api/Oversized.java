@@ -1,5 +1,6 @@
 package org.quorate.api;
 
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.quorate.state.ClusterState;
 final class Oversized {
 
     private static final int SHOWN = 60;
+    private static final Set<String> JUNCTIONS = Set.of("and", "or");
 
     private final List<Problem> problems = new ArrayList<>();
 
@@ -71,7 +73,7 @@ final class Oversized {
             case Json.Obj(var fields) -> fields.entrySet().stream().mapToLong(field -> {
                 var key = field.getKey();
                 int depth = nesting
-                        + (key.matches("and|or") && now(field.getValue()) instanceof Json.Arr ? 1 : 0);
+                        + (JUNCTIONS.contains(key) && now(field.getValue()) instanceof Json.Arr ? 1 : 0);
                 check(path, "a name", key.length(), Limits.NAME);
                 if (depth > Limits.NESTING + 1) {
                     problems.add(new Problem(path, "a rule is nested more than " + Limits.NESTING + " deep"));
@@ -111,8 +113,8 @@ final class Oversized {
         all.putAll(values);
         all.values().removeIf(String::isEmpty);
         if (found.problems.isEmpty() && characters(all) > before) {
-            found.check("node " + node, "the list of transient "
-                    + "attributes", characters(all), Limits.ATTRIBUTES);
+            found.check("node " + node, "the list of transient attributes", characters(all),
+                    Limits.ATTRIBUTES);
         }
         if (!found.problems.isEmpty()) {
             throw new CallRefusal(Reply.INVALID, found.problems);

@@ -1,7 +1,6 @@
 package org.quorate.api;
 
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import org.quorate.cib.Cib;
 import org.quorate.cib.ElementText;
@@ -43,7 +42,7 @@ final class SimulateCall {
     }
 
     private Simulation simulate(JsonAt body) {
-        var changes = new ArrayList<>(body.list("suppose", WhatIfJson::whatIf));
+        var changes = body.list("suppose", WhatIfJson::whatIf);
         if (changes.size() > MOST_CHANGES) {
             throw new CallRefusal(Reply.INVALID, "suppose", "takes at most " + MOST_CHANGES + " changes");
         }

@@ -37,8 +37,8 @@ final class CrmMon {
         var text = new MonitorText(report, display, fencings);
         if (given.has("simple-status")) {
             var line = text.simple();
-            return new ToolStep.Says(line.startsWith("CLUSTER "
-                    + "OK") ? CrmExit.OK : CrmExit.ERROR, line + "\n", "");
+            var exit = line.startsWith("CLUSTER OK") ? CrmExit.OK : CrmExit.ERROR;
+            return new ToolStep.Says(exit, line + "\n", "");
         }
         var output = switch (format) {
             case "xml" -> xml(given, files.call(), new MonitorXml(report, display, fencings).sections());

@@ -68,9 +68,8 @@ record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries,
     List<HistoryEntry> failures() {
         var failures = new LinkedHashMap<String, HistoryEntry>();
         for (var entry : entries) {
-            boolean isProbe = entry.task().equals("monitor") && entry.intervalMs() == 0;
             boolean isOrdinary = entry.status() == 0 && (entry.exit() == entry.expectedExit()
-                    || (isProbe && List.of(0, NOT_RUNNING, PROMOTED).contains(entry.exit())));
+                    || (isProbe(entry) && List.of(0, NOT_RUNNING, PROMOTED).contains(entry.exit())));
             if (!entry.isPending() && !isOrdinary && entry.expectedExit() >= 0) {
                 failures.put(key(entry), entry);
             }
@@ -96,6 +95,10 @@ record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries,
 
     /** A probe has a name of its own. */
     static String task(HistoryEntry entry) {
-        return entry.task().equals("monitor") && entry.intervalMs() == 0 ? "probe" : entry.task();
+        return isProbe(entry) ? "probe" : entry.task();
+    }
+
+    private static boolean isProbe(HistoryEntry entry) {
+        return entry.task().equals("monitor") && entry.intervalMs() == 0;
     }
 }

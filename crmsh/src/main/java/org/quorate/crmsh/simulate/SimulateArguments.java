@@ -60,7 +60,6 @@ public final class SimulateArguments {
      * Parses all arguments.
      *
      * @throws Wrong with the first invalid argument and the expected form
-
      */
     public static SimulateOptions read(List<String> words) {
         var reader = new SimulateArguments();
