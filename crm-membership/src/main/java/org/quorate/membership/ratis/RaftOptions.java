@@ -48,6 +48,9 @@ final class RaftOptions {
         properties.set("raft.server.log.appender.retry.policy", "1ms,5, 200ms,1000000");
         // The metadata entry announces a commit to followers. Without it they would wait for a heartbeat.
         properties.set("raft.server.log.log-metadata.enabled", "true");
+        // With this on, a follower takes a longer batch for the one it is writing, and acknowledges all of
+        // it.
+        properties.set("raft.server.log.append-entries.compose.enabled", "false");
         properties.set("raft.server.log.corruption.policy", "EXCEPTION");
         properties.set("raft.server.log.segment.size.max", "1MB");
         properties.set("raft.server.log.segment.cache.num.max", "2");

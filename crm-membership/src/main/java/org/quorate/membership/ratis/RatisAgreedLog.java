@@ -82,11 +82,12 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         var parameters = parameters(settings, marker, new PeerTls.Calls(peerAddresses, listener::notice));
         var warrant = WarrantFile.read(settings.dataFolder());
         var isAlone = new AtomicReference<BooleanSupplier>(warrant::isPresent);
+        var filter = new RequestFilter(marker.peerId(), new VoteGuard(listener, settings.timings()),
+                peer -> isAlone.get().getAsBoolean()
+                        || listener.isEstranged(VoterMarker.nodeOf(peer), VoterMarker.numberOf(peer)));
+        var replies = new DurableReplies();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters,
-                new RequestFilter(marker.peerId(), new VoteGuard(listener, settings.timings()),
-                        peer -> isAlone.get().getAsBoolean()
-                                || listener.isEstranged(VoterMarker.nodeOf(peer),
-                                        VoterMarker.numberOf(peer))));
+                (builder, _) -> builder.intercept(filter).intercept(replies));
         var properties = RaftOptions.of(settings, REQUEST_TIMEOUT);
         long token = new SecureRandom().nextLong();
         var clientId = ClientId.randomId();
@@ -104,6 +105,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
                     .setProperties(properties).setParameters(parameters)
                     .setStateMachineRegistry(_ -> machine).setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
+            replies.follow(server.getDivision(RaftGroupId.valueOf(marker.cluster())));
             startOrClose(server, machine);
             PauseWatch.end(server);
             if (marker.log() != VoterMarker.Log.FORMATTED) {

@@ -1,11 +1,9 @@
 package org.quorate.membership.ratis;
 
 import java.security.cert.X509Certificate;
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -18,7 +16,6 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
@@ -26,7 +23,7 @@ import org.quorate.membership.setup.VoterMarker;
  * under its old number would receive entries and count as the new voter expected at its address. Those
  * entries would be lost when the real new voter starts with an empty log.
  */
-final class RequestFilter implements GrpcServices.Customizer, ServerInterceptor {
+final class RequestFilter implements ServerInterceptor {
 
     private final ByteString own;
     private final VoteGuard voteGuard;
@@ -37,11 +34,6 @@ final class RequestFilter implements GrpcServices.Customizer, ServerInterceptor 
         this.isShutOut = isShutOut;
         own = ByteString.copyFromUtf8(peerId);
         this.voteGuard = voteGuard;
-    }
-
-    @Override
-    public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-        return builder.intercept(this);
     }
 
     @Override
