@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import java.nio.channels.FileChannel;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,8 @@ import org.quorate.crmsh.client.CallResult;
 final class DaemonStarter {
 
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
-    private static final Duration END_LIMIT = Duration.ofSeconds(30);
+    /** The daemon gives its log 30 s to close. */
+    private static final Duration END_LIMIT = Duration.ofSeconds(45);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofMillis(25);
     private static final List<Path> UNITS = List.of(Path.of("/etc/systemd/system/quorated.service"),
@@ -163,11 +165,13 @@ final class DaemonStarter {
         return answers(place);
     }
 
-    /** Whether the daemon stops answering within the limit. */
+    /** Whether the daemon exits within the limit. It stops answering before it gives up its data folder. */
     boolean waitUntilGone() {
         long deadline = System.nanoTime() + END_LIMIT.toNanos();
+        var run = session.place().run();
+        var ending = lockHolder(run);
         try {
-            while (answers(session.place())) {
+            while (ending.isPresent() ? ending.equals(lockHolder(run)) : answers(session.place())) {
                 if (System.nanoTime() > deadline) {
                     return false;
                 }
@@ -177,6 +181,18 @@ final class DaemonStarter {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
+        }
+    }
+
+    /** The process id in the daemon's lock file, while it is locked. Empty also if it cannot be read. */
+    private static Optional<String> lockHolder(Path run) {
+        var file = run.resolve("quorated.lock");
+        try (var channel = FileChannel.open(file)) {
+            return channel.tryLock(0, Long.MAX_VALUE, true) == null
+                    ? Optional.of(Files.readString(file))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 }

@@ -187,4 +187,21 @@ class RemoteCommandsTest {
 
         assertThat(crm.calls()).allMatch(call -> call.endsWith("quorated --version"));
     }
+
+    /** The next command may start a daemon, or replace its data. */
+    @Test
+    void aStopEndsOnlyWhenTheDaemonHasGivenUpItsLock() throws IOException {
+        var lock = crm.daemon.socket().resolveSibling("quorated.lock");
+        var ending = new ProcessBuilder("perl", "-e", """
+                use Fcntl; $| = 1;
+                open my $f, '>>', $ARGV[0] or die;
+                my $all = pack 's s l! l! i', F_WRLCK, 0, 0, 0, 0;
+                fcntl $f, F_SETLK, $all or die;
+                print "held\\n"; sleep 2; unlink $ARGV[0]""", lock.toString()).start();
+        assertThat(ending.inputReader().readLine()).isEqualTo("held");
+
+        assertThat(crm.ok("cluster stop")).contains("quorated has ended");
+
+        assertThat(lock).doesNotExist();
+    }
 }
