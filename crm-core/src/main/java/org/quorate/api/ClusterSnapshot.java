@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.NearTimeout;
-import org.quorate.codec.Json;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.MetaAttributes;
@@ -224,11 +223,5 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
     Incarnation incarnation(NodeName node) {
         var status = state.nodes().get(node);
         return status == null ? Incarnation.NONE : status.incarnation();
-    }
-
-    static Json runningJson(Running running) {
-        return Json.object().put("node", running.node().value()).put("role", running.role().word())
-                .putUnlessEmpty("failing", Json.of(running.isFailing()))
-                .putUnlessEmpty("stopFailed", Json.of(running.isStopFailed())).done();
     }
 }

@@ -65,6 +65,7 @@ final class EditValidation {
         warnings.removeAll(new HashSet<>(Validation.unknownNodes(before, members)));
         warnings.addAll(LiveLimits.warnings(after));
         warnings.addAll(added(before, after, DrbdGraces::warnings));
+        warnings.addAll(added(before, after, TiedSets::warnings));
         warnings.addAll(
                 added(before, after, configuration -> GraceNotes.idle(control.state(), configuration)));
         problems.addAll(added(before, after, RoleChecks::problems));

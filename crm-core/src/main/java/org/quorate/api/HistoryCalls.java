@@ -106,7 +106,7 @@ final class HistoryCalls {
     private Reply status(Call call) throws IOException {
         call.onlyQuery("at", "index");
         var past = past(call);
-        return Reply.ok(StatusJson.of(past, past.at()));
+        return StatusMaking.reply(past, past.at());
     }
 
     private Reply cib(Call call) throws IOException {

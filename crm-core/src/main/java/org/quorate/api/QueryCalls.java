@@ -42,7 +42,7 @@ final class QueryCalls {
             }
             watch.change(Long.parseLong(since.get()), call.limit(STATUS_LIMIT));
         }
-        return Reply.ok(StatusJson.of(control, clock.instant()));
+        return StatusMaking.reply(control, clock.instant());
     }
 
     Reply metrics(Call call) {

@@ -1,19 +1,13 @@
 package org.quorate.api;
 
-import static org.quorate.codec.Json.list;
-import static org.quorate.codec.Json.object;
-import static org.quorate.codec.Json.texts;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.quorate.codec.Json;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
-import org.quorate.model.EnumWords;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.Printable;
 import org.quorate.model.Resource;
@@ -26,6 +20,9 @@ import org.quorate.state.Refusals;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Work;
+import org.quorate.status.ResourceLine;
+import org.quorate.status.ResourceLine.Asked;
+import org.quorate.status.Troubles;
 
 /**
  * Builds the resource section of the status: clones, groups, primitives, and removed resources that still
@@ -46,21 +43,19 @@ final class ResourceStatusLines {
         pending = pending(snapshot);
     }
 
-    Json all() {
-        var lines = new ArrayList<Json>();
+    List<ResourceLine> all() {
+        var lines = new ArrayList<ResourceLine>();
         var configuration = snapshot.state().configuration();
         for (var resource : configuration.resources()) {
             switch (resource) {
                 case Resource.Primitive _,Resource.Derived _ -> configuration.primitivesOf(resource.id())
                         .forEach(
                                 id -> configuration.primitive(id).map(this::primitive).ifPresent(lines::add));
-                case Resource.Group group ->
-                    lines.add(fact(object().put("group", group.id().value())
-                            .put("members", texts(group.members())).putUnlessEmpty("in", container(group)),
-                            group.id()).done());
-                case Resource.Clone clone -> lines.add(fact(object().put("clone", clone.id().value())
-                        .put("member", clone.member().value()).put("promotable", clone.isPromotable()),
-                        clone.id()).done());
+                case Resource.Group group -> lines.add(line(group.id(),
+                        new ResourceLine.Group(group.members().stream().map(ResourceId::value).toList())));
+                case Resource.Clone clone ->
+                    lines.add(line(clone.id(),
+                            new ResourceLine.Clone(clone.member().value(), clone.isPromotable())));
                 case Resource.Template _,Resource.Tag _,Resource.Bundle _ -> {
                     // Templates and tags are only definitions, and a live cluster has no bundles.
                 }
@@ -69,68 +64,55 @@ final class ResourceStatusLines {
         for (var id : snapshot.state().resources().keySet()) {
             if (configuration.resource(id).isEmpty() && configuration.primitive(id).isEmpty()
                     && !snapshot.running(id).isEmpty()) {
-                lines.add(fact(object().put("primitive", id.value()).put("orphan", true), id).done());
+                lines.add(line(id, new ResourceLine.Orphan()));
             }
         }
-        return new Json.Arr(lines);
+        return lines;
     }
 
-    private Json primitive(Resource.Primitive primitive) {
+    private ResourceLine primitive(Resource.Primitive primitive) {
         var id = primitive.id();
         boolean maintenance = snapshot.isOn(id, "maintenance", "false")
                 || OptionCatalog.isOn(snapshot.state().configuration(), "maintenance-mode");
-        var fields = object().put("primitive", id.value()).put("agent", primitive.agent().toString())
-                .putUnlessEmpty("in", container(primitive))
-                .put("targetRole", snapshot.meta(id, "target-role", "Started"))
-                .put("managed", snapshot.isOn(id, "is-managed", "true")).put("maintenance", maintenance);
-        return fact(fields, id).done();
+        return line(id, new ResourceLine.Primitive(primitive.agent().toString(),
+                snapshot.meta(id, "target-role", "Started"), snapshot.isOn(id, "is-managed", "true"),
+                maintenance));
     }
 
-    /** The resource's group or clone; empty if it has none. */
-    private String container(Resource member) {
-        return snapshot.state().configuration().containerOf(member.id()).map(found -> found.id().value())
-                .orElse("");
+    private ResourceLine line(ResourceId id, ResourceLine.Shape shape) {
+        var container = snapshot.state().configuration().containerOf(id).map(found -> found.id().value());
+        return new ResourceLine(id.value(), shape, container.orElse(""),
+                snapshot.running(id).stream().map(running -> place(snapshot, running)).toList(), troubles(id),
+                pending.getOrDefault(id, ""),
+                snapshot.state().resource(id).requests().stream().map(ResourceStatusLines::request).toList());
     }
 
-    /** Adds the known state of the resource to the fields. */
-    private Json.Fields fact(Json.Fields fields, ResourceId id) {
-        var status = snapshot.state().resource(id);
-        var failed = new ArrayList<Json>();
-        var unknown = new ArrayList<NodeName>();
-        status.nodes().forEach((node, known) -> {
+    private Troubles troubles(ResourceId id) {
+        var failed = new ArrayList<Troubles.Failure>();
+        var unknown = new ArrayList<String>();
+        snapshot.state().resource(id).nodes().forEach((node, known) -> {
             failures(node, known, failed);
             if (known.activity() instanceof Activity.Unknown) {
-                unknown.add(node);
+                unknown.add(node.value());
             }
         });
-        var judged = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE);
-        return fields.putUnlessEmpty("running", list(snapshot.running(id), this::running))
-                .putUnlessEmpty("warnings",
-                        list(snapshot.warnings(id), warning -> object().put("node", warning.node().value())
-                                .put("why", Printable.line(warning.why())).done()))
-                .putUnlessEmpty("failed", new Json.Arr(failed))
-                .putUnlessEmpty("pending", pending.getOrDefault(id, ""))
-                .putUnlessEmpty("unknownOn", texts(unknown))
-                .putUnlessEmpty("blocked", list(judged.blocked(), reason -> Json.text(control.words(reason))))
-                .putUnlessEmpty("consent", list(judged.blocked().stream()
-                        .filter(reason -> reason.kind() == Reason.Kind.DATA_LOSS
-                                && reason.facts().containsKey("attribute"))
-                        .toList(), this::consent))
-                .putUnlessEmpty("requests", list(status.requests(), ResourceStatusLines::request));
+        var blocked = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE).blocked();
+        var warnings = snapshot.warnings(id).stream()
+                .map(warning -> new Troubles.Warning(warning.node().value(), Printable.line(warning.why())));
+        var consents = blocked.stream()
+                .filter(reason -> reason.kind() == Reason.Kind.DATA_LOSS
+                        && reason.facts().containsKey("attribute"))
+                .map(loss -> new Troubles.Consent(control.words(loss), loss.facts().getOrDefault("node", ""),
+                        loss.facts().getOrDefault("attribute", ""), loss.facts().getOrDefault("value", "")));
+        return new Troubles(warnings.toList(), failed, unknown, blocked.stream().map(control::words).toList(),
+                consents.toList());
     }
 
-    /** The node attribute by which an operator agrees to a loss of data. */
-    private Json consent(Reason loss) {
-        var fields = object().put("to", control.words(loss));
-        List.of("node", "attribute", "value")
-                .forEach(name -> fields.put(name, loss.facts().getOrDefault(name, "")));
-        return fields.done();
-    }
-
-    private Json running(ClusterSnapshot.Running running) {
-        var fields = object().putAll((Json.Obj) ClusterSnapshot.runningJson(running));
-        since(running.known()).ifPresent(record -> fields.put("since", record.at().toString()));
-        return fields.putUnlessEmpty("lastKnown", Json.of(snapshot.isLastKnown(running.node()))).done();
+    static ResourceLine.Place place(ClusterSnapshot snapshot, ClusterSnapshot.Running running) {
+        var health = running.isFailing() ? ResourceLine.Health.FAILING : ResourceLine.Health.SOUND;
+        return new ResourceLine.Place(running.node().value(), running.role(),
+                running.isStopFailed() ? ResourceLine.Health.STOP_FAILED : health,
+                since(running.known()).map(OpRecord::at), snapshot.isLastKnown(running.node()));
     }
 
     private static Optional<OpRecord> since(ResourceOnNode known) {
@@ -140,7 +122,7 @@ final class ResourceStatusLines {
                 .or(() -> Optional.ofNullable(operations.get(PROBE)));
     }
 
-    private static void failures(NodeName node, ResourceOnNode known, List<Json> failed) {
+    private static void failures(NodeName node, ResourceOnNode known, List<Troubles.Failure> failed) {
         var keys = new TreeSet<>(known.failures().keySet());
         known.operations().forEach((key, result) -> {
             if (hasFailed(key, result) && Refusals.ofProbe(known).isEmpty()) {
@@ -150,14 +132,11 @@ final class ResourceStatusLines {
         boolean blocks = known.activity() instanceof Activity.StopFailed;
         for (var key : keys) {
             var counted = Optional.ofNullable(known.failures().get(key));
-            var fields = object().put("node", node.value()).put("operation", key);
-            counted.map(Failures::last).or(() -> Optional.ofNullable(known.operations().get(key)))
-                    .ifPresent(record -> fields.put("exit", record.exit())
-                            .put("status", EnumWords.word(record.status()))
-                            .put("why", Printable.line(record.exitReason()))
-                            .put("at", record.at().toString()));
-            failed.add(
-                    fields.put("count", counted.map(Failures::count).orElse(0)).put("blocks", blocks).done());
+            var last = counted.map(Failures::last).or(() -> Optional.ofNullable(known.operations().get(key)))
+                    .map(result -> new Troubles.Last(result.exit(), result.status(),
+                            Printable.line(result.exitReason()), result.at()));
+            failed.add(new Troubles.Failure(node.value(), key, last, counted.map(Failures::count).orElse(0),
+                    blocks));
         }
     }
 
@@ -181,13 +160,13 @@ final class ResourceStatusLines {
         return pending;
     }
 
-    private static Json request(Request request) {
+    private static Asked request(Request request) {
         return switch (request) {
             case Request.Move(var to, _, var until) ->
-                object().put("move", to.value()).put("until", until.toString()).done();
-            case Request.Stay(var on, _) -> object().put("stay", on.value()).done();
-            case Request.Lock(var to, _, _) -> object().put("lock", to.value()).done();
-            case Request.Restart _ -> object().put("restart", true).done();
+                new Asked(Asked.Kind.MOVE, to.value(), Optional.of(until));
+            case Request.Stay(var on, _) -> new Asked(Asked.Kind.STAY, on.value(), Optional.empty());
+            case Request.Lock(var to, _, _) -> new Asked(Asked.Kind.LOCK, to.value(), Optional.empty());
+            case Request.Restart _ -> new Asked(Asked.Kind.RESTART, "", Optional.empty());
         };
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
+import org.quorate.codec.ResourceLineJson;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
@@ -36,7 +37,9 @@ record WhyCall(ClusterView control) {
         });
         return Reply.ok(Reply.fields().put("resource", id.value())
                 .put("index", snapshot.state().position().index())
-                .put("running", list(running, ClusterSnapshot::runningJson))
+                .put("running",
+                        list(running,
+                                each -> ResourceLineJson.json(ResourceStatusLines.place(snapshot, each))))
                 .put("wanted", list(judged.wanted(), place -> object().put("node", place.node().value())
                         .put("role", place.role().word()).done()))
                 .put("why", list(judged.why(), reason -> Json.text(control.words(reason))))

@@ -1,5 +1,6 @@
 package org.quorate.codec;
 
+import java.util.TreeSet;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -60,8 +61,8 @@ public record EventQuery(EventSource source, Map<String, List<String>> query) {
     public Json.Obj incidents() {
         var since = time("since", Instant.MIN);
         var until = time("until", Instant.MAX);
-        long number = number("number");
-        var newest = new TreeMap<Integer, Json>();
+        long number = incidentNumber(number("number"));
+        var newest = new TreeMap<Long, Json>();
         Incidents.read(source, incident -> {
             var at = incident.cause().at();
             if (incident.number() == number) {
@@ -74,6 +75,16 @@ public record EventQuery(EventSource source, Map<String, List<String>> query) {
             }
         });
         return Json.object().put("incidents", new Json.Arr(List.copyOf(newest.values()))).done();
+    }
+
+    /** Earlier releases counted incidents from 1. A number that no incident has still counts so. */
+    private long incidentNumber(long asked) {
+        if (asked == 0) {
+            return 0;
+        }
+        var numbers = new TreeSet<Long>();
+        Incidents.read(source, incident -> numbers.add(incident.number()));
+        return numbers.contains(asked) ? asked : numbers.stream().skip(asked - 1).findFirst().orElse(asked);
     }
 
     private List<String> all(String name) {

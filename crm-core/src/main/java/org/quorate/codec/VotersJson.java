@@ -100,7 +100,7 @@ public final class VotersJson {
         return new Voters.Listed(voter(in.field("voter")), in.whole("since"));
     }
 
-    static Voter voter(JsonAt in) {
+    public static Voter voter(JsonAt in) {
         if (in.count("number") < 1) {
             throw in.field("number").wrong("must be at least 1");
         }

@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * A failure and the events of its recovery.
  *
- * @param number counts from 1 among the incidents that the history holds
+ * @param number the log index of its cause, which is the same on all nodes; or the next free number
  * @param timeline the cause, then the events that belong to it
  * @param omitted how many events are left out of the middle of the timeline
  */
-public record Incident(int number, List<HistoryEvent> timeline, int omitted, List<Outage> outages) {
+public record Incident(long number, List<HistoryEvent> timeline, int omitted, List<Outage> outages) {
 
     public Incident {
         timeline = List.copyOf(timeline);

@@ -30,7 +30,7 @@ public final class Incidents {
     private final List<OpenIncident> open = new ArrayList<>();
     /** The incidents that have ended and may go on, by resource; at most {@link #MOST_OPEN}. */
     private final SequencedMap<String, OpenIncident> recent = new LinkedHashMap<>();
-    private int count;
+    private long newest;
     /** This node's last loss of quorum, until the log moves again. */
     private Optional<HistoryEvent> quorumLost = Optional.empty();
     private Optional<Standstill> standstill = Optional.empty();
@@ -99,14 +99,11 @@ public final class Incidents {
             last = null;
         }
         if (last != null && last.isRelapse()) {
-            var first = last.repeated(cause);
-            if (last.number() == count && first.number() != count) {
-                count--;
-            }
-            return first;
+            return last.repeated(cause);
         }
-        count++;
-        var incident = new OpenIncident(count, cause.with(HistoryEvent.Fact.VERSION, suspect(cause)));
+        // One entry can report several failures.
+        newest = Math.max(newest + 1, cause.index());
+        var incident = new OpenIncident(newest, cause.with(HistoryEvent.Fact.VERSION, suspect(cause)));
         standstill.filter(one -> cause.kind() == Kind.NODE_LOST
                 && cause.at().isBefore(one.end().plus(AFTERMATH))).map(Standstill::loss)
                 .ifPresent(incident::follows);

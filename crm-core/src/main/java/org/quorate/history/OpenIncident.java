@@ -30,7 +30,7 @@ final class OpenIncident {
     private static final int MOST_EVENTS = 200;
     private static final int MOST_OUTAGES = 10_000;
 
-    private final int number;
+    private final long number;
     private final HistoryEvent cause;
     private final List<HistoryEvent> timeline = new ArrayList<>();
     private final List<Outage> outages = new ArrayList<>();
@@ -49,7 +49,7 @@ final class OpenIncident {
     /** The loss of quorum that the log could record only afterwards, as the loss of a node. */
     private @Nullable HistoryEvent quorumLost;
 
-    OpenIncident(int number, HistoryEvent cause) {
+    OpenIncident(long number, HistoryEvent cause) {
         this.number = number;
         this.cause = cause;
         timeline.add(cause);
@@ -64,7 +64,7 @@ final class OpenIncident {
         return cause.resource();
     }
 
-    int number() {
+    long number() {
         return number;
     }
 

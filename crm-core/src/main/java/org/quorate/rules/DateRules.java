@@ -29,7 +29,8 @@ public final class DateRules {
                 .min(Instant::compareTo).orElse(Instant.MAX);
     }
 
-    private static Stream<List<NvSet>> sets(Resource resource) {
+    /** The meta-attributes and the parameters of a resource. */
+    public static Stream<List<NvSet>> sets(Resource resource) {
         return Stream.of(resource.meta(), switch (resource) {
             case Resource.Primitive primitive -> primitive.params();
             case Resource.Derived derived -> derived.params();

@@ -1,5 +1,6 @@
 package org.quorate.history;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.start;
 import static org.quorate.state.Story.stop;
@@ -70,7 +71,7 @@ class IncidentsTest {
             past.restart();
         }
 
-        assertThat(only().number()).isEqualTo(1);
+        assertThat(only().number()).isEqualTo(only().cause().index());
         assertThat(outages(only())).hasSize(20).containsOnly("db 200 RECOVERED n1");
     }
 
@@ -85,7 +86,28 @@ class IncidentsTest {
         events.add(HistoryEvent.of(last.index() + 1, last.at().plusSeconds(31), HistoryEvent.Kind.FAILURE, "")
                 .about(List.of("db")));
 
-        assertThat(incidents(events)).extracting(Incident::number).containsExactly(1, 2);
+        assertThat(incidents(events)).extracting(Incident::number).hasSize(2).endsWith(last.index() + 1);
+    }
+
+    @Test
+    void aNodeThatMissedEarlierIncidentsGivesTheSameNumber() {
+        past.crash("");
+        past.restart();
+        int missed = past.events().size();
+        past.crash("");
+        var all = past.events();
+
+        assertThat(incidents(all.subList(missed, all.size()))).extracting(Incident::number)
+                .containsExactly(incidents(all).getLast().number());
+    }
+
+    @Test
+    void failuresInOneEntryHaveDifferentNumbers() {
+        var failures = Stream.of("a", "b").map(
+                id -> HistoryEvent.of(7, past.now, HistoryEvent.Kind.FAILURE, "").about(List.of(id)))
+                .toList();
+
+        assertThat(incidents(failures)).extracting(Incident::number).containsExactly(7L, 8L);
     }
 
     @Test

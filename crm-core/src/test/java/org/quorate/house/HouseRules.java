@@ -37,6 +37,7 @@ final class HouseRules {
             Map.entry("decision", Set.of("model", "rules", "agent", "state", "transition", "cib", "policy")),
             Map.entry("history", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("dc", Set.of("model", "rules", "agent", "state", "transition", "decision")),
+            Map.entry("status", Set.of("model", "state")),
             Map.entry("pair", Set.of("model", "rules", "agent", "state", "decision")),
             Map.entry("node", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("pacemaker",

@@ -1,5 +1,6 @@
 package org.quorate.recipes;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -77,8 +78,11 @@ class ArticlesTrial {
     void theAddressFollowsHttpdOnceTwoNamesAreMended() throws IOException {
         start(Site.MACHINES);
         install("n1", "/usr/local/sbin/check_ht.sh", lines("004", 469, 473));
-        install("n1", "/usr/local/sbin/notify.sh", lines("004", 543, 562));
-        install("n2", "/usr/local/sbin/notify.sh", lines("004", 543, 562));
+        for (var node : List.of("n1", "n2")) {
+            install(node, "/usr/local/sbin/notify.sh", lines("004", 543, 562));
+            // On these kernels ps finds no boot time, which only its column of start times needs.
+            install(node, "/usr/local/sbin/ps", "#!/bin/sh\nexec /bin/ps -eo user,pid,args\n");
+        }
         site.httpd("start", "n1", "n2");
         site.importKeepalived(
                 lines("004", 478, 535).replace("check_h.", "check_ht.").replace("notufy", "notify"),

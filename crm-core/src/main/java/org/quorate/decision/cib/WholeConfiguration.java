@@ -31,6 +31,9 @@ import org.quorate.state.FeatureLevel;
  *
  * <p>Parameters are removed too, because the history says whether they changed. So are the nodes, because the
  * cluster has more than the configured ones.
+ *
+ * <p>Lists of sets are reversed. Among equal scores the daemon takes the first set, and {@code policy} the
+ * last.
  */
 final class WholeConfiguration {
 
@@ -69,7 +72,7 @@ final class WholeConfiguration {
                 .withConstraints(withoutWeaker(configured.constraints()).stream()
                         .map(WholeConfiguration::withoutFencing).map(Layouts.REMOVED::in).toList())
                 .withProperties(List.of(properties(configured))).withOpDefaults(List.of())
-                .withRscDefaults(configured.rscDefaults().stream()
+                .withRscDefaults(configured.rscDefaults().reversed().stream()
                         .map(set -> set.withValues(forPolicy(set.values()))).toList())
                 .withFencing(List.of());
     }
@@ -114,9 +117,10 @@ final class WholeConfiguration {
                     .<Resource>map(whole -> Resource.Derived.of(derived.template(), primitive(whole)))
                     .orElse(derived);
             case Resource.Group group ->
-                new Resource.Group(group.id(), group.members(), List.of(), group.meta(), group.extras());
+                new Resource.Group(group.id(), group.members(), List.of(), group.meta().reversed(),
+                        group.extras());
             case Resource.Clone clone -> new Resource.Clone(clone.id(), clone.member(), clone.form(),
-                    List.of(), clone.meta(), clone.extras());
+                    List.of(), clone.meta().reversed(), clone.extras());
             case Resource.Template(var definition) -> new Resource.Template(
                     definition.withParams(List.of()).withOperations(List.of()).withMeta(List.of()));
             case Resource.Bundle _,Resource.Tag _ -> resource;
@@ -131,7 +135,7 @@ final class WholeConfiguration {
         whole.operations().stream().filter(operation -> !isForStopped(operation))
                 .forEach(operation -> operations.add(operation(operation)));
         return new Resource.Primitive(whole.id(), whole.agent(), List.of(), meta, operations,
-                whole.utilization(), whole.extras());
+                whole.utilization().reversed(), whole.extras());
     }
 
     /** Instances inherit the clone's meta-attributes, so no defaults are filled in. */
@@ -140,11 +144,9 @@ final class WholeConfiguration {
         if (frozen.stream().anyMatch(id -> id.resource().equals(primitive.id()))) {
             sets.add(new NvSet("", Score.INFINITY, List.of(), new TreeMap<>(Map.of("is-managed", "false"))));
         }
-        primitive.meta().forEach(set -> {
-            var values = forPolicy(set.values());
-            sets.add(new NvSet("", set.score(), set.rules(), values));
-        });
-        return sets;
+        primitive.meta()
+                .forEach(set -> sets.add(new NvSet("", set.score(), set.rules(), forPolicy(set.values()))));
+        return sets.reversed();
     }
 
     private List<NvSet> effective(Resource.Primitive primitive) {

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeLine;
+import org.quorate.status.ResourceLine;
 
 /** {@code cluster health}: reports current problems, and risks to surviving the next failure. */
 final class ClusterHealth {
@@ -32,7 +34,7 @@ final class ClusterHealth {
         var problems = troubles(status);
         var warnings = risks(status);
         var verified = session.api().ask("/v1/verify",
-                Json.object().put("everywhere", status.field("quorum").flag("quorate", false)));
+                Json.object().put("everywhere", status.quorum().isQuorate()));
         verified.maybe("problems").map(ConfigurationJson::readProblems).orElse(List.of())
                 .forEach(each -> problems.add(each.toString()));
         verified.maybe("warnings").map(ConfigurationJson::readProblems).orElse(List.of())
@@ -51,62 +53,46 @@ final class ClusterHealth {
         }
     }
 
-    /** Counts the voters that are members and that this node can hear. */
-    static long votes(JsonAt status) {
-        return status.list("nodes", node -> node).stream().filter(ClusterHealth::isUp).count();
-    }
-
-    private static boolean isUp(JsonAt node) {
-        return StatusView.isMember(node) && !node.flag("silent", false);
-    }
-
     /** Lists the cluster's current problems. */
-    static List<String> troubles(JsonAt status) {
+    static List<String> troubles(ClusterStatus status) {
         var found = new ArrayList<String>();
-        if (!status.field("quorum").flag("quorate", false)) {
+        var quorum = status.quorum();
+        if (!quorum.isQuorate()) {
             found.add("no quorum");
         }
-        var voters = new ArrayList<>(status.field("quorum").list("voters", voter -> voter.text("node")));
-        voters.addAll(status.field("quorum").list("awaited", voter -> voter.text("node")));
-        status.list("nodes", node -> node).stream()
-                .filter(node -> !isUp(node) && voters.contains(node.text("node")))
-                .forEach(node -> found.add("node " + node.text("node") + " is offline"));
-        for (var resource : new ResourceStates(status).primitives(List.of())) {
-            if (!NewFailures.isSound(resource)) {
-                var id = resource.text("primitive");
-                found.add(id + " is failed or stopped (see: crm resource why " + id + ")");
-            }
-        }
+        status.nodes().stream()
+                .filter(node -> !node.isUp()
+                        && (quorum.voterNames().contains(node.name()) || quorum.awaits(node.name())))
+                .forEach(node -> found.add("node " + node.name() + " is offline"));
+        status.primitives().stream().filter(resource -> !resource.isSound()).map(ResourceLine::id)
+                .forEach(id -> found.add(id + " is failed or stopped (see: crm resource why " + id + ")"));
         return found;
     }
 
-    private static List<String> risks(JsonAt status) {
-        var found = new ArrayList<>(status.list("unsafe", JsonAt::text));
-        found.addAll(status.list("notes", JsonAt::text));
-        var voters = status.field("quorum").list("voters", voter -> voter);
-        if (votes(status) == voters.size() / 2 + 1 && !status.field("quorum").flag("pair", false)) {
+    private static List<String> risks(ClusterStatus status) {
+        var found = new ArrayList<>(status.remarks().unsafe());
+        found.addAll(status.remarks().notes());
+        if (status.votes() == status.quorum().majority() && !status.quorum().isPair()) {
             found.add("the loss of one more voter ends the quorum; start or add a node or an arbiter");
         }
-        if (!status.flag("graces", true)) {
+        if (!status.remarks().hasGraces()) {
             found.add(
                     "graces are off, so a short silence stops services; once every node is upgraded and you "
                             + "will not go back: crm cluster turn-on-graces");
         }
-        if (status.flag("maintenance", false)) {
+        if (status.remarks().isInMaintenance()) {
             found.add("the cluster is in maintenance and recovers nothing; end it: crm maintenance off");
         }
-        var up = status.list("nodes", node -> node).stream().filter(ClusterHealth::isUp)
-                .map(node -> node.text("node")).toList();
-        for (var voter : voters.stream().filter(each -> each.has("hears") && up.contains(each.text("node")))
-                .toList()) {
-            up.stream()
-                    .filter(node -> !node.equals(voter.text("node"))
-                            && !voter.list("hears", JsonAt::text).contains(node))
-                    .forEach(node -> found.add(voter.text("node") + " does not hear " + node));
+        var up = status.nodes().stream().filter(NodeLine::isUp).map(NodeLine::name).toList();
+        for (var voter : status.quorum().voters()) {
+            voter.hears().filter(_ -> up.contains(voter.node()))
+                    .ifPresent(heard -> up.stream()
+                            .filter(node -> !node.equals(voter.node()) && !heard.contains(node))
+                            .forEach(node -> found.add(voter.node() + " does not hear " + node)));
         }
-        for (var resource : status.list("resources", each -> each)) {
-            resource.list("failed", StatusFailures::failed)
-                    .forEach(text -> found.add(ResourceStates.id(resource) + ": " + text));
+        for (var resource : status.resources()) {
+            resource.troubles().failures()
+                    .forEach(failure -> found.add(resource.id() + ": " + StatusFailures.failed(failure)));
         }
         return found;
     }

@@ -13,6 +13,7 @@ import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.Durations;
+import org.quorate.status.QuorumStatus;
 
 /** {@code crm cluster}: starts and stops daemons, and lists the level's other commands. */
 final class ClusterLevel implements Level {
@@ -108,10 +109,8 @@ final class ClusterLevel implements Level {
     }
 
     private static Optional<String> forecast(Session session) {
-        return session.api().onCluster(
-                () -> session.api().tryGet("/v1/status", STATUS_LIMIT)) instanceof CallResult.Done(var status)
-                        ? QuorumForecast.afterStopOf(status.text("node", ""), status)
-                        : Optional.empty();
+        return session.api().onCluster(() -> session.status(STATUS_LIMIT))
+                .flatMap(status -> QuorumForecast.afterStopOf(status.source().node(), status));
     }
 
     /** Restarts only the daemon. Resources keep running. */
@@ -130,7 +129,7 @@ final class ClusterLevel implements Level {
     }
 
     private void turnOnGraces() {
-        if (session.isAtPrompt() && !session.clusterStatus().flag("graces", false)
+        if (session.isAtPrompt() && !session.clusterStatus().remarks().hasGraces()
                 && !session.confirms("Earlier releases cannot run this cluster afterwards. Go on?")) {
             throw Refusal.because("nothing was done");
         }
@@ -203,29 +202,30 @@ final class ClusterLevel implements Level {
     private void status(Arguments arguments) {
         at(onlyOptions(arguments, SETTINGS + "="),
                 arguments.wantsJson()
-                        ? there -> there.say(there.clusterStatus().value())
+                        ? there -> there.say(there.clusterStatusJson().value())
                         : ClusterLevel::status);
     }
 
     private static void status(Session session) {
         var status = session.clusterStatus();
-        var quorum = status.field("quorum");
-        session.say(
-                "quorated " + status.text("version", "") + " runs on " + status.text("node") + ", cluster "
-                        + status.text("cluster", ""));
-        session.say("quorum: " + (quorum.flag("quorate", false) ? "yes" : "NO") + ", lease: "
-                + quorum.text("leaseRemaining", "0s") + " left, DC: " + status.text("dc", "none"));
-        quorum.list("voters", ClusterLevel::voterLine).forEach(line -> session.say("  " + line));
+        var source = status.source();
+        var quorum = status.quorum();
+        session.say("quorated " + source.version() + " runs on " + source.node() + ", "
+                + "cluster " + source.cluster());
+        session.say("quorum: " + (quorum.isQuorate() ? "yes" : "NO") + ", lease: "
+                + Durations.text(quorum.leaseRemaining()) + " left, DC: " + quorum.dc().orElse("none"));
+        quorum.voters().forEach(voter -> session.say("  " + voterLine(voter)));
         VoterCommands.underWay(quorum).forEach(session::say);
         session.say("socket: " + session.place().socket());
-        session.say("log: " + status.text("logFile", session.place().log().toString()));
+        session.say("log: " + (source.logFile().isEmpty() ? session.place().log() : source.logFile()));
     }
 
     /** Shows when a voter was last heard, and which nodes it hears. */
-    static String voterLine(JsonAt voter) {
-        var heard = voter.maybe("heardAgo").map(ago -> "heard " + ago.text() + " ago").orElse("never heard");
-        var hears = voter.list("hears", JsonAt::text);
-        return voter.text("node") + ": " + (voter.flag("self", false) ? "this node" : heard)
+    static String voterLine(QuorumStatus.Vote voter) {
+        var heard = voter.heardAgo().map(ago -> "heard " + Durations.text(ago) + " ago").orElse("never "
+                + "heard");
+        var hears = voter.hears().orElse(List.of());
+        return voter.node() + ": " + (voter.isSelf() ? "this node" : heard)
                 + (hears.isEmpty() ? "" : ", hears " + String.join(" ", hears));
     }
 

@@ -6,9 +6,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Durations;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeLine;
+import org.quorate.status.ResourceLine;
 
 /** {@code cluster start}, {@code stop} and {@code restart} for named nodes or {@code --all}. */
 final class ClusterServices {
@@ -86,29 +87,26 @@ final class ClusterServices {
      * kill their resources. The standby is transient, so it ends when the node leaves.
      */
     private void drain(List<String> nodes) {
-        if (!(session.api().tryGet("/v1/status", STATUS_LIMIT) instanceof CallResult.Done(var status))) {
-            throw Refusal.because(
-                    "to stop several nodes, type this on a running node: " + String.join(", ", nodes));
-        }
-        if (!status.field("quorum").flag("quorate", false)) {
+        var status = session.status(STATUS_LIMIT).orElseThrow(() -> Refusal
+                .because("to stop several nodes, type this on a running node: " + String.join(", ", nodes)));
+        if (!status.quorum().isQuorate()) {
             return;
         }
         // Idle nodes go first, so that nothing moves to them.
-        var order = status.list("nodes", node -> node).stream()
-                .filter(node -> StatusView.isMember(node) && !node.flag("standby", false))
-                .map(node -> node.text("node")).filter(nodes::contains)
+        var order = status.nodes().stream().filter(node -> node.isMember() && !node.isStandby())
+                .map(NodeLine::name).filter(nodes::contains)
                 .sorted(Comparator.comparingInt(node -> activeOn(List.of(node), status).size())).toList();
         var attributes = new NodeAttributeCommands(session);
         try {
             refuseIfAny(
                     activeOn(nodes, status).stream()
-                            .filter(each -> status.flag("maintenance", false) || !each.flag("managed", true)
-                                    || each.flag("maintenance", false))
+                            .filter(each -> status.remarks().isInMaintenance() || each.isUnmanaged()
+                                    || each.isInMaintenance())
                             .toList(),
                     "unmanaged or in maintenance");
             order.forEach(node -> attributes.setTransient(node, "standby", "on"));
             session.api().waitUntil("settled", limit);
-            refuseIfAny(activeOn(nodes, session.get("/v1/status")), "still active");
+            refuseIfAny(activeOn(nodes, session.status()), "still active");
         } catch (Refusal refusal) {
             var _ = Thread.interrupted();
             order.forEach(node -> attributes.setTransient(node, "standby", ""));
@@ -116,16 +114,16 @@ final class ClusterServices {
         }
     }
 
-    private static void refuseIfAny(List<JsonAt> resources, String state) {
+    private static void refuseIfAny(List<ResourceLine> resources, String state) {
         if (!resources.isEmpty()) {
             throw Refusal.because("no node was stopped, because these are " + state + ": "
-                    + resources.stream().map(ResourceStates::id).collect(Collectors.joining(", ")));
+                    + resources.stream().map(ResourceLine::id).collect(Collectors.joining(", ")));
         }
     }
 
-    private static List<JsonAt> activeOn(List<String> nodes, JsonAt status) {
-        return status.list("resources", each -> each).stream()
-                .filter(each -> !Collections.disjoint(ResourceStates.nodes(each), nodes)).toList();
+    private static List<ResourceLine> activeOn(List<String> nodes, ClusterStatus status) {
+        return status.resources().stream()
+                .filter(each -> !Collections.disjoint(each.nodes(), nodes)).toList();
     }
 
     private List<String> selfLast(List<String> named) {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.agent.AgentAction;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.language.Token;
 import org.quorate.model.ConfigurationEdit;
@@ -87,11 +86,10 @@ final class ConfiguredAgents {
     private void refuseIfTheClusterMayRun(Resource.Primitive primitive) {
         var id = primitive.id().value();
         boolean mayRun = session.place().cib().isEmpty()
-                && session.api().onCluster(() -> session.get("/v1/status")).list("resources", one -> one)
+                && session.api().onCluster(session::status).primitives()
                         .stream()
-                        .filter(one -> one.text("primitive", "").replaceFirst(":\\d+$", "").equals(id))
-                        .anyMatch(one -> !one.text("targetRole", "").equals("Stopped")
-                                || !one.list("running", JsonAt::value).isEmpty());
+                        .filter(one -> one.id().replaceFirst(":\\d+$", "").equals(id))
+                        .anyMatch(one -> !one.isStopWanted() || !one.running().isEmpty());
         if (mayRun) {
             throw Refusal
                     .because("rsctest: the cluster may run '" + id + "'; stop it first: crm resource stop "

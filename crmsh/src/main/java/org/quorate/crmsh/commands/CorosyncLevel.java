@@ -1,8 +1,9 @@
 package org.quorate.crmsh.commands;
 
 import java.util.List;
-import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
+import org.quorate.status.NodeLine;
 
 /** {@code crm corosync}: the state of membership. The other commands name what replaces corosync. */
 final class CorosyncLevel implements Level {
@@ -52,37 +53,37 @@ final class CorosyncLevel implements Level {
                 ? ""
                 : arguments.choice(0, "ring", "quorum", "qdevice", "qnetd", "cpg");
         var status = session.clusterStatus();
-        var quorum = status.field("quorum");
+        var quorum = status.quorum();
         if (arguments.wantsJson()) {
-            session.say("quorum", quorum.value());
+            session.say("quorum", StatusJson.json(quorum));
             return;
         }
-        var nodes = status.list("nodes", node -> node);
+        var nodes = status.nodes();
         if (part.isEmpty() || part.equals("ring")) {
             var settings = NodeSettings.read(session.place().settings());
-            for (var voter : quorum.list("voters", each -> each)) {
+            for (var voter : quorum.voters()) {
                 session.say(ClusterLevel.voterLine(voter));
-                settings.heartbeats(voter.text("node")).forEach(link -> session.say("  link " + link));
+                settings.heartbeats(voter.node()).forEach(link -> session.say("  link " + link));
             }
         }
         if (part.isEmpty() || part.equals("quorum")) {
-            int voters = quorum.list("voters", each -> each).size();
-            session.say("Quorate:        " + (quorum.flag("quorate", false) ? "Yes" : "No"));
-            session.say("Expected votes: " + voters);
-            session.say("Total votes:    " + ClusterHealth.votes(status));
-            session.say("Quorum:         " + (voters / 2 + 1));
+
+            session.say("Quorate:        " + (quorum.isQuorate() ? "Yes" : "No"));
+            session.say("Expected votes: " + quorum.voters().size());
+            session.say("Total votes:    " + status.votes());
+            session.say("Quorum:         " + quorum.majority());
         } else if (part.equals("cpg")) {
-            list(nodes.stream().filter(StatusView::isMember).toList(), "no node is a member");
+            list(nodes.stream().filter(NodeLine::isMember).toList(), "no node is a member");
         } else if (!part.equals("ring")) {
-            list(nodes.stream().filter(node -> node.text("kind", "").equals("arbiter")).toList(),
+            list(nodes.stream().filter(NodeLine::isArbiter).toList(),
                     "there is no arbiter, which does the job of qdevice; see: crm help cluster add");
         }
     }
 
-    private void list(List<JsonAt> nodes, String ifNone) {
+    private void list(List<NodeLine> nodes, String ifNone) {
         if (nodes.isEmpty()) {
             throw Refusal.because(ifNone);
         }
-        nodes.forEach(node -> session.say(node.text("node") + ": " + NodeLevel.state(node)));
+        nodes.forEach(node -> session.say(node.name() + ": " + NodeLevel.state(node)));
     }
 }

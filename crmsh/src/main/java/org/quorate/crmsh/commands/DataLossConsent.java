@@ -1,10 +1,10 @@
 package org.quorate.crmsh.commands;
 
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.model.Configuration;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.ResourceId;
+import org.quorate.status.Troubles;
 
 /** Asks the operator about a promotion that waits because it would lose data ({@code data-loss=ask}). */
 final class DataLossConsent {
@@ -19,22 +19,22 @@ final class DataLossConsent {
         if (asking.isEmpty() || session.shadow().isPresent()) {
             return;
         }
-        session.get("/v1/status").list("resources", each -> each).stream()
-                .filter(resource -> asking.contains(resource.text("primitive", "")))
-                .flatMap(resource -> resource.list("consent", each -> each).stream())
+        session.status().primitives().stream()
+                .filter(resource -> asking.contains(resource.id()))
+                .flatMap(resource -> resource.troubles().consents().stream())
                 .forEach(consent -> agree(session, consent, clone));
     }
 
-    private static void agree(Session session, JsonAt consent, ResourceId clone) {
-        var loss = consent.text("to");
+    private static void agree(Session session, Troubles.Consent consent, ResourceId clone) {
+        var loss = consent.loss();
         boolean canAnswer = session.options().has(ShellOptions.Flag.FORCE)
                 || session.screen().traits().hasKeyboard();
         if (!canAnswer || !session.confirms(loss + ". Promote it?")) {
             throw Refusal.because(loss + "; to accept that: crm --force resource promote " + clone);
         }
         session.api().post("/v1/node/attributes",
-                Json.object().put("node", consent.text("node")).put("values",
-                        Json.object().put(consent.text("attribute"), consent.text("value")).done()));
+                Json.object().put("node", consent.node()).put("values",
+                        Json.object().put(consent.attribute(), consent.value()).done()));
         session.say("accepted: " + loss);
     }
 }

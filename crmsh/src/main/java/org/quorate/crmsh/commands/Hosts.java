@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 import org.quorate.model.ShellWord;
@@ -98,10 +97,10 @@ final class Hosts {
         this.sshOptions = List.copyOf(sshOptions);
         this.session = session;
         this.limit = limit;
-        if (session.api().tryGet("/v1/status", STATUS_LIMIT) instanceof CallResult.Done(var status)
-                && status.has("node")) {
-            self = status.text("node");
-            nodes = status.field("quorum").list("voters", voter -> voter.text("node"));
+        var status = session.status(STATUS_LIMIT).filter(told -> !told.source().node().isEmpty());
+        if (status.isPresent()) {
+            self = status.get().source().node();
+            nodes = status.get().quorum().voterNames();
         } else {
             var settings = NodeSettings.read(session.place().settings());
             self = settings.node().orElse(HERE);

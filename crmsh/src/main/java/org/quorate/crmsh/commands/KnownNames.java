@@ -3,11 +3,12 @@ package org.quorate.crmsh.commands;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.codec.JsonAt;
 import org.quorate.model.Configuration;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeLine;
 
 /** Looks up the objects that a command names. Refuses an unknown name and suggests the nearest one. */
 final class KnownNames {
@@ -21,8 +22,9 @@ final class KnownNames {
         }
     }
 
-    static void node(JsonAt status, String name) {
-        check("node", name, status.list("nodes", node -> node.text("node")));
+    static NodeLine node(ClusterStatus status, String name) {
+        check("node", name, status.nodeNames());
+        return status.node(name).orElseThrow();
     }
 
     static Resource resource(Configuration configuration, String id) {

@@ -14,8 +14,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.codec.CodecException;
-import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.completion.Knowledge;
 import org.quorate.crmsh.language.AgentKnowledge;
@@ -26,6 +24,8 @@ import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
 import org.quorate.model.Printable;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.ResourceLine;
 
 /** Supplies completion data from the daemon. The data is empty if the daemon does not reply quickly. */
 public final class LiveKnowledge implements Knowledge {
@@ -36,7 +36,7 @@ public final class LiveKnowledge implements Knowledge {
 
     private final Session session;
     private final Shell shell;
-    private Optional<JsonAt> status = Optional.empty();
+    private Optional<ClusterStatus> status = Optional.empty();
     private long asked;
 
     public LiveKnowledge(Session session, Shell shell) {
@@ -95,21 +95,15 @@ public final class LiveKnowledge implements Knowledge {
 
     /** The name of this node; empty without a daemon. */
     public Optional<String> node() {
-        return status().map(body -> body.text("node", "")).filter(name -> !name.isEmpty());
+        return status().map(status -> status.source().node()).filter(name -> !name.isEmpty());
     }
 
-    private Optional<JsonAt> status() {
+    private Optional<ClusterStatus> status() {
         if (status.isEmpty() || System.nanoTime() - asked > FRESH_NANOS) {
-            status = ask("/v1/status");
+            status = orElse(Optional.empty(), () -> session.status(LIMIT));
             asked = System.nanoTime();
         }
         return status;
-    }
-
-    private Optional<JsonAt> ask(String path) {
-        return session.api().tryGet(path, LIMIT) instanceof CallResult.Done(var body)
-                ? Optional.of(body)
-                : Optional.empty();
     }
 
     /** Returns the fallback if a reply is malformed or a refusal. */
@@ -124,7 +118,7 @@ public final class LiveKnowledge implements Knowledge {
     @Override
     public List<String> nodes() {
         return orElse(List.of(), () -> status()
-                .map(body -> body.list("nodes", node -> node.text("node")))
+                .map(ClusterStatus::nodeNames)
                 .orElseGet(() -> configuration().nodes().stream().map(node -> node.name().value()).toList()));
     }
 
@@ -135,13 +129,15 @@ public final class LiveKnowledge implements Knowledge {
             if (status().isEmpty()) {
                 configuration().resources().forEach(resource -> all.put(resource.id().value(), List.of()));
             }
-            var resources = status().map(body -> body.list("resources", item -> item)).orElse(List.of());
+            var resources = status().map(ClusterStatus::resources).orElse(List.of());
             for (var resource : resources) {
-                var nodes = resource.list("running", place -> place.text("node"));
-                if (resource.has("primitive")) {
-                    all.put(resource.text("primitive"), nodes);
+                var nodes = resource.nodes();
+                if (resource.isPrimitive()) {
+                    all.put(resource.id(), nodes);
                 }
-                var group = resource.text("in", resource.text("group", ""));
+                var group = resource.container().isEmpty() && resource.shape() instanceof ResourceLine.Group
+                        ? resource.id()
+                        : resource.container();
                 if (!group.isEmpty()) {
                     all.merge(group, nodes, LiveKnowledge::union);
                 }

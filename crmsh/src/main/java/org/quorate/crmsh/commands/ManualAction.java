@@ -9,12 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.ResourceLine;
 
 /** {@code maintenance action}: runs one action of a resource's OCF agent behind the cluster's back. */
 final class ManualAction {
@@ -39,18 +40,18 @@ final class ManualAction {
         var attributes = new EffectiveAttributes(configuration, Instant.now());
         var hosts = new Hosts(session);
         var results = new ArrayList<Hosts.Finished>();
-        for (var node : status.list("nodes", each -> each)) {
-            var name = node.text("node");
+        for (var node : status.nodes()) {
+            var name = node.name();
             if (isEverywhere
-                    ? StatusView.isMember(node) && !node.text("kind", "").equals("arbiter")
-                    : name.equals(status.text("node"))) {
-                var variables = environment(primitive, status.text("cluster") + "/" + name);
+                    ? node.isMember() && !node.isArbiter()
+                    : name.equals(status.source().node())) {
+                var variables = environment(primitive, status.source().cluster() + "/" + name);
                 attributes.meta(primitive).forEach(
                         (key, value) -> variables.put("OCF_RESKEY_CRM_meta_" + key.replace('-', '_'), value));
                 attributes
                         .parameters(primitive,
-                                NodeFacts.of(new NodeName(name), node.texts("attributes"),
-                                        node.texts("transient")))
+                                NodeFacts.of(new NodeName(name), node.attributes(),
+                                        node.transients()))
                         .forEach((key, value) -> variables.put("OCF_RESKEY_" + key,
                                 unsealed(primitive, key, value)));
                 // The script goes through standard input, so that no parameter shows in a process list.
@@ -61,7 +62,7 @@ final class ManualAction {
         hosts.report(results);
     }
 
-    private void check(Resource.Primitive primitive, String action, JsonAt status) {
+    private void check(Resource.Primitive primitive, String action, ClusterStatus status) {
         var id = primitive.id().value();
         if (!primitive.agent().isOcf()) {
             throw Refusal.because(id + " has no OCF agent; call systemctl or its script directly");
@@ -69,8 +70,9 @@ final class ManualAction {
         if (session.options().has(ShellOptions.Flag.FORCE)) {
             return;
         }
-        if (!status.flag("maintenance", false) && !new ResourceStates(status).primitives(List.of(id)).stream()
-                .allMatch(each -> each.flag("maintenance", false))) {
+        if (!status.remarks().isInMaintenance()
+                && !new ResourceStates(status).primitives(List.of(id)).stream()
+                        .allMatch(ResourceLine::isInMaintenance)) {
             throw Refusal.because(id + " is not in maintenance; type first: crm maintenance on " + id);
         }
         if (CLAIMS.contains(action)) {

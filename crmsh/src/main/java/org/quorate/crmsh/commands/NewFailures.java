@@ -5,9 +5,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Problem;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.ResourceLine;
+import org.quorate.status.Troubles;
 
 /** Finds failures since a command began that were not recovered elsewhere. Used by commands that wait. */
 final class NewFailures {
@@ -24,42 +25,29 @@ final class NewFailures {
     /** Records the failures that exist before the command runs; none if the daemon does not answer. */
     static NewFailures beginning(Session session) {
         var newFailures = new NewFailures(session);
-        if (session.api().tryGet("/v1/status", LIMIT) instanceof CallResult.Done(var status)) {
-            for (var resource : status.list("resources", one -> one)) {
-                resource.list("failed", one -> one)
-                        .forEach(failure -> newFailures.before.add(key(resource, failure)));
-            }
+        for (var resource : session.status(LIMIT).map(ClusterStatus::resources).orElse(List.of())) {
+            resource.troubles().failures().forEach(failure -> newFailures.before.add(key(resource, failure)));
         }
         return newFailures;
     }
 
-    private static String key(JsonAt resource, JsonAt failure) {
-        return resource.text("primitive", "") + " " + failure.text("node") + " "
-                + failure.text("operation", "")
-                + " " + failure.text("at", "");
+    private static String key(ResourceLine resource, Troubles.Failure failure) {
+        return resource.id() + " " + failure.node() + " " + failure.operation() + " "
+                + failure.last().map(Troubles.Last::at);
     }
 
     /** Each resource that should run but is stopped or unhealthy because of a new failure. */
     List<Problem> problems() {
         var problems = new ArrayList<Problem>();
-        for (var resource : session.get("/v1/status").list("resources", one -> one)) {
-            var failed = resource.list("failed", one -> one).stream()
+        for (var resource : session.status().resources()) {
+            var failed = resource.troubles().failures().stream()
                     .filter(failure -> !before.contains(key(resource, failure))).map(StatusFailures::failed)
                     .toList();
-            if (!failed.isEmpty() && !isSound(resource)) {
-                problems.add(new Problem(resource.text("primitive", ""),
-                        String.join("; ", failed) + "; see crm resource why "
-                                + resource.text("primitive", "")));
+            if (!failed.isEmpty() && !resource.isSound()) {
+                problems.add(new Problem(resource.id(),
+                        String.join("; ", failed) + "; see crm resource why " + resource.id()));
             }
         }
         return problems;
-    }
-
-    static boolean isSound(JsonAt resource) {
-        List<JsonAt> running = resource.list("running", place -> place);
-        return running.isEmpty()
-                ? resource.text("targetRole", "Started").equals("Stopped")
-                : running.stream().noneMatch(
-                        place -> place.flag("failing", false) || place.flag("stopFailed", false));
     }
 }

@@ -6,12 +6,12 @@ import java.util.function.UnaryOperator;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
+import org.quorate.status.NodeLine;
 
 /** {@code node attribute}, {@code status-attr} and {@code utilization}. */
 final class NodeAttributeCommands {
@@ -25,10 +25,10 @@ final class NodeAttributeCommands {
     void permanent(Arguments arguments) {
         var command = new ValueCommand(session, arguments);
         var status = known(arguments);
-        var node = status.text("node");
+        var node = status.name();
         var set = session.isOnFile()
                 ? attributeSet(entry(Workspace.read(session).configuration(), node))
-                : NvSet.of(status.texts("attributes"));
+                : NvSet.of(status.attributes());
         switch (command.verb()) {
             case "show" -> show(command, set.values());
             case "set" -> set(List.of(node), command.newValue().name(), command.newValue().value());
@@ -47,12 +47,12 @@ final class NodeAttributeCommands {
 
     void ofStatus(Arguments arguments) {
         var command = new ValueCommand(session, arguments);
-        var node = known(session.clusterStatus(), arguments.text(0));
+        var node = KnownNames.node(session.clusterStatus(), arguments.text(0));
         switch (command.verb()) {
-            case "show" -> command.show(node.texts("transient"));
+            case "show" -> command.show(node.transients());
             case "set" ->
-                setTransient(node.text("node"), command.newValue().name(), command.newValue().value());
-            default -> setTransient(node.text("node"), command.name(), "");
+                setTransient(node.name(), command.newValue().name(), command.newValue().value());
+            default -> setTransient(node.name(), command.name(), "");
         }
         waitAfterChange(command);
     }
@@ -60,7 +60,7 @@ final class NodeAttributeCommands {
     void utilization(Arguments arguments) {
         var command = new ValueCommand(session, arguments);
         var read = Workspace.read(session);
-        var entry = entry(read.configuration(), known(arguments).text("node"));
+        var entry = entry(read.configuration(), known(arguments).name());
         if (command.verb().equals("show")) {
             show(command, ValueCommand.merged(entry.utilization()));
             return;
@@ -131,14 +131,8 @@ final class NodeAttributeCommands {
         return configuration.node(name).orElseGet(() -> new NodeEntry(name, NvSet.of(Map.of())));
     }
 
-    private JsonAt known(Arguments arguments) {
-        return known(session.get("/v1/status"), arguments.text(0));
-    }
-
-    private static JsonAt known(JsonAt status, String name) {
-        KnownNames.node(status, name);
-        return status.list("nodes", node -> node).stream().filter(node -> node.text("node").equals(name))
-                .findFirst().orElseThrow();
+    private NodeLine known(Arguments arguments) {
+        return KnownNames.node(session.status(), arguments.text(0));
     }
 
     private void show(ValueCommand command, Map<String, String> values) {

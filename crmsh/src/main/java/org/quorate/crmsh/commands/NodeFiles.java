@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.LogExcerpt;
 
@@ -32,7 +33,10 @@ record NodeFiles(Session session, ReportOptions options) {
                 .forEach(name -> sources.put("extra-" + name.replaceAll("[^\\w.-]", "_"), Path.of(name)));
         if (session.api().tryGet("/v1/status", PastQueries.LIMIT) instanceof CallResult.Done(var status)) {
             files.put("status.txt", PastQueries.status(status) + "\n");
-            status.maybe("logFile").ifPresent(log -> sources.put(LOG, Path.of(log.text())));
+            var log = StatusJson.status(status).source().logFile();
+            if (!log.isEmpty()) {
+                sources.put(LOG, Path.of(log));
+            }
         }
         if (session.api().tryGet("/v1/metrics", PastQueries.LIMIT) instanceof CallResult.Done(var metrics)) {
             files.put("metrics.json", metrics.value().line() + "\n");

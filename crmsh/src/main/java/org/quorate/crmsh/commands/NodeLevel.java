@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
+import org.quorate.model.EnumWords;
 import org.quorate.model.Printable;
 import org.quorate.model.Resource;
+import org.quorate.state.NodeStatus;
+import org.quorate.status.NodeLine;
 
 /** {@code crm node}: shows nodes, and takes them out of service and back. */
 final class NodeLevel implements Level {
@@ -55,15 +58,15 @@ final class NodeLevel implements Level {
         return commands;
     }
 
-    private void print(Arguments arguments, Consumer<JsonAt> printer) {
-        var status = arguments.wantsJson() ? session.clusterStatus() : session.get("/v1/status");
+    private void print(Arguments arguments, Consumer<NodeLine> printer) {
+        var status = arguments.wantsJson() ? session.clusterStatus() : session.status();
         arguments.texts().forEach(name -> KnownNames.node(status, name));
-        var nodes = status.list("nodes", node -> node).stream()
-                .filter(node -> arguments.size() == 0 || arguments.has(node.text("node"))).toList();
+        var nodes = status.nodes().stream()
+                .filter(node -> arguments.size() == 0 || arguments.has(node.name())).toList();
         if (arguments.wantsJson()) {
-            session.say("nodes", Json.list(nodes, JsonAt::value));
+            session.say("nodes", Json.list(nodes, StatusJson::json));
         } else if (session.isOnFile()) {
-            printFromFile(nodes.stream().map(node -> node.text("node")).toList());
+            printFromFile(nodes.stream().map(NodeLine::name).toList());
         } else {
             nodes.forEach(printer);
         }
@@ -86,36 +89,40 @@ final class NodeLevel implements Level {
         }
     }
 
-    private void headline(JsonAt node) {
-        session.say(node.text("node") + ": " + state(node));
+    private void headline(NodeLine node) {
+        session.say(node.name() + ": " + state(node));
     }
 
-    static String state(JsonAt node) {
+    static String state(NodeLine node) {
         var words = new ArrayList<String>();
-        var presence = node.text("presence");
-        words.add(presence.equals("member") ? "online" : presence);
-        if (node.flag("standby", false)) {
+        words.add(node.is(NodeStatus.Presence.MEMBER) ? "online" : node.presence());
+        if (node.isStandby()) {
             words.add("standby");
         }
-        if (node.flag("maintenance", false)) {
+        if (node.isInMaintenance()) {
             words.add("maintenance");
         }
-        if (node.text("kind", "node").equals("arbiter")) {
+        if (node.isArbiter()) {
             words.add("arbiter");
         }
-        return String.join(", ", words);
+        var state = String.join(", ", words);
+        return node.isLastKnown()
+                ? (node.sight() == NodeLine.Sight.SILENT ? "not heard" : "heard") + " (last known "
+                        + "as " + state + ")"
+                : state;
     }
 
-    private void details(JsonAt node) {
+    private void details(NodeLine node) {
         headline(node);
-        node.maybe("since").ifPresent(since -> session.say("\tsince " + since.text() + ", incarnation "
-                + node.whole("incarnation", 0)));
-        node.maybe("isolation").ifPresent(kind -> session.say("\tisolation: " + kind.text()));
-        node.texts("attributes")
-                .forEach((name, value) -> session.say("\t" + Printable.line(name + "=" + value)));
-        node.texts("transient")
-                .forEach((name, value) -> session.say("\t" + Printable.line(name + "=" + value)
-                        + " (until it leaves)"));
+        node.life().ifPresent(life -> {
+            life.since().ifPresent(since -> session.say("\tsince " + since + ", "
+                    + "incarnation " + life.incarnation()));
+            life.isolation().ifPresent(kind -> session.say("\tisolation: " + EnumWords.word(kind)));
+        });
+        node.attributes().forEach((name, value) -> session.say("\t" + Printable.line(name + "=" + value)));
+        node.transients().forEach(
+                (name, value) -> session.say("\t" + Printable.line(name + "=" + value) + " (until it "
+                        + "leaves)"));
     }
 
     private static void rename(Arguments arguments) {
@@ -135,13 +142,15 @@ final class NodeLevel implements Level {
 
     /** The named nodes, all for {@code --all}, or else this node. */
     private List<String> nodes(List<String> words) {
-        var status = session.get("/v1/status");
+        var status = session.status();
         if (words.isEmpty()) {
-            return List.of(status.maybe("node")
-                    .orElseThrow(() -> Refusal.usage("name the node: a CIB file has no local node")).text());
+            if (status.source().node().isEmpty()) {
+                throw Refusal.usage("name the node: a CIB file has no local node");
+            }
+            return List.of(status.source().node());
         }
         if (words.equals(List.of("--all"))) {
-            return status.list("nodes", node -> node.text("node"));
+            return status.nodeNames();
         }
         words.forEach(word -> KnownNames.node(status, word));
         return words;
@@ -162,11 +171,11 @@ final class NodeLevel implements Level {
 
     private void online(Arguments arguments) {
         var nodes = nodes(arguments.texts());
-        var status = session.get("/v1/status");
+        var status = session.status();
         attributes.switchOff(nodes, "standby");
-        for (var node : status.list("nodes", item -> item)) {
-            if (nodes.contains(node.text("node")) && node.texts("transient").containsKey("standby")) {
-                attributes.setTransient(node.text("node"), "standby", "");
+        for (var node : status.nodes()) {
+            if (nodes.contains(node.name()) && node.transients().containsKey("standby")) {
+                attributes.setTransient(node.name(), "standby", "");
             }
         }
         session.waitIfAsked();
@@ -190,7 +199,7 @@ final class NodeLevel implements Level {
 
     private void fence(Arguments arguments) {
         var node = arguments.text(0);
-        KnownNames.node(session.get("/v1/status"), node);
+        KnownNames.node(session.status(), node);
         boolean hasDevice = Workspace.read(session).configuration().primitives().stream()
                 .anyMatch(Resource.Primitive::isFenceDevice);
         if (!hasDevice) {
@@ -207,16 +216,13 @@ final class NodeLevel implements Level {
 
     private void confirmDead(Arguments arguments) {
         var node = arguments.text(0);
-        var status = session.get("/v1/status");
-        KnownNames.node(status, node);
+        var known = KnownNames.node(session.status(), node);
         if (!session.confirms("Is " + node + " switched off for certain? If it still runs, your data will be"
                 + " damaged.")) {
             throw Refusal.because("nothing done");
         }
         var request = Json.object().put("node", node);
-        status.list("nodes", each -> each).stream().filter(each -> each.text("node").equals(node))
-                .flatMap(each -> each.maybe("incarnation").stream())
-                .forEach(life -> request.put("incarnation", life.whole()));
+        known.life().ifPresent(life -> request.put("incarnation", life.incarnation()));
         session.api().post("/v1/node/confirm-dead", request);
         session.say(node + " is confirmed dead; its resources are recovered now");
         session.waitIfAsked();

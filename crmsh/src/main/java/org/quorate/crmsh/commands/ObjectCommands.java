@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.ConfigurationReader;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.ValuePath;
 import org.quorate.model.Configuration;
@@ -14,6 +13,7 @@ import org.quorate.model.Renaming;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
+import org.quorate.status.ResourceLine;
 
 /** The commands of {@code configure} that change an object in place: modgroup, rename and set. */
 final class ObjectCommands {
@@ -136,9 +136,7 @@ final class ObjectCommands {
 
     /** The ids of the primitives that are active on any node. */
     static List<String> running(Session session) {
-        return session.get("/v1/status").list("resources", resource -> resource).stream()
-                .filter(resource -> resource.has("primitive")
-                        && !resource.list("running", JsonAt::value).isEmpty())
-                .map(resource -> resource.text("primitive")).toList();
+        return session.status().primitives().stream().filter(resource -> !resource.running().isEmpty())
+                .map(ResourceLine::id).toList();
     }
 }

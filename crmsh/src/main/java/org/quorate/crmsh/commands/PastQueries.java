@@ -12,6 +12,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.TimeWords;
@@ -50,7 +51,8 @@ final class PastQueries {
 
     /** The page of {@code crm status}, without colours. */
     static String status(JsonAt status) {
-        return new StatusView(new Screen.Traits(80, false, false, false, false)).render(status);
+        return new StatusView(new Screen.Traits(80, false, false, false, false))
+                .render(StatusJson.status(status));
     }
 
     static Instant time(String word) {

@@ -1,9 +1,10 @@
 package org.quorate.crmsh.commands;
 
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.IntFunction;
-import org.quorate.codec.JsonAt;
+import org.quorate.state.NodeStatus;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeLine;
 
 /** Predicts the effect on quorum and services when a voter stops or is removed. */
 final class QuorumForecast {
@@ -12,27 +13,26 @@ final class QuorumForecast {
     private final int present;
     private final boolean isPresent;
 
-    private QuorumForecast(JsonAt status, String node) {
-        var members = new TreeSet<String>();
-        status.list("nodes", one -> one).stream().filter(one -> one.text("presence", "").equals("member"))
-                .forEach(one -> members.add(one.text("node")));
-        var names = status.field("quorum").list("voters", voter -> voter.text("node"));
+    private QuorumForecast(ClusterStatus status, String node) {
+        var members = status.nodes().stream().filter(one -> one.is(NodeStatus.Presence.MEMBER))
+                .map(NodeLine::name).toList();
+        var names = status.quorum().voterNames();
         voters = names.size();
         present = (int) names.stream().filter(members::contains).count();
         isPresent = members.contains(node);
     }
 
     /** The warning to show before a voter's daemon stops, if any. */
-    static Optional<String> afterStopOf(String node, JsonAt status) {
+    static Optional<String> afterStopOf(String node, ClusterStatus status) {
         var now = new QuorumForecast(status, node);
         return now.forecast(now.voters, left -> "of " + now.voters + " voters " + left + " will be left")
-                .filter(_ -> !status.field("quorum").flag("pair", false));
+                .filter(_ -> !status.quorum().isPair());
     }
 
     /** The warning to show before a voter is removed, if any. */
-    static Optional<String> afterRemovalOf(String node, JsonAt status) {
+    static Optional<String> afterRemovalOf(String node, ClusterStatus status) {
         var now = new QuorumForecast(status, node);
-        if (status.field("quorum").list("awaited", voter -> voter.text("node")).contains(node)) {
+        if (status.quorum().awaits(node)) {
             return Optional.empty();
         }
         int later = now.voters - 1;

@@ -159,7 +159,7 @@ final class ReportContents {
         put("changes.txt", versions().stream()
                 .flatMap(version -> Stream.concat(Stream.of(text.line(version)), diff(version).stream())));
         var events = events();
-        var pages = new TreeMap<Integer, String>();
+        var pages = new TreeMap<Long, String>();
         Incidents.read((_, reader) -> events.forEach(reader), incident -> pages.put(incident.number(),
                 String.join("\n", text.page(JsonAt.root(HistoryJson.page(incident).done()))) + "\n"));
         put("incidents.txt", pages.reversed().values().stream().limit(MOST_IN_FULL));

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.model.Configuration;
@@ -14,6 +13,9 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeLine;
+import org.quorate.status.ResourceLine;
 
 /**
  * {@code resource move}, {@code ban} and {@code clear}. A plain move is a request to the cluster. A ban, a
@@ -42,13 +44,13 @@ final class ResourceConstraints {
                 .orElseThrow();
     }
 
-    private Relocation relocation(JsonAt status) {
-        return Relocation.parse(arguments, status.list("nodes", node -> node.text("node")),
+    private Relocation relocation(ClusterStatus status) {
+        return Relocation.parse(arguments, status.nodeNames(),
                 ZonedDateTime.now(ZoneId.systemDefault()));
     }
 
     void move() {
-        var status = session.get("/v1/status");
+        var status = session.status();
         var wanted = relocation(status);
         if (!session.isOnFile() && wanted.from().isEmpty()) {
             moveNow(wanted);
@@ -84,15 +86,14 @@ final class ResourceConstraints {
         }
     }
 
-    private void schedule(Relocation wanted, JsonAt status) {
+    private void schedule(Relocation wanted, ClusterStatus status) {
         if (wanted.node().isEmpty()) {
             throw Refusal.usage("move: --at needs the node to move to");
         }
         if (top instanceof Resource.Clone clone && !clone.isPromotable()) {
             throw Refusal.because(top.id() + " is a clone and has nothing to move; use: ban");
         }
-        if (status.list("nodes", node -> node).stream().anyMatch(
-                node -> node.text("node").equals(wanted.node()) && node.text("kind", "").equals("arbiter"))) {
+        if (status.node(wanted.node()).filter(NodeLine::isArbiter).isPresent()) {
             throw Refusal.because(wanted.node() + " is an arbiter and runs no resources");
         }
         if (!bans(wanted.node()).isEmpty()) {
@@ -102,8 +103,8 @@ final class ResourceConstraints {
         // If an earlier move holds the resource, a second rule goes on holding it until the new move is due.
         var states = new ResourceStates(status);
         boolean isHeld = earlierMove().isPresent()
-                || states.within(List.of(top.id().value())).stream().anyMatch(
-                        each -> each.list("requests", request -> request.has("stay")).contains(true));
+                || states.within(List.of(top.id().value())).stream().flatMap(each -> each.requests().stream())
+                        .anyMatch(request -> request.kind() == ResourceLine.Asked.Kind.STAY);
         var hold = states.servingNode(top.id().value()).filter(_ -> isHeld)
                 .map(node -> new Relocation(node, "",
                         MoveTimes.text(ZonedDateTime.parse(wanted.from()).plusSeconds(1)))
@@ -121,7 +122,7 @@ final class ResourceConstraints {
     }
 
     void ban() {
-        var status = session.get("/v1/status");
+        var status = session.status();
         var typed = relocation(status);
         var wanted = typed.node().isEmpty() ? typed.to(servingNode(status)) : typed;
         session.edit(List
@@ -131,7 +132,7 @@ final class ResourceConstraints {
         session.waitIfAsked();
     }
 
-    private String servingNode(JsonAt status) {
+    private String servingNode(ClusterStatus status) {
         var id = top.id().value();
         var node = session.isOnFile()
                 ? new PacemakerTools(session).output("crm_resource", "-W", "-Q", "-r", id).lines().findFirst()

@@ -3,8 +3,8 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import java.util.function.Predicate;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.model.Operation;
+import org.quorate.status.Troubles;
 
 /** {@code resource failcount}: shows, sets and resets fail counts. */
 final class ResourceFailures {
@@ -24,11 +24,11 @@ final class ResourceFailures {
         var status = session.clusterStatus();
         KnownNames.node(status, node);
         var failures = new ResourceStates(status).primitives(List.of(resource)).stream()
-                .flatMap(each -> each.list("failed", failure -> failure).stream())
-                .filter(failure -> failure.text("node").equals(node)).toList();
+                .flatMap(each -> each.troubles().failures().stream())
+                .filter(failure -> failure.node().equals(node)).toList();
         if (verb.equals("show")) {
             show(arguments, failures.stream().filter(of(arguments.from(3)))
-                    .mapToLong(each -> each.whole("count", 0)).sum());
+                    .mapToLong(Troubles.Failure::count).sum());
             return;
         }
         long count = verb.equals("set") ? count(arguments.maybe(3).orElse("")) : 0;
@@ -61,9 +61,9 @@ final class ResourceFailures {
                 : Operation.key(words.getFirst(), ResourceTracing.interval(words.get(1)));
     }
 
-    private static Predicate<JsonAt> of(List<String> words) {
+    private static Predicate<Troubles.Failure> of(List<String> words) {
         var prefix = operation(words) + "_";
-        return failure -> words.isEmpty() || (failure.text("operation", "") + "_").startsWith(prefix);
+        return failure -> words.isEmpty() || (failure.operation() + "_").startsWith(prefix);
     }
 
     private void show(Arguments arguments, long count) {

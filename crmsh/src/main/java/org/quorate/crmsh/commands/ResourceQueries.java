@@ -9,10 +9,13 @@ import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.ResourceLineJson;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.status.ResourceLine;
 
 /** The commands of {@code crm resource} that show where resources run, and why. */
 final class ResourceQueries {
@@ -33,10 +36,10 @@ final class ResourceQueries {
 
     void status(Arguments arguments) {
         if (arguments.wantsJson()) {
-            session.say("resources", Json.list(states().within(arguments.texts()), JsonAt::value));
+            session.say("resources", Json.list(states().within(arguments.texts()), ResourceLineJson::json));
         } else if (!session.isOnFile()) {
             states().within(arguments.texts())
-                    .forEach(each -> session.say(ResourceStates.id(each) + "\t" + description(each)));
+                    .forEach(each -> session.say(each.id() + "\t" + description(each)));
         } else if (arguments.size() == 0) {
             session.say(tools.output("crm_resource", "-L"));
         } else {
@@ -44,30 +47,33 @@ final class ResourceQueries {
         }
     }
 
-    private static String description(JsonAt resource) {
-        if (resource.has("group")) {
-            return "group of " + String.join(" ", resource.list("members", JsonAt::text));
+    private static String description(ResourceLine resource) {
+        if (resource.shape() instanceof ResourceLine.Group group) {
+            return "group of " + String.join(" ", group.members());
         }
-        return resource.has("clone")
-                ? "clone of " + resource.text("member")
-                : resource.text("agent", "no longer configured") + "\t" + state(resource);
+        return resource.shape() instanceof ResourceLine.Clone clone
+                ? "clone of " + clone.member()
+                : resource.agent().orElse("no longer configured") + "\t" + state(resource);
     }
 
-    private static String state(JsonAt resource) {
-        var running = resource.list("running", place -> place);
+    private static String state(ResourceLine resource) {
         var words = new ArrayList<String>();
-        words.add(running.isEmpty()
+        words.add(resource.running().isEmpty()
                 ? "Stopped"
-                : running.stream().map(place -> place.text("role") + " " + place.text("node"))
+                : resource.running().stream()
+                        .map(place -> place.role().word() + " " + place.node()
+                                + StatusResources.remarks(place))
                         .collect(Collectors.joining(", ")));
-        resource.maybe("pending").map(JsonAt::text).ifPresent(words::add);
-        if (!resource.flag("managed", true)) {
+        if (!resource.pending().isEmpty()) {
+            words.add(resource.pending());
+        }
+        if (resource.isUnmanaged()) {
             words.add("unmanaged");
         }
-        if (resource.flag("maintenance", false)) {
+        if (resource.isInMaintenance()) {
             words.add("maintenance");
         }
-        if (!resource.list("blocked", item -> item).isEmpty()) {
+        if (!resource.troubles().blocked().isEmpty()) {
             words.add("blocked");
         }
         return String.join(", ", words);
@@ -77,8 +83,8 @@ final class ResourceQueries {
         if (arguments.wantsJson()) {
             session.say("resources",
                     Json.list(states().primitives(arguments.texts()),
-                            each -> Json.object().put("resource", each.text("primitive"))
-                                    .put("nodes", Json.texts(ResourceStates.nodes(each))).done()));
+                            each -> Json.object().put("resource", each.id())
+                                    .put("nodes", Json.texts(each.nodes())).done()));
         } else if (session.isOnFile()) {
             var ids = arguments.size() > 0
                     ? arguments.texts()
@@ -87,12 +93,12 @@ final class ResourceQueries {
             ids.forEach(id -> session.say(tools.output("crm_resource", "-W", "-r", id)));
         } else {
             for (var resource : states().primitives(arguments.texts())) {
-                var nodes = ResourceStates.nodes(resource);
-                var name = "resource " + resource.text("primitive");
-                var places = resource.list("running", place -> place);
-                if (places.stream().anyMatch(place -> place.text("role").equals("Promoted"))) {
-                    places.forEach(place -> session.say(name + " is running on: " + place.text("node")
-                            + (place.text("role").equals("Promoted") ? " Promoted" : "")
+                var nodes = resource.nodes();
+                var name = "resource " + resource.id();
+                var places = resource.running();
+                if (places.stream().anyMatch(place -> place.role() == Role.PROMOTED)) {
+                    places.forEach(place -> session.say(name + " is running on: " + place.node()
+                            + (place.role() == Role.PROMOTED ? " Promoted" : "")
                             + lastKnown(List.of(place))));
                 } else {
                     session.say(name + (nodes.isEmpty()
@@ -103,8 +109,8 @@ final class ResourceQueries {
         }
     }
 
-    private static String lastKnown(List<JsonAt> places) {
-        return places.stream().anyMatch(place -> place.flag("lastKnown", false))
+    private static String lastKnown(List<ResourceLine.Place> places) {
+        return places.stream().anyMatch(ResourceLine.Place::isLastKnown)
                 ? " (as last known; this node has no quorum)"
                 : "";
     }
@@ -114,7 +120,7 @@ final class ResourceQueries {
         var wanted = arguments.maybe(0)
                 .map(id -> configuration.primitivesOf(KnownNames.resource(configuration, id).id()).stream()
                         .map(ResourceId::value).toList());
-        arguments.maybe(1).ifPresent(node -> KnownNames.node(session.get("/v1/status"), node));
+        arguments.maybe(1).ifPresent(node -> KnownNames.node(session.status(), node));
         var operations = RecordedOperation.of(tools.nodeStates()).stream()
                 .filter(each -> wanted.isEmpty() || wanted.get().contains(each.resource()))
                 .filter(each -> arguments.maybe(1).orElse(each.node()).equals(each.node())).toList();
@@ -131,12 +137,12 @@ final class ResourceQueries {
             return;
         }
         var scores = new LinkedHashMap<String, Map<String, String>>();
-        for (var resource : states().primitives(List.of()).stream().filter(each -> each.has("agent"))
+        for (var resource : states().primitives(List.of()).stream().filter(each -> each.agent().isPresent())
                 .toList()) {
             var byNode = new TreeMap<String, String>();
-            session.get("/v1/why?resource=" + id(resource.text("primitive"))).list("nodes", node -> node)
+            session.get("/v1/why?resource=" + id(resource.id())).list("nodes", node -> node)
                     .forEach(node -> byNode.put(node.text("node"), node.text("score")));
-            scores.put(resource.text("primitive"), byNode);
+            scores.put(resource.id(), byNode);
         }
         if (arguments.wantsJson()) {
             var fields = Json.object();

@@ -8,45 +8,38 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.quorate.codec.JsonAt;
+import org.quorate.model.Role;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.ResourceLine;
 
-/** The {@code resources} of a status reply: primitives, groups and clones. */
+/** Finds the resources that a command names in the status. */
 final class ResourceStates {
 
-    private final Map<String, JsonAt> byId = new LinkedHashMap<>();
+    private final Map<String, ResourceLine> byId = new LinkedHashMap<>();
 
-    ResourceStates(JsonAt status) {
-        status.list("resources", item -> item).forEach(item -> byId.put(id(item), item));
-    }
-
-    static String id(JsonAt resource) {
-        return resource.text("primitive", resource.text("group", resource.text("clone", "")));
+    ResourceStates(ClusterStatus status) {
+        status.resources().forEach(item -> byId.put(item.id(), item));
     }
 
     /** The named resources and their descendants; all resources if none is named. */
-    List<JsonAt> within(List<String> ids) {
+    List<ResourceLine> within(List<String> ids) {
         var known = new TreeSet<String>();
         byId.keySet().forEach(id -> known.addAll(withContainers(id)));
         ids.forEach(id -> KnownNames.check("resource", id, known));
         return byId.values().stream()
-                .filter(each -> ids.isEmpty() || !Collections.disjoint(ids, withContainers(id(each))))
+                .filter(each -> ids.isEmpty() || !Collections.disjoint(ids, withContainers(each.id())))
                 .toList();
     }
 
-    List<JsonAt> primitives(List<String> ids) {
-        return within(ids).stream().filter(each -> each.has("primitive")).toList();
+    List<ResourceLine> primitives(List<String> ids) {
+        return within(ids).stream().filter(ResourceLine::isPrimitive).toList();
     }
 
     /** Where a resource runs. For a promotable clone that is the node of the promoted instance. */
     Optional<String> servingNode(String id) {
-        var places = primitives(List.of(id)).stream()
-                .flatMap(each -> each.list("running", place -> place).stream()).toList();
-        return places.stream().filter(place -> place.text("role", "").equals("Promoted")).findFirst()
-                .or(() -> places.stream().findFirst()).map(place -> place.text("node"));
-    }
-
-    static List<String> nodes(JsonAt primitive) {
-        return primitive.list("running", place -> place.text("node"));
+        var places = primitives(List.of(id)).stream().flatMap(each -> each.running().stream()).toList();
+        return places.stream().filter(place -> place.role() == Role.PROMOTED).findFirst()
+                .or(() -> places.stream().findFirst()).map(ResourceLine.Place::node);
     }
 
     private Set<String> withContainers(String id) {
@@ -54,7 +47,7 @@ final class ResourceStates {
         var next = id;
         while (!next.isEmpty() && chain.add(next)) {
             var resource = byId.get(next);
-            next = resource == null ? "" : resource.text("in", "");
+            next = resource == null ? "" : resource.container();
         }
         return chain;
     }

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.TreeMap;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
+import org.quorate.model.EnumWords;
+import org.quorate.status.NodeLine;
 
 /** {@code crm sbd}: how nodes fence themselves. The other commands name what replaces SBD. */
 final class SbdLevel implements Level {
@@ -37,8 +39,8 @@ final class SbdLevel implements Level {
 
     void status(Arguments arguments) {
         var isolation = new TreeMap<String, String>();
-        session.clusterStatus().list("nodes", node -> node)
-                .forEach(node -> isolation.put(node.text("node"), node.text("isolation", "unknown")));
+        session.clusterStatus().nodes().forEach(node -> isolation.put(node.name(),
+                node.life().flatMap(NodeLine.Life::isolation).map(EnumWords::word).orElse("unknown")));
         if (arguments.wantsJson()) {
             session.say("isolation", Json.texts(isolation));
             return;

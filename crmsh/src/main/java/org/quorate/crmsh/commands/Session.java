@@ -2,6 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,14 +10,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.Api;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.language.AgentKnowledge;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
+import org.quorate.status.ClusterStatus;
 
 /** The context that all commands share: the screen, the options and the daemon. Not thread-safe. */
 public final class Session implements AutoCloseable {
@@ -203,7 +207,24 @@ public final class Session implements AutoCloseable {
     }
 
     /** Returns the status of the running cluster. Refuses if the shell works on a CIB file. */
-    JsonAt clusterStatus() {
+    ClusterStatus clusterStatus() {
+        return StatusJson.status(clusterStatusJson());
+    }
+
+    /** The status of the cluster, or what a CIB file says of it. */
+    ClusterStatus status() {
+        return StatusJson.status(get("/v1/status"));
+    }
+
+    /** The status, if the daemon answers in time. */
+    Optional<ClusterStatus> status(Duration limit) {
+        return api.tryGet("/v1/status", limit) instanceof CallResult.Done(var status)
+                ? Optional.of(StatusJson.status(status))
+                : Optional.empty();
+    }
+
+    /** The daemon's reply as it came, for {@code --json}. */
+    JsonAt clusterStatusJson() {
         if (cibFile.isPresent()) {
             throw Refusal.because("this needs a running cluster, and the shell works on " + cibFile.get());
         }

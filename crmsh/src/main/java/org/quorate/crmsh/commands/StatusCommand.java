@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Durations;
 import org.quorate.model.Suggestion;
+import org.quorate.status.ClusterStatus;
 
 /** {@code crm status}: prints the status once, or after every change with {@code --watch}. */
 final class StatusCommand {
@@ -39,10 +41,9 @@ final class StatusCommand {
             session.say(new PacemakerTools(session).output("crm_mon", "-1", "--output-as", format));
             return;
         }
-        var status = session.clusterStatus();
-        show(status, arguments);
+        var status = show(session.clusterStatusJson(), arguments);
         while (arguments.has("--watch")) {
-            long revision = status.whole("revision");
+            long revision = status.source().revision();
             var reply = session.api().tryGetWithin(
                     "/v1/status?since=" + revision + "&limit=" + Durations.text(WATCH),
                     WATCH);
@@ -50,17 +51,17 @@ final class StatusCommand {
                 session.say(""); // The terminal has already echoed ^C.
                 return;
             }
-            status = session.api().accept(reply);
-            if (status.whole("revision") != revision) {
-                show(status, arguments);
+            var next = session.api().accept(reply);
+            if (StatusJson.status(next).source().revision() != revision) {
+                status = show(next, arguments);
             }
         }
-        if (!status.field("quorum").flag("quorate", false)) {
+        if (!status.quorum().isQuorate()) {
             throw Refusal.alreadyPrinted(ExitStatus.NO_QUORUM);
         }
     }
 
-    private String page(JsonAt status, Set<String> forms) {
+    private String page(ClusterStatus status, Set<String> forms) {
         var traits = session.screen().traits();
         var sections = new StatusSections(status, new Paint(traits.hasColours()));
         if (forms.contains("simple") || forms.contains("quiet")) {
@@ -87,10 +88,11 @@ final class StatusCommand {
         return String.join("\n", lines);
     }
 
-    private void show(JsonAt status, Arguments arguments) {
+    private ClusterStatus show(JsonAt reply, Arguments arguments) {
+        var status = StatusJson.status(reply);
         if (arguments.has("--json")) {
-            session.say(status.value());
-            return;
+            session.say(reply.value());
+            return status;
         }
         if (arguments.has("--watch")) {
             session.screen().clear();
@@ -99,5 +101,6 @@ final class StatusCommand {
         if (arguments.has("--watch")) {
             session.say("\nWatching; Ctrl-C ends it.");
         }
+        return status;
     }
 }

@@ -5,26 +5,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Matcher;
 import org.quorate.agent.ExitCode;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.Paint.Tone;
+import org.quorate.model.EnumWords;
+import org.quorate.state.OpRecord;
+import org.quorate.status.ResourceLine;
+import org.quorate.status.Troubles;
 
 /** Renders the warnings and failed operations of the status page. */
 record StatusFailures(StatusPage page, Paint paint) {
 
     private static final int INFINITE = 1_000_000;
 
-    void render(List<JsonAt> resources) {
+    void render(List<ResourceLine> resources) {
         warnings(resources);
         failures(resources);
     }
 
     /** Monitor warnings about running resources. A warning shared by several nodes is shown once. */
-    private void warnings(List<JsonAt> resources) {
+    private void warnings(List<ResourceLine> resources) {
         var said = new LinkedHashMap<String, List<String>>();
         for (var resource : resources) {
-            resource.list("warnings", item -> item).forEach(warning -> said.computeIfAbsent(
-                    resource.text("primitive", "") + " on %s: " + warning.text("why", "it is degraded"),
-                    _ -> new ArrayList<>()).add(warning.text("node")));
+            resource.troubles().warnings().forEach(warning -> said.computeIfAbsent(
+                    resource.id() + " on %s: " + warning.why(),
+                    _ -> new ArrayList<>()).add(warning.node()));
         }
         if (!said.isEmpty()) {
             page.add("");
@@ -35,15 +38,15 @@ record StatusFailures(StatusPage page, Paint paint) {
     }
 
     /** Degraded results are also listed among the failures, for older shells. */
-    private static boolean isWarning(JsonAt failed) {
-        return ExitCode.of(Math.toIntExact(failed.whole("exit", 0))).isDegraded();
+    private static boolean isWarning(Troubles.Failure failed) {
+        return failed.last().filter(last -> ExitCode.of(last.exit()).isDegraded()).isPresent();
     }
 
-    private void failures(List<JsonAt> resources) {
+    private void failures(List<ResourceLine> resources) {
         var found = new ArrayList<Runnable>();
         for (var resource : resources) {
-            resource.list("failed", item -> item).stream().filter(failure -> !isWarning(failure))
-                    .forEach(failure -> found.add(() -> failure(resource.text("primitive", ""), failure)));
+            resource.troubles().failures().stream().filter(failure -> !isWarning(failure))
+                    .forEach(failure -> found.add(() -> failure(resource.id(), failure)));
         }
         if (!found.isEmpty()) {
             page.add("");
@@ -54,23 +57,23 @@ record StatusFailures(StatusPage page, Paint paint) {
     }
 
     /** Formats a failure, such as {@code start on n1: exit 1, no such file}. */
-    static String failed(JsonAt failure) {
-        var text = new StringBuilder(operation(failure.text("operation", ""))).append(" on ")
-                .append(failure.text("node"));
-        failure.maybe("status").map(JsonAt::text).ifPresent(status -> text.append(": ").append(
-                status.equals("done") ? "exit " + failure.whole("exit", 0) : status.replace('-', ' ')));
-        failure.maybe("why").map(JsonAt::text).filter(why -> !why.isEmpty())
-                .ifPresent(why -> text.append(", ").append(why));
-        return text.toString();
+    static String failed(Troubles.Failure failure) {
+        return operation(failure.operation()) + " on " + failure.node() + failure.last()
+                .map(last -> ": "
+                        + (last.status() == OpRecord.Status.DONE
+                                ? "exit " + last.exit()
+                                : EnumWords.word(last.status()).replace('-', ' '))
+                        + (last.why().isEmpty() ? "" : ", " + last.why()))
+                .orElse("");
     }
 
-    private void failure(String resource, JsonAt failure) {
+    private void failure(String resource, Troubles.Failure failure) {
         var text = new StringBuilder(failed(failure));
-        long count = failure.whole("count", 0);
+        long count = failure.count();
         if (count > 1) {
             text.append(" (").append(count >= INFINITE ? "for good" : count + " times").append(')');
         }
-        failure.maybe("at").ifPresent(at -> text.append(", ").append(page.ago(at.instant())).append(" ago"));
+        failure.last().ifPresent(last -> text.append(", ").append(page.ago(last.at())).append(" ago"));
         page.wrapped("  " + page.mark('x') + " " + resource + ": ", text.toString(), Tone.BAD);
     }
 

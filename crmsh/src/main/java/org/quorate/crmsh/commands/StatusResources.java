@@ -2,130 +2,122 @@ package org.quorate.crmsh.commands;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.Paint.Tone;
+import org.quorate.status.ResourceLine;
 
 /** Renders the resource list of the status page. */
 record StatusResources(StatusPage page, Paint paint) {
 
-    void render(List<JsonAt> resources) {
-        var containers = new HashMap<String, JsonAt>();
-        resources.stream().filter(each -> each.has("group") || each.has("clone"))
-                .forEach(each -> containers.put(each.text("group", each.text("clone", "")), each));
-        var primitives = resources.stream().filter(resource -> resource.has("primitive")).toList();
+    void render(List<ResourceLine> resources) {
+        var byId = new HashMap<String, ResourceLine>();
+        resources.forEach(each -> byId.put(each.id(), each));
+        var primitives = resources.stream().filter(ResourceLine::isPrimitive).toList();
         page.add("");
         if (primitives.isEmpty()) {
             page.add("  No resources are configured."
                     + paint.as(Tone.QUIET, "  (crm configure primitive ...)"));
             return;
         }
-        int column = StatusPage.column(primitives.stream().map(r -> r.text("primitive")).toList());
+        int column = StatusPage.column(primitives.stream().map(ResourceLine::id).toList());
         var last = "";
-        for (var primitive : inOrder(primitives, containers)) {
-            var container = primitive.text("in", "");
+        for (var primitive : inOrder(primitives, byId)) {
+            var container = primitive.container();
             if (!container.isEmpty() && !container.equals(last)) {
                 page.add("  " + paint.as(Tone.STRONG, container)
-                        + paint.as(Tone.QUIET, "  " + kind(containers, container)));
+                        + paint.as(Tone.QUIET, "  " + kind(byId, container)));
             }
             last = container;
-            primitive(primitive, column, isCloned(containers, container));
+            primitive(primitive, column, isCloned(byId, container));
         }
     }
 
     /** Lists the members of a group together, in start order, at the position of the first one defined. */
-    private static List<JsonAt> inOrder(List<JsonAt> primitives, Map<String, JsonAt> containers) {
-        var byName = new LinkedHashMap<String, JsonAt>();
-        primitives.forEach(primitive -> byName.put(primitive.text("primitive"), primitive));
-        var ordered = new LinkedHashSet<JsonAt>();
+    private static List<ResourceLine> inOrder(List<ResourceLine> primitives, Map<String, ResourceLine> byId) {
+        var ids = new LinkedHashSet<String>();
         for (var primitive : primitives) {
-            var container = containers.get(primitive.text("in", ""));
-            if (container != null && container.has("members")) {
-                container.list("members", JsonAt::text).stream().map(byName::get).filter(Objects::nonNull)
-                        .forEach(ordered::add);
+            var container = byId.get(primitive.container());
+            if (container != null && container.shape() instanceof ResourceLine.Group group) {
+                ids.addAll(group.members());
             }
-            ordered.add(primitive);
+            ids.add(primitive.id());
         }
-        return List.copyOf(ordered);
+        return ids.stream().map(byId::get).filter(Objects::nonNull).toList();
     }
 
-    private static String kind(Map<String, JsonAt> containers, String id) {
-        var container = containers.get(id);
-        if (container == null || container.has("group")) {
-            var outer = container == null ? "" : container.text("in", "");
-            return outer.isEmpty() ? "group" : "group, in " + outer + ", a " + kind(containers, outer);
+    private static String kind(Map<String, ResourceLine> byId, String id) {
+        var container = byId.get(id);
+        if (container != null && container.shape() instanceof ResourceLine.Clone clone) {
+            return clone.isPromotable() ? "promotable clone" : "clone";
         }
-        return container.flag("promotable", false) ? "promotable clone" : "clone";
+        var outer = container == null ? "" : container.container();
+        return outer.isEmpty() ? "group" : "group, in " + outer + ", a " + kind(byId, outer);
     }
 
-    private static boolean isCloned(Map<String, JsonAt> containers, String id) {
-        var container = containers.get(id);
-        return container != null && (container.has("clone") || container.has("in"));
+    private static boolean isCloned(Map<String, ResourceLine> byId, String id) {
+        var container = byId.get(id);
+        return container != null
+                && (container.shape() instanceof ResourceLine.Clone || !container.container().isEmpty());
     }
 
-    private void primitive(JsonAt primitive, int column, boolean isCloned) {
-        var running = primitive.list("running", place -> place);
-        boolean isBad = running.stream().anyMatch(place -> place.flag("failing", false)
-                || place.flag("stopFailed", false));
-        boolean isKnown = running.stream().anyMatch(place -> !place.flag("lastKnown", false));
-        boolean isStopWanted = primitive.text("targetRole", "Started").equals("Stopped");
-        var tone = isBad
+    private void primitive(ResourceLine primitive, int column, boolean isCloned) {
+        var running = primitive.running();
+        boolean isKnown = running.stream().anyMatch(place -> !place.isLastKnown());
+        var tone = !primitive.isSound()
                 ? Tone.BAD
                 : running.isEmpty()
-                        ? isStopWanted ? Tone.QUIET : Tone.BAD
+                        ? Tone.QUIET
                         : (running.size() > 1 && !isCloned) || !isKnown ? Tone.WARNING : Tone.GOOD;
         var where = running.isEmpty()
-                ? isStopWanted ? "stopped, as wanted" : "stopped"
+                ? primitive.isStopWanted() ? "stopped, as wanted" : "stopped"
                 : places(running);
         var extras = new ArrayList<String>();
-        if (!primitive.flag("managed", true)) {
+        if (primitive.isUnmanaged()) {
             extras.add("unmanaged");
         }
-        if (primitive.flag("maintenance", false)) {
+        if (primitive.isInMaintenance()) {
             extras.add("maintenance");
         }
-        if (primitive.flag("orphan", false)) {
+        if (primitive.shape() instanceof ResourceLine.Orphan) {
             extras.add("no longer configured");
         }
-        primitive.maybe("pending").map(JsonAt::text).ifPresent(extras::add);
+        if (!primitive.pending().isEmpty()) {
+            extras.add(primitive.pending());
+        }
         var extra = extras.isEmpty() ? "" : " (" + String.join(", ", extras) + ")";
-        int indent = primitive.has("in") ? 4 : 2;
-        var name = StatusPage.padded(primitive.text("primitive"), column);
+        int indent = primitive.container().isEmpty() ? 2 : 4;
+        var name = StatusPage.padded(primitive.id(), column);
         int left = page.width() - indent - 2 - column - 2 - where.length() - extra.length();
         page.add(" ".repeat(indent) + paint.as(tone, page.mark(isKnown ? 'o' : '-')) + " " + name + "  "
                 + paint.as(tone, where) + paint.as(Tone.WARNING, extra)
                 + paint.as(Tone.QUIET,
-                        left > 16 ? "  " + page.cut(primitive.text("agent", ""), left - 2) : ""));
-        primitive.list("blocked", JsonAt::text)
+                        left > 16 ? "  " + page.cut(primitive.agent().orElse(""), left - 2) : ""));
+        primitive.troubles().blocked()
                 .forEach(why -> page.wrapped(" ".repeat(indent + 2) + page.mark('!') + " ", why, Tone.BAD));
     }
 
     /** Formats where a resource runs, such as {@code Promoted on n1; Unpromoted on n2, n3}. */
-    private static String places(List<JsonAt> running) {
+    private static String places(List<ResourceLine.Place> running) {
         var byRole = new TreeMap<String, List<String>>();
-        running.forEach(place -> byRole.computeIfAbsent(place.text("role", "Started"), _ -> new ArrayList<>())
-                .add(place(place)));
+        running.forEach(place -> byRole.computeIfAbsent(place.role().word(), _ -> new ArrayList<>())
+                .add(place.node() + remarks(place)));
         return byRole.entrySet().stream()
                 .map(entry -> (entry.getKey().equals("Started") ? "" : entry.getKey() + " ") + "on "
                         + String.join(", ", entry.getValue()))
                 .collect(Collectors.joining("; "));
     }
 
-    private static String place(JsonAt place) {
-        return place.text("node") + remarks(place);
-    }
-
     /** The suffix that marks an instance as failed or only last known; empty otherwise. */
-    static String remarks(JsonAt place) {
-        return (place.flag("stopFailed", false)
-                ? " (stop FAILED)"
-                : place.flag("failing", false) ? " (FAILED)" : "")
-                + (place.flag("lastKnown", false) ? " (last known)" : "");
+    static String remarks(ResourceLine.Place place) {
+        return switch (place.health()) {
+            case SOUND -> "";
+            case FAILING -> " (FAILED)";
+            case STOP_FAILED -> " (stop FAILED)";
+        } + (place.isLastKnown() ? " (last known)" : "");
     }
 }

@@ -3,8 +3,12 @@ package org.quorate.crmsh.commands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.Paint.Tone;
+import org.quorate.model.EnumWords;
+import org.quorate.state.NodeStatus.Presence;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeLine;
+import org.quorate.status.TransitionStatus;
 
 /** Renders the cluster status in at most 80 columns. Problems are highlighted; healthy parts are brief. */
 final class StatusView {
@@ -17,172 +21,149 @@ final class StatusView {
         this.page = new StatusPage(traits, paint);
     }
 
-    String render(JsonAt status) {
+    String render(ClusterStatus status) {
         return render(status, Set.of());
     }
 
     /** @param forms the words after {@code status} */
-    String render(JsonAt status, Set<String> forms) {
-        page.asOf(status.field("at").instant());
+    String render(ClusterStatus status, Set<String> forms) {
+        page.asOf(status.source().at());
         if (!forms.contains("noheaders")) {
             head(status);
         }
-        nodes(status.list("nodes", node -> node));
+        nodes(status.nodes());
         if (forms.contains("bynode") || forms.contains("brief")) {
             new StatusSections(status, paint).resources(forms).forEach(page::add);
         } else {
-            new StatusResources(page, paint).render(status.list("resources", resource -> resource));
+            new StatusResources(page, paint).render(status.resources());
         }
-        new StatusFailures(page, paint).render(status.list("resources", resource -> resource));
-        pending(status);
+        new StatusFailures(page, paint).render(status.resources());
+        pending(status.transition().pending());
         notes(status);
         return page.text();
     }
 
-    private void head(JsonAt status) {
-        boolean isQuorate = status.field("quorum").flag("quorate", false);
-        if (!isQuorate) {
+    private void head(ClusterStatus status) {
+        if (!status.quorum().isQuorate()) {
             headWithoutQuorum(status);
             return;
         }
-        var dc = status.maybe("dc").map(JsonAt::text);
-        var members = status.list("nodes", node -> node).stream().filter(StatusView::isMember).count();
-        var all = status.list("nodes", node -> node).size();
-        var head = paint.as(Tone.STRONG, status.text("cluster", "cluster")) + "  "
+        var dc = status.quorum().dc();
+        var members = status.nodes().stream().filter(NodeLine::isMember).count();
+        var all = status.nodes().size();
+        var head = paint.as(Tone.STRONG, status.source().cluster()) + "  "
                 + paint.as(Tone.GOOD, "quorate") + page.dot()
                 + members + " of " + all + " nodes" + page.dot()
                 + dc.map(node -> "DC " + node).orElse(paint.as(Tone.WARNING, "no DC")) + page.dot()
-                + activity(status);
+                + activity(status.transition());
         headline(head, status);
     }
 
     /** Without quorum, only the last agreed state of the other nodes is known. */
-    private void headWithoutQuorum(JsonAt status) {
-        var nodes = status.list("nodes", node -> node);
-        var silent = nodes.stream().filter(node -> node.flag("silent", false)).count();
-        headline(paint.as(Tone.STRONG, status.text("cluster", "cluster")) + "  "
+    private void headWithoutQuorum(ClusterStatus status) {
+        var nodes = status.nodes();
+        var silent = nodes.stream().filter(node -> node.sight() == NodeLine.Sight.SILENT).count();
+        headline(paint.as(Tone.STRONG, status.source().cluster()) + "  "
                 + paint.as(Tone.BAD, "NO QUORUM") + page.dot() + (nodes.size() - silent) + " of "
                 + nodes.size()
                 + " nodes heard", status);
-        var since = status.field("quorum").maybe("lastKnown")
-                .map(at -> ", " + page.ago(at.instant()) + " ago").orElse("");
+        var since = status.quorum().lastKnown()
+                .map(at -> ", " + page.ago(at) + " ago").orElse("");
         page.wrapped(page.mark('!') + " ",
                 "Nothing can be decided or changed. Other nodes are shown as last known" + since + ".",
                 Tone.BAD);
     }
 
-    private void headline(String head, JsonAt status) {
-        var seenBy = "  (seen by " + status.text("node") + ")";
+    private void headline(String head, ClusterStatus status) {
+        var seenBy = "  (seen by " + status.source().node() + ")";
         boolean hasRoom = Paint.columns(head) + seenBy.length() <= page.width();
         page.add(hasRoom ? head + paint.as(Tone.QUIET, seenBy) : head);
-        if (status.flag("maintenance", false)) {
+        if (status.remarks().isInMaintenance()) {
             page.add(paint.as(Tone.WARNING,
                     "The whole cluster is in maintenance: nothing is started, stopped or monitored."));
         }
-        status.list("unsafe", JsonAt::text)
+        status.remarks().unsafe()
                 .forEach(text -> page.wrapped(page.mark('!') + " UNSAFE: ", text, Tone.BAD));
     }
 
-    private String activity(JsonAt status) {
-        if (status.flag("settled", false)) {
+    private String activity(TransitionStatus transition) {
+        if (transition.isSettled()) {
             return paint.as(Tone.GOOD, "settled");
         }
-        if (status.maybe("transition").filter(StatusView::isComplete).isPresent()) {
-            return paint.as(Tone.WARNING, "waiting");
-        }
-        return paint.as(Tone.WARNING, status.maybe("transition")
-                .map(transition -> "working (" + transition.whole("done", 0) + " of "
-                        + (transition.whole("total", 0) + transition.whole("toCome", 0)) + " actions done)")
-                .orElse("working"));
+        return paint.as(Tone.WARNING, transition.isComplete()
+                ? "waiting"
+                : "working "
+                        + "(" + transition.done() + " of " + (transition.total() + transition.toCome())
+                        + " actions done)");
     }
 
-    private static boolean isComplete(JsonAt transition) {
-        return transition.whole("toCome", 0) == 0
-                && transition.whole("done", 0) + transition.whole("failed", 0) == transition.whole("total",
-                        0);
-    }
-
-    static boolean isMember(JsonAt node) {
-        var presence = node.text("presence", "");
-        return presence.equals("member") || presence.equals("leaving");
-    }
-
-    private void nodes(List<JsonAt> nodes) {
+    private void nodes(List<NodeLine> nodes) {
         page.add("");
-        int column = StatusPage.column(nodes.stream().map(node -> node.text("node")).toList());
+        int column = StatusPage.column(nodes.stream().map(NodeLine::name).toList());
         for (var node : nodes) {
-            var presence = node.text("presence", "");
-            boolean isArbiter = node.text("kind", "node").equals("arbiter");
             var words = new ArrayList<String>();
-            var tone = Tone.GOOD;
-            if (node.flag("standby", false)) {
+            if (node.isStandby()) {
                 words.add("standby");
-                tone = Tone.WARNING;
             }
-            if (node.flag("maintenance", false)) {
+            if (node.isInMaintenance()) {
                 words.add("maintenance");
-                tone = Tone.WARNING;
             }
-            if (!presence.equals("member")) {
-                words.addFirst(presence);
-                tone = isMember(node) || presence.equals("left") ? Tone.WARNING : Tone.BAD;
+            var tone = words.isEmpty() ? Tone.GOOD : Tone.WARNING;
+            if (!node.is(Presence.MEMBER)) {
+                words.addFirst(node.presence());
+                tone = node.isMember() || node.is(Presence.LEFT) ? Tone.WARNING : Tone.BAD;
             } else if (words.isEmpty()) {
                 words.add("online");
             }
+            var state = String.join(", ", words);
             var details = new ArrayList<String>();
-            if (node.flag("lastKnown", false)) {
-                details.add("last known as " + String.join(", ", words));
-                words.clear();
-                words.add(node.flag("silent", false) ? "not heard" : "heard");
-                tone = node.flag("silent", false) ? Tone.BAD : Tone.WARNING;
+            if (node.isLastKnown()) {
+                details.add("last known as " + state);
+                state = node.sight() == NodeLine.Sight.SILENT ? "not heard" : "heard";
+                tone = node.sight() == NodeLine.Sight.SILENT ? Tone.BAD : Tone.WARNING;
             }
-            if (isArbiter) {
+            if (node.isArbiter()) {
                 details.add("arbiter");
             }
-            node.maybe("since").ifPresent(since -> details.add("for " + page.ago(since.instant())));
-            node.texts("attributes").forEach((name, value) -> {
+            node.life().flatMap(NodeLine.Life::since)
+                    .ifPresent(since -> details.add("for " + page.ago(since)));
+            node.attributes().forEach((name, value) -> {
                 if (!name.equals("standby") && !name.equals("maintenance")) {
                     details.add(name + "=" + value);
                 }
             });
-            var state = String.join(", ", words);
-            var head = "  "
-                    + paint.as(tone, page.mark(isMember(node) && !node.flag("silent", false) ? 'o' : '-'))
-                    + " "
-                    + StatusPage.padded(node.text("node"), column) + "  "
+            var head = "  " + paint.as(tone, page.mark(node.isUp() ? 'o' : '-')) + " "
+                    + StatusPage.padded(node.name(), column) + "  "
                     + paint.as(tone, StatusPage.padded(state, 12));
             var rest = String.join(", ", details);
             page.add(head + "  " + paint.as(Tone.QUIET, page.cut(rest, page.width() - column - 20)));
         }
     }
 
-    private void pending(JsonAt status) {
-        var pending = status.list("pending", item -> item);
+    private void pending(List<TransitionStatus.Pending> pending) {
         if (pending.isEmpty()) {
             return;
         }
         page.add("");
         page.add(paint.as(Tone.STRONG, "Under way"));
         for (var action : pending) {
-            var what = action.text("does", "") + (action.has("resource") ? " " + action.text("resource") : "")
-                    + (action.has("node") ? " on " + action.text("node") : "")
-                    + (action.flag("running", false) ? " now" : "");
+            var subject = action.resource() + action.target();
+            var what = action.does() + (subject.isEmpty() ? "" : " " + subject) + " on " + action.node()
+                    + (action.isRunning() ? " now" : "");
             page.wrapped("  " + page.mark('>') + " ",
-                    what + action.maybe("why").map(why -> ": " + why.text()).orElse(""),
+                    what + (action.why().isEmpty() ? "" : ": " + action.why()),
                     Tone.WARNING);
         }
     }
 
-    private void notes(JsonAt status) {
-        var fencing = status.list("fencing", item -> item);
-        if (!fencing.isEmpty()) {
+    private void notes(ClusterStatus status) {
+        if (!status.fencings().isEmpty()) {
             page.add("");
-            var last = fencing.getLast();
-            page.wrapped("  ", "Fencing of " + last.text("target") + " " + last.text("ending", "") + " ("
-                    + last.text("how", "") + ", " + page.ago(last.field("at").instant()) + " ago)",
-                    Tone.QUIET);
+            var last = status.fencings().getLast();
+            page.wrapped("  ", "Fencing of " + last.target() + " " + EnumWords.word(last.ending()) + " ("
+                    + last.how() + ", " + page.ago(last.at()) + " ago)", Tone.QUIET);
         }
-        status.list("notes", JsonAt::text)
+        status.remarks().notes()
                 .forEach(note -> page.wrapped("  " + page.mark('!') + " ", note, Tone.WARNING));
     }
 }

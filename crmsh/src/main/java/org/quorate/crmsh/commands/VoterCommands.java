@@ -6,10 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
+import org.quorate.codec.VotersJson;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
+import org.quorate.model.EnumWords;
 import org.quorate.model.Suggestion;
+import org.quorate.state.Voter;
+import org.quorate.status.NodeLine;
+import org.quorate.status.QuorumStatus;
 
 /** The commands of {@code crm cluster} that add, remove and replace voters. */
 final class VoterCommands {
@@ -52,7 +58,7 @@ final class VoterCommands {
         awaited(said).ifPresent(voter -> {
             session.say("voter " + voter.number() + " of node " + name
                     + " is awaited. Where the cluster was set up, in DIR with its folder ca:");
-            session.say("  " + voter.setUp());
+            session.say("  " + setUp(voter));
             session.say("then copy DIR/" + name + " to " + name + " as /etc/quorate, and type there:");
             session.say("  crm cluster start");
         });
@@ -64,9 +70,8 @@ final class VoterCommands {
         var names = new LinkedHashSet<>(options.words());
         names.addAll(options.values("--cluster-node"));
         if (options.has("--qdevice")) {
-            session.clusterStatus().list("nodes", node -> node).stream()
-                    .filter(node -> node.text("kind", "").equals(ARBITER))
-                    .forEach(node -> names.add(node.text("node")));
+            session.clusterStatus().nodes().stream().filter(NodeLine::isArbiter)
+                    .forEach(node -> names.add(node.name()));
         }
         if (names.isEmpty()) {
             throw Refusal.usage("remove: name the node to remove");
@@ -85,13 +90,11 @@ final class VoterCommands {
 
     private void stopForRemoval(String name) {
         var status = session.clusterStatus();
-        if (name.equals(status.text("node"))) {
+        if (name.equals(status.source().node())) {
             throw Refusal.because("a node cannot remove itself; type this on another node");
         }
-        if (status.list("nodes", node -> node).stream()
-                .anyMatch(node -> node.text("node").equals(name) && StatusView.isMember(node))) {
-            if (ClusterHealth.votes(status)
-                    - 1 <= status.field("quorum").list("voters", voter -> voter).size() / 2) {
+        if (status.node(name).filter(NodeLine::isMember).isPresent()) {
+            if (status.votes() <= status.quorum().majority()) {
                 throw Refusal.because(
                         "stopping " + name + " would end the quorum; start or add another voter first");
             }
@@ -107,13 +110,14 @@ final class VoterCommands {
     private void awaitSettledVoters() {
         long deadline = System.nanoTime() + session.options().limit().toNanos();
         var status = session.clusterStatus();
-        while (status.field("quorum").flag("settling", false) && System.nanoTime() < deadline) {
-            status = session.get("/v1/status?since=" + status.whole("revision") + "&limit=1s");
+        while (status.quorum().isSettling() && System.nanoTime() < deadline) {
+            status = StatusJson
+                    .status(session.get("/v1/status?since=" + status.source().revision() + "&limit=1s"));
         }
     }
 
     private void remove(String name) {
-        QuorumForecast.tell(session, QuorumForecast.afterRemovalOf(name, session.get("/v1/status")));
+        QuorumForecast.tell(session, QuorumForecast.afterRemovalOf(name, session.status()));
         session.api().post(PATH, request("remove", name));
         session.say("node " + name + " is no longer a voter; crm cluster status says when that has settled");
     }
@@ -130,48 +134,41 @@ final class VoterCommands {
             session.say("node " + name + " is to return as voter " + voter.number() + ". On " + name + ":");
             if (arguments.size() > 1) {
                 session.say("  in /etc/quorate/quorated.conf: "
-                        + "peer." + name + " = " + voter.kind() + " " + voter.log() + " "
-                        + String.join(" ", voter.heartbeats()));
+                        + "peer." + name + " = " + peer(voter));
             }
             session.say("  quorated rejoin --number " + voter.number());
             session.say("  crm cluster start");
             session.say(
                     "If its keys in /etc/quorate are lost too, instead of rejoin, where the cluster was set"
                             + " up, in DIR with its folder ca:");
-            session.say("  " + voter.setUp());
+            session.say("  " + setUp(voter));
             session.say("and copy DIR/" + name + " to " + name + " as /etc/quorate");
         });
     }
 
-    /** A voter that has been added and has not joined yet. */
-    private record Awaited(String node, String kind, long number, String log, List<String> heartbeats) {
-
-        String setUp() {
-            return "quorated setup --join " + node + " --number " + number + " --out DIR " + kind + " " + log
-                    + " " + String.join(" ", heartbeats);
-        }
+    private static String setUp(Voter voter) {
+        return "quorated setup --join " + voter.name() + " --number " + voter.number() + " --out "
+                + "DIR " + peer(voter);
     }
 
-    private static Optional<Awaited> awaited(JsonAt said) {
-        return said.list("awaited", VoterCommands::one).stream().findFirst();
+    /** The value of a voter's {@code peer} line in the settings. */
+    private static String peer(Voter voter) {
+        return EnumWords.word(voter.kind()) + " " + voter.log() + " " + String.join(" ", voter.heartbeats());
     }
 
-    private static Awaited one(JsonAt in) {
-        return new Awaited(in.text("node"), in.text("kind"), in.whole("number"), in.text("log"),
-                in.list("heartbeats", JsonAt::text));
+    private static Optional<Voter> awaited(JsonAt said) {
+        return said.list("awaited", VotersJson::voter).stream().findFirst();
     }
 
     /** Describes the voter change in progress; empty if there is none. */
-    static List<String> underWay(JsonAt quorum) {
+    static List<String> underWay(QuorumStatus quorum) {
         var lines = new ArrayList<String>();
-        if (quorum.flag("settling", false)) {
+        if (quorum.isSettling()) {
             lines.add("the last change of the voters is settling; the next can be made after that");
         }
-        quorum.list("awaited", VoterCommands::one)
-                .forEach(voter -> lines.add("voter " + voter.number() + " of "
-                        + voter.node() + " is awaited at " + voter.log()
-                        + "; start its daemon there, or cancel that with crm cluster remove "
-                        + voter.node()));
+        quorum.awaited().forEach(voter -> lines.add("voter " + voter.number() + " of " + voter.name()
+                + " is awaited at " + voter.log()
+                + "; start its daemon there, or cancel that with crm cluster remove " + voter.name()));
         return lines;
     }
 

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.lab.BundledScript;
@@ -247,9 +248,8 @@ public final class LabCluster {
     }
 
     public static Optional<String> placeOf(JsonAt status, String resource) {
-        return status.list("resources", each -> each).stream()
-                .filter(each -> each.text("primitive", "").equals(resource))
-                .flatMap(each -> each.list("running", place -> place.text("node")).stream()).findFirst();
+        return StatusJson.status(status).resource(resource)
+                .flatMap(each -> each.nodes().stream().findFirst());
     }
 
     private static void copy(Path from, Path target) throws IOException {

@@ -6,6 +6,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
+import org.quorate.model.Role;
 
 /**
  * The part of the cluster status that the demo uses.
@@ -29,30 +31,28 @@ public record View(boolean isQuorate, boolean isSettled, String dc, SortedMap<St
         promoted = Collections.unmodifiableSortedMap(new TreeMap<>(promoted));
     }
 
-    public static View of(JsonAt status) {
+    public static View of(JsonAt reply) {
+        var status = StatusJson.status(reply);
         var presences = new TreeMap<String, String>();
         var standby = new TreeSet<String>();
-        for (var node : status.list("nodes", each -> each)) {
-            presences.put(node.text("node"), node.text("presence", ""));
-            if (node.flag("standby", false)) {
-                standby.add(node.text("node"));
+        for (var node : status.nodes()) {
+            presences.put(node.name(), node.presence());
+            if (node.isStandby()) {
+                standby.add(node.name());
             }
         }
         var places = new TreeMap<String, String>();
         var promoted = new TreeMap<String, String>();
-        for (var resource : status.list("resources", each -> each)) {
-            var running = resource.list("running", place -> place.text("node"));
-            if (resource.has("primitive") && !running.isEmpty()) {
-                places.put(resource.text("primitive"), String.join(", ", running));
+        for (var resource : status.primitives()) {
+            if (!resource.running().isEmpty()) {
+                places.put(resource.id(), String.join(", ", resource.nodes()));
             }
-            for (var place : resource.list("running", each -> each)) {
-                if (place.text("role", "").equals("Promoted")) {
-                    promoted.put(resource.text("primitive"), place.text("node"));
-                }
-            }
+            resource.running().stream().filter(place -> place.role() == Role.PROMOTED)
+                    .forEach(place -> promoted.put(resource.id(), place.node()));
         }
-        return new View(status.field("quorum").flag("quorate", false), status.flag("settled", false),
-                status.text("dc", ""), presences, standby, places, promoted);
+        return new View(status.quorum().isQuorate(), status.transition().isSettled(),
+                status.quorum().dc().orElse(""),
+                presences, standby, places, promoted);
     }
 
     public long members() {

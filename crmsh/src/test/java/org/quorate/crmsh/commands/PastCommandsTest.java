@@ -170,7 +170,7 @@ class PastCommandsTest {
 
         var tar = new ProcessBuilder("tar", "-xzOf", folder + "/r.tar.gz").redirectErrorStream(true).start();
         assertThat(new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .contains("far ******", "port=2", "WARN", "Incident 1")
+                .contains("far ******", "port=2", "WARN", "Incident 5")
                 .doesNotContain("hunter22", "=90817", " 90817", "\"90817", "tiger", "too old", "tar:");
         assertThat(Files.readString(folder.resolve("asked"))).contains("-oPort=2222", "admin@n2");
     }

@@ -9,11 +9,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
+import org.quorate.status.ClusterStatus;
 
 class QuorumForecastTest {
 
     /** Builds a status from voters such as {@code n1 n2 -n3}. A minus marks an absent voter. */
-    private static JsonAt status(String voters) {
+    private static ClusterStatus status(String voters) {
         var names = Arrays.asList(voters.split(" "));
         var text = "{\"quorum\":{\"quorate\":true,\"voters\":["
                 + names.stream().map(name -> "{\"node\":\"" + name.replace("-", "") + "\"}")
@@ -22,7 +24,7 @@ class QuorumForecastTest {
                 + names.stream().map(name -> "{\"node\":\"" + name.replace("-", "") + "\",\"presence\":\""
                         + (name.startsWith("-") ? "left" : "member") + "\"}").collect(Collectors.joining(","))
                 + "]}";
-        return JsonAt.root(Json.read(text.getBytes(StandardCharsets.UTF_8)));
+        return StatusJson.status(JsonAt.root(Json.read(text.getBytes(StandardCharsets.UTF_8))));
     }
 
     @ParameterizedTest

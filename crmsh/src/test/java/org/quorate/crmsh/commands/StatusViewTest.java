@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
 
 /** Compares rendered status pages with their expected text. */
 class StatusViewTest {
@@ -44,7 +45,7 @@ class StatusViewTest {
 
     private static String page(Screen.Traits traits, String status) {
         return new StatusView(traits)
-                .render(JsonAt.root(Json.read(status.getBytes(StandardCharsets.UTF_8))));
+                .render(StatusJson.status(JsonAt.root(Json.read(status.getBytes(StandardCharsets.UTF_8)))));
     }
 
     @Test
@@ -130,7 +131,8 @@ class StatusViewTest {
                   "warnings":[{"node":"n1","why":"SPLIT BRAIN. To lose what n2 has, type on it: 'drbdadm \
                 connect --discard-my-data mysql'; then here: 'drbdadm adjust mysql'"},
                               {"node":"n3","why":"no mirror"},{"node":"n4","why":"no mirror"}],
-                  "failed":[{"node":"n1","operation":"monitor_10000","exit":191,"count":0}]}]}""");
+                  "failed":[{"node":"n1","operation":"monitor_10000","exit":191,"count":0,
+                             "status":"done","at":"2026-01-01T00:09:00Z"}]}]}""");
 
         assertThat(page).endsWith("""
                 Warnings

@@ -1,0 +1,166 @@
+package org.quorate.api;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.codec.StatusJson;
+import org.quorate.history.ActionWords;
+import org.quorate.membership.Leadership;
+import org.quorate.membership.NodeName;
+import org.quorate.model.OptionCatalog;
+import org.quorate.model.QuorumLoss;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Action;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Owners;
+import org.quorate.state.Pairs;
+import org.quorate.state.Work;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeLine;
+import org.quorate.status.QuorumStatus;
+import org.quorate.status.TransitionStatus;
+import org.quorate.transition.Readiness;
+
+/** Makes the status from the agreed state, this node's view and the decision. */
+final class StatusMaking {
+
+    private static final long LOG_WAIT_SHOWN_S = 2;
+
+    private final ClusterSnapshot snapshot;
+    private final ClusterView control;
+    private final ResourceStatusLines resources;
+
+    private StatusMaking(ClusterSnapshot snapshot, ClusterView control) {
+        this.snapshot = snapshot;
+        this.control = control;
+        resources = new ResourceStatusLines(snapshot, control);
+    }
+
+    static Reply reply(ClusterView control, Instant now) {
+        return Reply.ok(Reply.fields()
+                .putAll(StatusJson.json(new StatusMaking(ClusterSnapshot.of(control), control).status(now))));
+    }
+
+    private ClusterStatus status(Instant now) {
+        var state = snapshot.state();
+        var view = snapshot.view();
+        var source = new ClusterStatus.Source(clusterName(), view.node().value(), view.version(),
+                view.logFile().toString(), now, view.revision(), state.position().index(),
+                state.cib().version());
+        var remarks = new ClusterStatus.Remarks(OptionCatalog.isOn(state.configuration(), "maintenance-mode"),
+                state.hasGraces(), unsafe(), notes());
+        return new ClusterStatus(source, quorum(), transition(), remarks,
+                snapshot.nodes().entrySet().stream().map(node -> node(node.getKey(), node.getValue()))
+                        .toList(),
+                resources.all(), state.fencings());
+    }
+
+    private String clusterName() {
+        return snapshot.state().configuration().property("cluster-name").orElse(snapshot.view().cluster());
+    }
+
+    private QuorumStatus quorum() {
+        var view = snapshot.view();
+        var voters = snapshot.state().voters();
+        Optional<NodeName> dc = switch (view.leadership()) {
+            case Leadership.Leads _ -> Optional.of(view.node());
+            case Leadership.Follows(var leader, _) -> Optional.of(leader);
+            case Leadership.NoLeader _,Leadership.Elected _ -> Optional.empty();
+        };
+        return new QuorumStatus(view.quorum().isQuorate(), dc.map(NodeName::value),
+                snapshot.alone().map(NoQuorumView::since), view.quorum().leaseRemaining(),
+                view.quorum().voters().stream().map(this::vote).toList(), Pairs.isPair(snapshot.state()),
+                !voters.haveSettled(), List.copyOf(voters.awaited()));
+    }
+
+    private QuorumStatus.Vote vote(NodeName voter) {
+        var heard = snapshot.view().heard();
+        return new QuorumStatus.Vote(voter.value(), voter.equals(snapshot.view().node()),
+                Optional.ofNullable(heard.heard().get(voter)), Optional.ofNullable(heard.hears().get(voter))
+                        .map(nodes -> nodes.stream().map(NodeName::value).toList()));
+    }
+
+    private TransitionStatus transition() {
+        var progress = snapshot.state().progress();
+        var transition = progress.transition();
+        long done = transition.actions().stream().filter(action -> progress.hasSucceeded(action.id()))
+                .count();
+        long ended = transition.actions().stream().filter(progress::hasEnded).count();
+        return new TransitionStatus(snapshot.isSettled() && !isLogWaiting(), transition.id(),
+                transition.basedOn(),
+                transition.actions().size(), done, ended - done, snapshot.decision().actionsToCome(),
+                snapshot.open().stream().map(this::pending).toList());
+    }
+
+    private TransitionStatus.Pending pending(Action action) {
+        var work = action.work();
+        return new TransitionStatus.Pending(action.id().toString(), ActionWords.verb(work),
+                work.subject().map(ResourceId::value).orElse(""),
+                work instanceof Work.Fence fence ? fence.target().value() : "",
+                Readiness.runsOn(work).value(),
+                action.after().stream().allMatch(snapshot.state().progress()::hasSucceeded),
+                control.words(action.reason()));
+    }
+
+    private NodeLine node(NodeName name, List<NodeStatus> known) {
+        var life = known.stream().findFirst().map(status -> new NodeLine.Life(status.presence(),
+                Optional.of(status.since()), status.incarnation().value(),
+                Optional.of(Owners.isolationOf(snapshot.state(), status))));
+        return new NodeLine(name.value(),
+                known.isEmpty() ? NodeStatus.Kind.NODE : known.getFirst().traits().kind(),
+                life, snapshot.nodeIs(name, "standby") || snapshot.decision().isStandbyByFailure(name),
+                snapshot.nodeIs(name, "maintenance"), snapshot.attributes(name),
+                snapshot.transientAttributes(name), sight(name));
+    }
+
+    private NodeLine.Sight sight(NodeName name) {
+        if (name.equals(snapshot.view().node())) {
+            return NodeLine.Sight.SELF;
+        }
+        if (snapshot.alone().isEmpty()) {
+            return NodeLine.Sight.AGREED;
+        }
+        var heard = snapshot.view().heard().heard().get(name);
+        return heard == null
+                || heard.compareTo(Owners.timings(snapshot.state().configuration()).failureDetection()) > 0
+                        ? NodeLine.Sight.SILENT
+                        : NodeLine.Sight.HEARD;
+    }
+
+    private List<String> notes() {
+        var notes = new ArrayList<String>();
+        snapshot.decision().notes().forEach(note -> notes.add(control.words(note)));
+        notes.addAll(control.notes());
+        notes.addAll(GraceNotes.of(snapshot.state()));
+        notes.addAll(PairNotes.of(snapshot));
+        if (isLogWaiting()) {
+            notes.add("results or changes have waited " + snapshot.view().heard().logWaited().toSeconds()
+                    + " s for the log, so this status may be out of date; check the disks of the voters");
+        }
+        return notes;
+    }
+
+    /** Without quorum the wait needs no note of its own. */
+    private boolean isLogWaiting() {
+        return snapshot.view().quorum().isQuorate()
+                && snapshot.view().heard().logWaited().toSeconds() >= LOG_WAIT_SHOWN_S;
+    }
+
+    /** Settings that void the cluster's safety guarantees. */
+    private List<String> unsafe() {
+        var unsafe = new ArrayList<>(control.unsafe());
+        var configuration = snapshot.state().configuration();
+        if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
+            unsafe.add("fencing-enabled=false: a node that does not answer is considered dead without proof");
+        }
+        if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
+            unsafe.add("no-quorum-policy=ignore: a partition without quorum keeps running resources");
+        }
+        if (OptionCatalog.isOn(configuration, "enable-acl")) {
+            unsafe.add("enable-acl=true protects nothing: any user who may call the daemon may change "
+                    + "everything");
+        }
+        return unsafe;
+    }
+}

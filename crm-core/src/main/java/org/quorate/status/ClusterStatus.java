@@ -1,0 +1,52 @@
+package org.quorate.status;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.state.Fencing;
+
+/**
+ * The cluster as one node sees it.
+ *
+ * @param fencings the last attempts, oldest first
+ */
+public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus transition, Remarks remarks,
+        List<NodeLine> nodes, List<ResourceLine> resources, List<Fencing> fencings) {
+
+    /**
+     * Who tells, and as of when.
+     *
+     * @param node empty for a CIB file
+     * @param revision rises whenever the status may have changed
+     * @param index of the last applied log entry
+     */
+    public record Source(String cluster, String node, String version, String logFile, Instant at,
+            long revision,
+            long index, long configurationVersion) {}
+
+    /** What holds for the whole cluster. {@code unsafe} names the settings that void its guarantees. */
+    public record Remarks(boolean isInMaintenance, boolean hasGraces, List<String> unsafe,
+            List<String> notes) {}
+
+    public Optional<NodeLine> node(String name) {
+        return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
+    }
+
+    public List<String> nodeNames() {
+        return nodes.stream().map(NodeLine::name).toList();
+    }
+
+    /** How many nodes are members, and not known to be silent. */
+    public long votes() {
+        return nodes.stream().filter(NodeLine::isUp).count();
+    }
+
+    public Optional<ResourceLine> resource(String id) {
+        return resources.stream().filter(resource -> resource.id().equals(id)).findFirst();
+    }
+
+    /** Includes those that still run and are no longer configured. */
+    public List<ResourceLine> primitives() {
+        return resources.stream().filter(ResourceLine::isPrimitive).toList();
+    }
+}
