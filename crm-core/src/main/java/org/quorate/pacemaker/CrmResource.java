@@ -13,7 +13,9 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.state.Activity;
 import org.quorate.state.Command;
+import org.quorate.state.MonitorFailure;
 
 /** {@code crm_resource}: the location, parameters and bans of a resource. */
 final class CrmResource {
@@ -230,10 +232,25 @@ final class CrmResource {
                 ToolStep.Says.NOTHING);
     }
 
-    /** {@code --fail} restarts the resource. */
+    /** {@code --fail} restarts the resource. Of a clone it fails only the instance on one node. */
     private ToolStep fail() {
-        var id = new ResourceId(Report.name(report().named(resource()).getFirst().top()));
-        return new ToolStep.Submits(key -> new Command.RestartResource(key, id, files.cluster().now()),
-                ToolStep.Says.NOTHING);
+        var cluster = files.cluster();
+        var named = report().named(resource()).getFirst();
+        var id = new ResourceId(Report.name(named.primitives().getFirst()));
+        if (cluster.state().configuration().cloneOf(id).isEmpty()) {
+            return new ToolStep.Submits(
+                    key -> new Command.RestartResource(key, new ResourceId(Report.name(named.top())),
+                            cluster.now()),
+                    ToolStep.Says.NOTHING);
+        }
+        var node = given.text("node").map(cluster::node).orElse(cluster.self());
+        if (!(cluster.state().resource(id).on(node).activity() instanceof Activity.Active)) {
+            return ToolStep.Says.NOTHING;
+        }
+        var failure = MonitorFailure.of(cluster.state(), id, node, "failed with crm_resource "
+                + "--fail", cluster.now())
+                .orElseThrow(() -> new Refused(CrmExit.ERROR, id + " has no monitor on " + node
+                        + " that could fail; add one, or restart the whole clone with --restart"));
+        return new ToolStep.Submits(_ -> failure, ToolStep.Says.NOTHING);
     }
 }

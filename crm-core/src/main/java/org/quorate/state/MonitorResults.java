@@ -81,7 +81,7 @@ final class MonitorResults {
                 + changed.operation() + "/";
     }
 
-    private static long lastSequence(ClusterState state, Command.MonitorChanged changed) {
+    static long lastSequence(ClusterState state, Command.MonitorChanged changed) {
         var prefix = prefix(changed);
         return state.keys().keys().stream().filter(key -> key.startsWith(prefix))
                 .mapToLong(key -> sequence(key.substring(prefix.length()))).max().orElse(0);

@@ -1,5 +1,6 @@
 package org.quorate.clients;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -24,8 +25,8 @@ import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * {@code ./verify --clients}: Debian's pcs, ha_cluster_exporter, crmsh and fence_scsi with Quorate's
- * commands.
+ * {@code ./verify --clients}: Debian's pcs, crmsh, fence_scsi, Puppet, Ansible and ha_cluster_exporter
+ * with Quorate's commands.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -90,14 +91,50 @@ class ToolsTrial {
 
     @Test
     @Order(3)
-    void fenceScsiFindsItsKey() throws IOException {
-        assertThat(must("corosync-cmapctl", "totem.cluster_name")).isEqualTo("totem.cluster_name (str) = "
-                + "test\n");
-        assertThat(must("corosync-cmapctl", "nodelist")).containsPattern("\\.\\d+\\.name \\(str\\) = n2\n");
+    void fenceScsiFindsAKeyForEachNode() throws IOException {
+        var keys = must("python3", "-c", """
+                import runpy
+                key = runpy.run_path('/usr/sbin/fence_scsi')['generate_key']
+                for node in 'n1', 'n2', 'n3':
+                    print(key({'--key-value': 'id', '--plug': node, '--power-timeout': '20',
+                               '--corosync-cmap-path': '/usr/sbin/corosync-cmapctl'}))""");
+
+        assertThat(keys.lines()).hasSize(3).doesNotHaveDuplicates()
+                .allMatch(key -> key.matches("\\p{XDigit}{5,16}"));
     }
 
     @Test
     @Order(4)
+    void ansibleFindsTheClusterOnlineAndCleansUp() throws IOException {
+        assertThat(ansible("state=online")).contains("SUCCESS", "\"out\": \"online\"");
+        assertThat(ansible("state=cleanup")).contains("CHANGED");
+    }
+
+    private String ansible(String arguments) throws IOException {
+        return must("env", "HOME=/run", "LC_ALL=C.UTF-8", "ansible", "localhost", "--connection=local",
+                "--module-name=community.general.pacemaker_cluster", "--args=" + arguments);
+    }
+
+    /** The order is applied again with crmsh too: both turn its score INFINITY into a kind. */
+    @Test
+    @Order(5)
+    void puppetCreatesEveryTypeAndThenFindsIt() throws IOException {
+        Files.writeString(node.seenFromHere(node.disk().resolve("cluster.pp")),
+                BundledScript.of(ToolsTrial.class, "cluster.pp"));
+        var apply = List.of("sh", "-c", BundledScript.of(ToolsTrial.class, "puppet.sh"), "sh",
+                ClusterUnderTest.HOME.toString(), node.disk().resolve("cluster.pp").toString())
+                .toArray(String[]::new);
+
+        assertThat(must(apply)).doesNotContain("Error");
+
+        assertThat(test.crm(node, "configure", "show").text()).contains("group pg pa pb", "clone pd-clone pd",
+                "location pl", "colocation pco", "order po", "primitive pe", "migration-threshold=7");
+        assertThat(must(apply).lines().filter(line -> line.contains("/Stage[") && !line.contains("[staged]")))
+                .singleElement().asString().contains("Cs_order[po]/score");
+    }
+
+    @Test
+    @Order(6)
     void theExporterTellsTheTruthHealthyAndBroken() throws IOException {
         test.crm(node, "-w", "configure", "primitive", "seen", "ocf:quorate:Dummy", "params",
                 "state=/run/seen", "op",
@@ -109,6 +146,13 @@ class ToolsTrial {
         awaitMetrics(running, "scrape_success\\{collector=\"pacemaker\"} 1",
                 "scrape_success\\{collector=\"corosync\"} 1", "corosync_quorate 1", "type=\"total_votes\"} 3",
                 "node=\"n2\",status=\"expected_up\",type=\"member\"} 1");
+
+        // Nagios' check_crm and Checkmk parse these lines. Debian has neither.
+        assertThat(must("env", "TZ=UTC", "crm_mon", "-1", "-r", "-f")).contains("Last updated: ", "3 nodes "
+                + "configured",
+                " resource instances configured", "Clone Set: s-clone [s] (promotable):")
+                .containsPattern("Current DC: n\\d .* partition with quorum")
+                .doesNotContain("fail-count=", "Failed Resource Actions:");
 
         must("rm", "/run/seen");
         awaitMetrics("pacemaker_fail_count\\{node=\"n1\",resource=\"seen\"} 1", running);

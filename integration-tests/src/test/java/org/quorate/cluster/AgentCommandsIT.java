@@ -1,5 +1,6 @@
 package org.quorate.cluster;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -102,5 +103,30 @@ class AgentCommandsIT {
 
         sh(first, "cibadmin -D -X '<rsc_location id=\"not-here\"/>'");
         assertThat(test.crm(first, "configure", "show").text()).doesNotContain("not-here");
+    }
+
+    /** DRBD's drbd-attr does this when its event stream ends. */
+    @Test
+    void anInstanceThatFailsItselfRestartsAlone() throws IOException {
+        var failing = test.node("n2");
+        test.crm(failing, "configure", "primitive", "each", "ocf:quorate:Dummy", "op", "monitor",
+                "interval=1s");
+        test.crm(failing, "-w", "configure", "clone", "all", "each");
+        var before = starts();
+
+        for (int round = 1; round <= 2; round++) {
+            sh(failing, "crm_resource --fail --resource each && crm_resource --wait");
+
+            assertThat(starts()).containsExactly(before.get(0), before.get(1) + round, before.get(2));
+        }
+    }
+
+    private List<Long> starts() throws IOException {
+        var starts = new ArrayList<Long>();
+        for (var node : test.lab().nodes()) {
+            starts.add(test.log(node).lines().filter(line -> line.contains(" start_0 "
+                    + "resource=each ")).count());
+        }
+        return starts;
     }
 }

@@ -84,8 +84,11 @@ class ArticlesTrial {
             install(node, "/usr/local/sbin/ps", "#!/bin/sh\nexec /bin/ps -eo user,pid,args\n");
         }
         site.httpd("start", "n1", "n2");
+        // The interval is also the check's timeout, and its seven processes need more than 1 s on these
+        // machines.
         site.importKeepalived(
-                lines("004", 478, 535).replace("check_h.", "check_ht.").replace("notufy", "notify"),
+                lines("004", 478, 535).replace("check_h.", "check_ht.").replace("notufy", "notify")
+                        .replace("interval 1", "interval 5"),
                 lines("004", 568, 617));
         var client = site.test.lab().poll(Site.ADDRESS, 80);
         site.awaitAnswer(client, "n1");

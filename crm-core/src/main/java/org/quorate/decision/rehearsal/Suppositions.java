@@ -1,5 +1,6 @@
 package org.quorate.decision.rehearsal;
 
+import org.quorate.state.MonitorFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,9 +129,10 @@ public final class Suppositions {
     private void fail(ResourceId resource) {
         rehearsal.state().resource(resource).nodes().forEach((node, known) -> {
             if (known.activity().mayRun()) {
-                MonitorFailure.of(rehearsal.state(), resource, node, rehearsal.now()).ifPresentOrElse(
-                        rehearsal::apply, () -> warnings.add(resource + " has no monitor on " + node
-                                + ", so the cluster would not notice its failure"));
+                MonitorFailure.of(rehearsal.state(), resource, node, "supposed", rehearsal.now())
+                        .ifPresentOrElse(
+                                rehearsal::apply, () -> warnings.add(resource + " has no monitor on " + node
+                                        + ", so the cluster would not notice its failure"));
             }
         });
     }

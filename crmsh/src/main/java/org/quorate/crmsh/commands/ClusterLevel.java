@@ -46,7 +46,8 @@ final class ClusterLevel implements Level {
                 ShellCommand.of("health", "[sbd]", Arity.of(0, 2), new ClusterHealth(session)::run)
                         .withJson(),
                 ShellCommand
-                        .of("wait", "[--timeout <time>] [--settings <file>]", Arity.of(0, 4), this::waitIdle)
+                        .of("wait", "[[--timeout] <time>] [--settings "
+                                + "<file>]", Arity.of(0, 4), this::waitIdle)
                         .alias("wait_for_startup"),
                 ShellCommand.of("force-quorum", "[<cluster name>]", Arity.of(0, 1),
                         new ForceQuorumCommand(session)::run),
@@ -194,8 +195,13 @@ final class ClusterLevel implements Level {
     }
 
     private void waitIdle(Arguments arguments) {
-        var options = onlyOptions(arguments, TIMEOUT + "=", SETTINGS + "=");
-        var limit = limit(options, session.options().limit());
+        var options = new CommandOptions(arguments, TIMEOUT + "=", SETTINGS + "=");
+        if (options.words().size() > (options.value(TIMEOUT).isPresent() ? 0 : 1)) {
+            throw Refusal.usage(arguments.command() + ": expected an option, got "
+                    + "'" + options.words().getLast() + "'");
+        }
+        var limit = options.words().stream().findFirst().map(ClusterLevel::limit)
+                .orElseGet(() -> limit(options, session.options().limit()));
         at(options, there -> there.api().waitUntil("settled", limit));
     }
 
@@ -239,13 +245,12 @@ final class ClusterLevel implements Level {
     }
 
     private static Duration limit(CommandOptions options, Duration otherwise) {
-        var word = options.value(TIMEOUT);
-        if (word.isEmpty()) {
-            return otherwise;
-        }
-        return Durations.parse(word.get())
-                .filter(limit -> limit.isPositive() && limit.compareTo(LONGEST) <= 0)
-                .orElseThrow(() -> Refusal.usage("'" + word.get()
-                        + "' is not a time of at most 10min (60s, 2min, ...)"));
+        return options.value(TIMEOUT).map(ClusterLevel::limit).orElse(otherwise);
+    }
+
+    private static Duration limit(String word) {
+        return Durations.parse(word).filter(limit -> limit.isPositive() && limit.compareTo(LONGEST) <= 0)
+                .orElseThrow(() -> Refusal.usage("'" + word + "' is not a time of at most 10min (60s, 2min, "
+                        + "...)"));
     }
 }

@@ -74,7 +74,9 @@ public final class Lexer {
         var words = new ArrayList<Token>();
         int column = 1;
         for (var argument : Typography.unquoted(arguments)) {
-            words.add(new Token(argument, 0, column));
+            // Scripts written for crmsh, such as Puppet's, quote an id once more. No id contains a quote.
+            var isQuotedId = argument.startsWith("$id") && argument.matches("\\$id(-ref)?=\"[^\"]*\"");
+            words.add(new Token(isQuotedId ? argument.replace("\"", "") : argument, 0, column));
             column += argument.length() + 1;
         }
         return words;
