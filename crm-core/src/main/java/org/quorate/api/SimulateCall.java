@@ -55,6 +55,10 @@ final class SimulateCall {
         var rehearsal = new Rehearsal(before, now, body.list("failures", WhatIfJson::failure));
         var suppositions = new Suppositions(rehearsal, control.votersAtSetUp());
         body.maybe("configuration").map(ConfigurationJson::configuration).ifPresent(configuration -> {
+            var oversized = Oversized.counts(before.configuration(), configuration);
+            if (!oversized.isEmpty()) {
+                throw new CallRefusal(Reply.INVALID, oversized);
+            }
             if (suppositions.edit(
                     new ConfigurationEdit.Replace(configuration)) instanceof Outcome.Refused(var problems)) {
                 throw new CallRefusal(Reply.INVALID, problems);

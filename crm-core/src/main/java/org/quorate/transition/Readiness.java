@@ -48,10 +48,16 @@ public final class Readiness {
         return List.copyOf(ready);
     }
 
+    /**
+     * A fencing counts only once it is in the log. In a pair its result may never get there, and the DC would
+     * not know what ran after it.
+     */
     private static boolean isDone(ActionId prerequisite, Progress progress, Set<ActionId> endedLocally) {
         var ending = progress.ending(prerequisite);
         return ending.map(e -> e == Progress.Ending.SUCCEEDED)
-                .orElseGet(() -> endedLocally.contains(prerequisite));
+                .orElseGet(() -> endedLocally.contains(prerequisite)
+                        && progress.transition().action(prerequisite)
+                                .filter(action -> action.work() instanceof Work.Fence).isEmpty());
     }
 
     /** The actions that may be running, by id; see {@link InFlight}. */

@@ -264,6 +264,8 @@ class SeedsSimulationTest {
             "2612273184, 3", "2613319073, 2+1",
             // The survivor of a pair shot the target, which booted and then received the service.
             "2613311877, 2",
+            // A node started what followed a fencing whose result never reached the log.
+            "2613528012, 2",
             // A lost node came back while a takeover waited. Its stops were ordered after that takeover.
             "2613209042, 3",
             // Simulator bug: the operator confirmed a target dead without turning it off.

@@ -1,8 +1,8 @@
 package org.quorate.decision.placement;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.pcollections.TreePVector;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Score;
 import org.quorate.state.Reason;
@@ -19,9 +19,10 @@ public record Candidate(NodeName node, Score score, List<Reason> reasons, List<R
         List<Reason> influences) {
 
     public Candidate {
-        reasons = List.copyOf(reasons);
-        bans = List.copyOf(bans);
-        influences = List.copyOf(influences);
+        // Thousands of constraints can add a reason each, so these lists are never copied.
+        reasons = TreePVector.from(reasons);
+        bans = TreePVector.from(bans);
+        influences = TreePVector.from(influences);
     }
 
     public static Candidate of(NodeName node) {
@@ -45,9 +46,7 @@ public record Candidate(NodeName node, Score score, List<Reason> reasons, List<R
     }
 
     private static List<Reason> with(List<Reason> before, Reason reason) {
-        var all = new ArrayList<>(before);
-        all.add(reason);
-        return all;
+        return TreePVector.from(before).plus(reason);
     }
 
     /** Adds the preference of a dependent. It is listed only if it is negative. */

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.model.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -74,7 +75,7 @@ final class ConfigurationFiles {
                 : staging.workspace().difference(staging.now(),
                         Workspace.replacing(staging.now(), parsed.configuration()));
         var problems = new ArrayList<>(parsed.problems());
-        if (!staging.isForced()) {
+        if (!staging.isForced() && problems.size() < Limits.ERRORS) {
             problems.addAll(semanticProblems(ProblemLocator.of(saved.text()), parsed, edits));
         }
         if (!problems.isEmpty()) {
@@ -110,7 +111,8 @@ final class ConfigurationFiles {
             problems.addAll(Validation.problems(result));
         }
         return problems.stream().filter(problem -> parsed.problems().isEmpty()
-                || !places.define(ProblemLocator.blamed(problem))).map(places::locate).toList();
+                || !places.define(ProblemLocator.blamed(problem))).limit(Limits.ERRORS).map(places::locate)
+                .toList();
     }
 
     private void save(Arguments arguments) {

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.model.Limits;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -171,7 +172,10 @@ public final class Session implements AutoCloseable {
     }
 
     void warn(List<Problem> warnings) {
-        warnings.forEach(warning -> screen.errorLine("warning: " + warning));
+        warnings.stream().limit(Limits.ERRORS).forEach(warning -> screen.errorLine("warning: " + warning));
+        if (warnings.size() > Limits.ERRORS) {
+            screen.errorLine("warning: and " + (warnings.size() - Limits.ERRORS) + " more");
+        }
     }
 
     /**
