@@ -1,5 +1,6 @@
 package org.quorate.cluster;
 
+import org.quorate.crmsh.lab.Output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.quorate.crmsh.lab.LabNode;
 class LimitsTrial {
 
     private static final Path FIGURES = Path.of("target/limits.txt");
-    private static final Duration REFUSAL = Duration.ofSeconds(20);
+    private static final Duration QUICK = Duration.ofSeconds(30);
     private static final Duration LOAD = Duration.ofMinutes(10);
     private static final String WATCHED = "primitive watched ocf:quorate:Dummy params state=/run/watched"
             + " op monitor interval=1s\n";
@@ -59,10 +60,7 @@ class LimitsTrial {
         for (var line : BundledScript.of(LimitsTrial.class, "past-limits.txt").lines().skip(1).toList()) {
             var parts = line.split(" !> ", 2);
             long begun = System.nanoTime();
-            var output = node.exec(List.of("env", "QUORATE_JAVA_OPTS=-Xmx384m",
-                    "QUORATE_SETTINGS=" + test.cluster().folder(node).resolve("quorated.conf"),
-                    "PATH=" + ClusterUnderTest.HOME.resolve("bin") + ":/usr/bin:/bin", "sh", "-c",
-                    "cd " + node.disk() + " && rm -f f && " + parts[0]), REFUSAL);
+            var output = shell("rm -f f && " + parts[0]);
             note("refused", begun, parts[1]);
             if (output.succeeded() || !output.text().contains(parts[1]) || output.text().length() > 30_000) {
                 wrong.add(line + "\n" + output.text().substring(0, Math.min(500, output.text().length())));
@@ -113,6 +111,60 @@ class LimitsTrial {
         var large = costs(100, 1000);
 
         assertThat(IntStream.range(0, usual.size())).allMatch(i -> large.get(i) <= 10 * usual.get(i));
+    }
+
+    @Test
+    void nothingIsWritableByOthersUnderAnOpenUmask() throws IOException {
+        test.crm(node, "cluster", "stop");
+        sh("rm -r /run/quorate && umask 000 && crm cluster start");
+        load(WATCHED + "location here watched inf: n1\n");
+        test.await("it runs", LOAD, () -> Files.exists(node.seenFromHere(Path.of("/run/watched"))));
+
+        assertThat(sh("find /run/quorate " + test.cluster().folder(node) + " ! -type l ! -type s -perm "
+                + "/o+w")).isEmpty();
+    }
+
+    @Test
+    void aServiceThatPrintsWithoutPauseDoesNotFillTheRunFolder() throws IOException {
+        load("primitive loud ocf:quorate:anything params binfile=/usr/bin/yes logfile=/dev/stdout\nlocation "
+                + "here loud inf: n1\n");
+        test.awaitView("it runs", LOAD, view -> view.places().containsKey("loud"));
+
+        var mebibytes = sh("for i in $(seq 200); do du -sm /run/quorate | cut -f1; sleep 0.05; done").lines()
+                .mapToInt(Integer::parseInt).max().orElseThrow();
+
+        Files.writeString(FIGURES, mebibytes + " MiB at most in the run folder beside "
+                + "'yes'\n", StandardOpenOption.APPEND);
+        assertThat(mebibytes).isLessThan(256);
+    }
+
+    @Test
+    void aHangingAlertIsWarnedOfAndItsEventsEndWithIt() throws IOException {
+        sh("printf '#!/bin/sh\\necho >>/run/alerted\\nuntil [ -e /run/go ]; do sleep 0.1; done\\n' "
+                + ">/run/alert; chmod +x /run/alert");
+        load("alert slow /run/alert\n");
+        load(lines(0, 30, i -> "primitive p" + i + " ocf:quorate:Dummy\nlocation l" + i + " p" + i + " inf: "
+                + "n1"));
+        test.awaitLog(node, "events behind");
+        test.awaitSettled();
+
+        test.crm(node, "configure", "delete", "slow");
+        sh("touch /run/go; while pgrep -f '^/bin/sh /run/alert' >/dev/null; do sleep 1; done");
+
+        assertThat(sh("cat /run/alerted").lines().count()).isBetween(1L, 3L);
+    }
+
+    private String sh(String line) throws IOException {
+        var output = shell(line);
+        assertThat(output.exit()).as(output.text()).isZero();
+        return output.text();
+    }
+
+    private Output shell(String line) throws IOException {
+        return node.exec(List.of("env", "QUORATE_JAVA_OPTS=-Xmx384m",
+                "QUORATE_SETTINGS=" + test.cluster().folder(node).resolve("quorated.conf"),
+                "PATH=" + ClusterUnderTest.HOME.resolve("bin") + ":/usr/sbin:/usr/bin:/bin", "sh", "-c",
+                "cd " + node.disk() + " && " + line), QUICK);
     }
 
     /** Grows the configuration, and times the daily commands. */

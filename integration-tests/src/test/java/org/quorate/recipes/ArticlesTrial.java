@@ -25,12 +25,15 @@ import org.quorate.crmsh.lab.NamespaceLab;
 @SuppressWarnings("NullAway.Init") // Each test begins by setting its cluster up.
 class ArticlesTrial {
 
-    private static final Map<String, String> IN_THE_LAB = Map.of("172.16.0.222/16", Site.ADDRESS + "/24",
-            "172.16.0.222 ", Site.ADDRESS + " ", "172.16.0.224", "10.77.0.1", "172.16.0.225", "10.77.0.2",
-            "192.168.182.100", Site.ADDRESS, "192.168.182.141", "10.77.0.1", "192.168.182.142", "10.77.0.2",
+    private static final Map<String, String> IN_THE_LAB = Map.of("172.16.0.222/16",
+            TwoMachines.ADDRESS + "/24",
+            "172.16.0.222 ", TwoMachines.ADDRESS + " ", "172.16.0.224", "10.77.0.1", "172.16.0.225",
+            "10.77.0.2",
+            "192.168.182.100", TwoMachines.ADDRESS, "192.168.182.141", "10.77.0.1", "192.168.182.142",
+            "10.77.0.2",
             "ens160", "eth0", "/scripts/", "/usr/local/sbin/", "=/usr/bin", "=/usr/local/sbin");
 
-    private Site site;
+    private TwoMachines site;
 
     @AfterEach
     void end() {
@@ -39,11 +42,11 @@ class ArticlesTrial {
 
     @Test
     void theAzureEndpointFollowsAStopAndAPowerOff() throws IOException {
-        start(Site.NAMESPACES);
+        start(TwoMachines.NAMESPACES);
         var script = lines("002", 149, 254).replace("/var/log/", "/run/site/");
         for (var node : Map.of("n1", "n2", "n2", "n1").entrySet()) {
             install(node.getKey(), "/etc/init.d/AzureEndpoint", script.replace("VM1", node.getValue()));
-            install(node.getKey(), "/usr/local/sbin/azure", BundledScript.of(Site.class, "azure.sh"));
+            install(node.getKey(), "/usr/local/sbin/azure", BundledScript.of(TwoMachines.class, "azure.sh"));
         }
         site.importHaresources(lines("002", 139, 139).replace("VM1", "n1").strip());
         awaitEndpoint("n1");
@@ -59,10 +62,10 @@ class ArticlesTrial {
 
     @Test
     void theHavipsBalancerFollowsAPowerOff() throws IOException {
-        start(Site.MACHINES);
+        start(TwoMachines.MACHINES);
         site.httpd("start", "n1", "n2");
         site.importKeepalived(lines("003", 47, 94), lines("003", 95, 142));
-        var client = site.test.lab().poll(Site.ADDRESS, 80);
+        var client = site.test.lab().poll(TwoMachines.ADDRESS, 80);
         site.awaitAnswer(client, "n1");
 
         site.test.node("n1").kill9();
@@ -76,7 +79,7 @@ class ArticlesTrial {
     /** The master's file misspells both scripts. With that, keepalived fails the article's test too. */
     @Test
     void theAddressFollowsHttpdOnceTwoNamesAreMended() throws IOException {
-        start(Site.MACHINES);
+        start(TwoMachines.MACHINES);
         install("n1", "/usr/local/sbin/check_ht.sh", lines("004", 469, 473));
         for (var node : List.of("n1", "n2")) {
             install(node, "/usr/local/sbin/notify.sh", lines("004", 543, 562));
@@ -90,7 +93,7 @@ class ArticlesTrial {
                 lines("004", 478, 535).replace("check_h.", "check_ht.").replace("notufy", "notify")
                         .replace("interval 1", "interval 5"),
                 lines("004", 568, 617));
-        var client = site.test.lab().poll(Site.ADDRESS, 80);
+        var client = site.test.lab().poll(TwoMachines.ADDRESS, 80);
         site.awaitAnswer(client, "n1");
         site.test.await("the standby has stopped its httpd", ClusterUnderTest.START,
                 () -> !site.test.node("n2").exec("test", "-e", "/run/site/httpd.pid").succeeded());
@@ -103,7 +106,7 @@ class ArticlesTrial {
     }
 
     private void start(LabPlan plan) throws IOException {
-        site = new Site(plan);
+        site = new TwoMachines(plan);
         site.start();
     }
 

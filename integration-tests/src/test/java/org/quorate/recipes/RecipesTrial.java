@@ -24,7 +24,7 @@ class RecipesTrial {
 
     private static final Pattern CHOICE = Pattern.compile("<([^|\\n]*)\\|([^>\\n]*)>");
 
-    private Site site;
+    private TwoMachines site;
 
     @AfterEach
     void end() {
@@ -33,9 +33,9 @@ class RecipesTrial {
 
     @Test
     void aNotifyScriptStartsTheServerWhenTheMasterReboots() throws IOException {
-        start(Site.NAMESPACES);
+        start(TwoMachines.NAMESPACES);
         importKeepalived("notify.conf");
-        var client = site.test.lab().poll(Site.ADDRESS, 80);
+        var client = site.test.lab().poll(TwoMachines.ADDRESS, 80);
         site.awaitAnswer(client, "n1");
 
         site.shutDown("n1");
@@ -47,10 +47,10 @@ class RecipesTrial {
 
     @Test
     void twoMastersStandInForEachOther() throws IOException {
-        start(Site.NAMESPACES);
+        start(TwoMachines.NAMESPACES);
         site.httpd("start", "n1", "n2");
         importKeepalived("two-masters.conf");
-        var first = site.test.lab().poll(Site.ADDRESS, 80);
+        var first = site.test.lab().poll(TwoMachines.ADDRESS, 80);
         var second = site.test.lab().poll("10.77.0.101", 80);
         site.awaitAnswer(first, "n1");
         site.awaitAnswer(second, "n2");
@@ -66,10 +66,10 @@ class RecipesTrial {
 
     @Test
     void eachBalancerHasItsOwnServer() throws IOException {
-        start(Site.MACHINES);
+        start(TwoMachines.MACHINES);
         site.httpd("start", "n1", "n2");
         importKeepalived("own-server.conf");
-        var client = site.test.lab().poll(Site.ADDRESS, 80);
+        var client = site.test.lab().poll(TwoMachines.ADDRESS, 80);
         site.awaitAnswer(client, "n1");
 
         site.test.node("n1").kill9();
@@ -83,10 +83,10 @@ class RecipesTrial {
 
     @Test
     void aCheckThatStopsKeepalivedMovesTheAddress() throws IOException {
-        start(Site.MACHINES);
+        start(TwoMachines.MACHINES);
         site.httpd("start", "n1", "n2");
         importKeepalived("giving-up.conf");
-        var client = site.test.lab().poll(Site.ADDRESS, 80);
+        var client = site.test.lab().poll(TwoMachines.ADDRESS, 80);
         site.awaitAnswer(client, "n1");
 
         site.httpd("stop", "n1");
@@ -96,7 +96,7 @@ class RecipesTrial {
 
     @Test
     void aCloudEndpointFollowsAShutdownAndAPowerLoss() throws IOException {
-        start(Site.NAMESPACES);
+        start(TwoMachines.NAMESPACES);
         site.importHaresources("n1 Endpoint");
         awaitEndpoint("n1");
 
@@ -111,7 +111,7 @@ class RecipesTrial {
 
     @Test
     void aDatabaseOnDrbdFollowsAReboot() throws IOException {
-        site = new Site(MysqlDrbd.pair());
+        site = new TwoMachines(MysqlDrbd.pair());
         for (var node : site.test.lab().nodes()) {
             site.prepare(node);
         }
@@ -123,7 +123,7 @@ class RecipesTrial {
         database.start(site.test.cluster());
         site.test.mend();
         site.importHaresources("n1 drbddisk::mysql Filesystem::/dev/drbd0::/srv/mysql::ext4 "
-                + "mysqld " + Site.ADDRESS + "/24/eth0");
+                + "mysqld " + TwoMachines.ADDRESS + "/24/eth0");
         var writer = database.poll(site.test.lab());
         site.awaitAnswer(writer, "n1");
 
@@ -134,7 +134,7 @@ class RecipesTrial {
     }
 
     private void start(LabPlan plan) throws IOException {
-        site = new Site(plan);
+        site = new TwoMachines(plan);
         site.start();
     }
 

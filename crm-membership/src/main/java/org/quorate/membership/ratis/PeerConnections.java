@@ -1,5 +1,6 @@
 package org.quorate.membership.ratis;
 
+import org.apache.ratis.protocol.RaftPeer;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
@@ -63,16 +64,23 @@ final class PeerConnections {
      * it connects. New connections work at once.
      */
     void reconnect(NodeName node) {
-        var outage = new IOException("node " + node + " was away");
+        peers.idOf(node).ifPresent(this::drop);
+    }
+
+    void dropAll() {
+        peers.known().stream().map(RaftPeer::getId).filter(peer -> !peer.equals(server.getId()))
+                .forEach(this::drop);
+    }
+
+    private void drop(RaftPeerId peer) {
+        var outage = new IOException("the connections to " + peer + " are dropped");
         // Ratis waits 3 s for each old connection to drain, unless the thread is interrupted.
         Thread.currentThread().interrupt();
         try {
-            peers.idOf(node).ifPresent(peer -> {
-                server.getServerRpc().handleException(peer, outage, true);
-                submitter.reconnect(peer, outage);
-            });
+            server.getServerRpc().handleException(peer, outage, true);
+            submitter.reconnect(peer, outage);
         } catch (RuntimeException e) {
-            LOG.debug("connections to {} not replaced: {}", node, e.toString());
+            LOG.debug("connections to {} not replaced: {}", peer, e.toString());
         } finally {
             var _ = Thread.interrupted();
         }

@@ -31,6 +31,7 @@ final class ConfText {
     private final Map<String, String> parameters = new TreeMap<>();
     private final List<Line> lines = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
+    private final List<Problem> warnings = new ArrayList<>();
     /** The files that are being read, the outermost first. */
     private final List<String> reading = new ArrayList<>();
     private boolean isAbandoned;
@@ -52,7 +53,7 @@ final class ConfText {
     }
 
     /** The preprocessed lines and any errors. */
-    record Read(List<Line> lines, List<Problem> problems) {}
+    record Read(List<Line> lines, List<Problem> problems, List<Problem> warnings) {}
 
     private ConfText(String node, Files files) {
         this.node = node;
@@ -64,7 +65,7 @@ final class ConfText {
     static Read read(SavedText file, String node, Files files) {
         var text = new ConfText(node, files);
         text.file(file, 0);
-        return new Read(List.copyOf(text.lines), List.copyOf(text.problems));
+        return new Read(List.copyOf(text.lines), List.copyOf(text.problems), List.copyOf(text.warnings));
     }
 
     private void file(SavedText file, int depth) {
@@ -79,8 +80,9 @@ final class ConfText {
             begun = joined.isEmpty() ? number : begun;
             var said = withoutComment(raw).replace('\u00a0', ' ').strip();
             if (CURLY.matcher(said).find() && said.indexOf('"') < 0) {
-                problems.add(new Line(said, file.name(), number).problem("keepalived takes curly quotes as "
-                        + "part of the word; write straight ones: \""));
+                warnings.add(new Line(said, file.name(), number)
+                        .problem("curly quotes are part of the word, for keepalived too; write straight "
+                                + "ones: \""));
             }
             boolean goesOn = said.endsWith("\\");
             joined.append(goesOn ? said.substring(0, said.length() - 1) : said);

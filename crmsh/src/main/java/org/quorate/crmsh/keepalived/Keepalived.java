@@ -45,6 +45,7 @@ public final class Keepalived {
      */
     public static Imported read(NodeConfs confs, MachineFacts files) {
         var reader = new Keepalived(confs, files);
+        reader.findings.leftOut().addAll(confs.warnings());
         if (confs.problems().isEmpty()) {
             reader.all();
         }

@@ -12,6 +12,7 @@ public final class NodeConfs {
 
     private final List<NodeConf> machines = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
+    private final List<Problem> warnings = new ArrayList<>();
 
     private NodeConfs() {}
 
@@ -27,6 +28,7 @@ public final class NodeConfs {
             var text = ConfText.read(conf, node.value(), files);
             var parsed = ConfParser.parse(text.lines());
             read.problems.addAll(text.problems());
+            read.warnings.addAll(text.warnings());
             read.problems.addAll(parsed.problems());
             read.machines.add(new NodeConf(node, conf.name(), parsed.statements()));
         });
@@ -44,5 +46,9 @@ public final class NodeConfs {
     /** The errors found while reading. */
     List<Problem> problems() {
         return problems;
+    }
+
+    List<Problem> warnings() {
+        return warnings;
     }
 }

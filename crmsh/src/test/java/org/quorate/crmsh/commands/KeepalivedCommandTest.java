@@ -139,4 +139,13 @@ class KeepalivedCommandTest extends KeepalivedImporting {
         assertThat(String.join("\n", screen.out).replace("\"", ""))
                 .contains("chk ocf:quorate:Check").contains(expected.replace("\"", ""));
     }
+
+    @Test
+    void curlyQuotesAreWarnedOf() throws IOException {
+        var script = "vrrp_script chk {\n script \u201c/usr/bin/test -f x\u201d\n}\n";
+
+        runImport(script + instance("MASTER", 150, ""), instance("BACKUP", 100, ""));
+
+        assertThat(String.join("\n", screen.out) + screen.err).contains("curly quotes are part of the word");
+    }
 }

@@ -17,7 +17,7 @@ import org.quorate.crmsh.lab.Poller;
 /**
  * Two machines, n1 and n2, with a web server and a power switch. Balancers and DRBD need virtual machines.
  */
-final class Site implements AutoCloseable {
+final class TwoMachines implements AutoCloseable {
 
     static final LabPlan NAMESPACES = LabPlan.of("n1", "n2");
     static final LabPlan MACHINES = NAMESPACES.withMachines("n1", "n2");
@@ -26,7 +26,7 @@ final class Site implements AutoCloseable {
     final ClusterUnderTest test;
     private final PowerSwitch power;
 
-    Site(LabPlan plan) throws IOException {
+    TwoMachines(LabPlan plan) throws IOException {
         test = ClusterUnderTest.setUp(plan, List.of());
         power = new PowerSwitch(test.lab());
     }
@@ -46,7 +46,7 @@ final class Site implements AutoCloseable {
     }
 
     void prepare(LabNode node) throws IOException {
-        type(node.name(), BundledScript.of(Site.class, "site.sh"));
+        type(node.name(), BundledScript.of(TwoMachines.class, "site.sh"));
         PowerSwitch.install(node);
     }
 
