@@ -67,9 +67,15 @@ final class PeerConnections {
         peers.idOf(node).ifPresent(this::drop);
     }
 
-    void dropAll() {
+    /**
+     * Ratis would wait 6 s for its connections to a dead peer to drain. A pair cannot shoot until it has
+     * closed.
+     */
+    void closeServer() throws IOException {
+        division.close();
         peers.known().stream().map(RaftPeer::getId).filter(peer -> !peer.equals(server.getId()))
                 .forEach(this::drop);
+        server.close();
     }
 
     private void drop(RaftPeerId peer) {

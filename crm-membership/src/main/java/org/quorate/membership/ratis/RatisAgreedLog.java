@@ -282,22 +282,12 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         Thread.ofVirtual().start(() -> close(client));
         // A stalled disk blocks the server for ever. The node must still fall silent and exit.
         try {
-            return Thread.ofPlatform().name("log-close").daemon().start(this::closeServer)
+            return Thread.ofPlatform().name("log-close").daemon().start(() -> close(connections::closeServer))
                     .join(CLOSE_LIMIT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
-    }
-
-    /**
-     * Ratis would wait 6 s for its connections to a dead peer to drain. A pair cannot shoot until it has
-     * closed.
-     */
-    private void closeServer() {
-        close(division::close);
-        connections.dropAll();
-        close(server);
     }
 
     private static void close(Closeable part) {
