@@ -21,14 +21,19 @@ final class FencedBeforeTakeover implements Invariant {
 
     /** The nodes where each resource was started or promoted, and not yet seen to stop. */
     private final Map<ResourceId, SortedSet<NodeName>> holders = new TreeMap<>();
+    /** The target of each resource's latest migrate_to. */
+    private final Map<ResourceId, Machine> targets = new TreeMap<>();
 
     @Override
     public void begins(Machine machine, ActionId action, AgentCall call) {
         var resource = new ResourceId(call.resource());
         var known = holders.computeIfAbsent(resource, _ -> new TreeSet<>());
-        if (call.action() == AgentAction.MIGRATE_TO
-                && machine.world().machine(SimulatedAgentRun.target(call)).isPowered()) {
-            known.add(SimulatedAgentRun.target(call));
+        if (call.action() == AgentAction.MIGRATE_TO) {
+            var target = machine.world().machine(SimulatedAgentRun.target(call));
+            targets.put(resource, target);
+            if (target.isPowered()) {
+                known.add(target.name());
+            }
         }
         if (!machine.world().isClaim(call)) {
             return;
@@ -57,12 +62,11 @@ final class FencedBeforeTakeover implements Invariant {
         if (isGone && known != null) {
             known.remove(machine.name());
         }
-        if (operation.equals("migrate_to_0") && known != null) {
-            // The target may have booted meanwhile.
-            machine.world().machines().stream()
-                    .filter(target -> !target.name().equals(machine.name()))
-                    .filter(target -> target.services().active().containsKey(new ResourceId(resource)))
-                    .forEach(target -> known.add(target.name()));
+        var target = targets.get(new ResourceId(resource));
+        // The target may have booted meanwhile.
+        if (operation.equals("migrate_to_0") && known != null && target != null
+                && target.services().active().containsKey(new ResourceId(resource))) {
+            known.add(target.name());
         }
     }
 
