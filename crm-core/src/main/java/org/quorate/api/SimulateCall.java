@@ -1,5 +1,6 @@
 package org.quorate.api;
 
+import java.util.ArrayList;
 import java.time.InstantSource;
 import java.util.List;
 import org.quorate.cib.Cib;
@@ -46,12 +47,9 @@ final class SimulateCall {
         if (changes.size() > MOST_CHANGES) {
             throw new CallRefusal(Reply.INVALID, "suppose", "takes at most " + MOST_CHANGES + " changes");
         }
-        if (!control.view().quorum().isQuorate()) {
-            throw new CallRefusal(Reply.UNAVAILABLE, "",
-                    "this node has no quorum and decides nothing; ask a node that has it");
-        }
         var now = body.maybe("date").map(JsonAt::instant).orElseGet(clock::instant);
-        var before = control.state();
+        boolean isQuorate = control.view().quorum().isQuorate();
+        var before = isQuorate ? control.state() : control.alone().state();
         var rehearsal = new Rehearsal(before, now, body.list("failures", WhatIfJson::failure));
         var suppositions = new Suppositions(rehearsal, control.votersAtSetUp());
         body.maybe("configuration").map(ConfigurationJson::configuration).ifPresent(configuration -> {
@@ -65,7 +63,13 @@ final class SimulateCall {
             }
         });
         check(changes, rehearsal);
-        var warnings = suppositions.play(changes);
+        var all = new ArrayList<WhatIf>(changes);
+        var warnings = new ArrayList<String>();
+        if (!isQuorate) {
+            all.addFirst(new WhatIf.Quorum(WhatIf.Quorum.State.LOST));
+            warnings.add("this node has no quorum, and knows the others only as they last were");
+        }
+        warnings.addAll(suppositions.play(all));
         return RehearsedSimulation.of(before,
                 new RehearsedSimulation.Ending(rehearsal, warnings, suppositions.lacksQuorum(),
                         cib(rehearsal)));
