@@ -19,7 +19,7 @@ final class Restarting {
 
     static void advance(NodeStep step) {
         if (step.state.phase() instanceof Phase.Joining joining && joining.intent() == Intent.RESTART
-                && !step.holds().isReleasing()) {
+                && !step.holds().isReleasing() && step.state.stopgap().filter(Stopgap::isBusy).isEmpty()) {
             exit(step);
         }
         if (!(step.state.phase() instanceof Phase.In(var mine, var intent)) || intent != Intent.RESTART) {

@@ -33,6 +33,11 @@ public record Stopgap(LocalState local, SortedSet<ResourceId> served, Deciding d
         static final Deciding NEVER = new Deciding(-1, false, Long.MAX_VALUE);
     }
 
+    /** Whether an action runs. The daemon's exit would cut it short. */
+    boolean isBusy() {
+        return !local.actions().begun().isEmpty();
+    }
+
     /** What this node knows of the served resources on itself. */
     public SortedMap<ResourceId, ResourceOnNode> known() {
         var known = new TreeMap<ResourceId, ResourceOnNode>();

@@ -236,6 +236,8 @@ class SeedsSimulationTest {
             "2612905625, 2+1", "2612916569, 2+1",
             // A post-notification in flight was added again by every decision.
             "2613408469, 3",
+            // A daemon that served without a majority restarted in the middle of a stop.
+            "2613628823, 2+1",
             // Simulator bugs: a lease outlived its incarnation; a restart lengthened the quorum-grace; a new
             // voter was not upgraded; a resource that was found unexpectedly had a promise.
             "2612302387, 2+1", "2612304061, 2+1", "2612308073, 2+1", "2612301778, 3"})
