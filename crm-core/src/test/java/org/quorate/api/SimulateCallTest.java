@@ -10,7 +10,8 @@ class SimulateCallTest extends RoutesFixture {
     void withoutQuorumItStartsNothingAndSaysWhy() {
         post("/v1/edit",
                 """
-                {"edits": [{"edit": "put-resource", "resource": {"primitive": "web", "agent": "ocf:quorate:Dummy"}}]}""");
+                {"edits": [{"edit": "put-resource", "resource": {"primitive": "web",
+                 "agent": "ocf:quorate:Dummy"}}]}""");
         assertThat(post("/v1/simulate", "{}").body().line()).containsPattern("Start +web");
         control.loseQuorum();
 
