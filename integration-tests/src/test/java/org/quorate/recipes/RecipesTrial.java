@@ -62,6 +62,7 @@ class RecipesTrial {
 
         site.test.node("n2").kill9();
         site.awaitAnswer(second, "n1");
+        assertThat(site.type("n1", "cat /run/site/told")).contains("master", "backup");
     }
 
     @Test

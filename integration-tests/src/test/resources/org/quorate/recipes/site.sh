@@ -31,6 +31,11 @@ cat >bin/start-on-master <<'END'
 #!/bin/sh
 [ "$3" != MASTER ] || systemctl start httpd
 END
+printf '#!/bin/bash\nexit 0\n' >bin/all-is-well
+cat >bin/tell <<'END'
+#!/bin/sh
+echo "$1" >>/run/site/told
+END
 cat >bin/follow-state <<'END'
 #!/bin/sh
 case $1 in
@@ -69,6 +74,6 @@ status) if pgrep -x mariadbd >/dev/null; then echo running; else echo stopped &&
 *) exit 2 ;;
 esac
 END
-chmod 755 bin/systemctl bin/start-on-master bin/follow-state bin/give-up-without-httpd init.d/*
+chmod 755 bin/all-is-well bin/tell bin/systemctl bin/start-on-master bin/follow-state bin/give-up-without-httpd init.d/*
 mount --bind bin /usr/local/sbin
 mount --bind init.d /etc/init.d
