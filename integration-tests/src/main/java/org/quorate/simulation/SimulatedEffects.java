@@ -150,8 +150,8 @@ final class SimulatedEffects {
     }
 
     private boolean stoodStill(AgentCall call) {
-        return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE)
-                && isTooLate(new ResourceId(call.resource()));
+        return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE
+                || call.action() == AgentAction.MIGRATE_FROM) && isTooLate(new ResourceId(call.resource()));
     }
 
     private boolean isTooLate(ResourceId resource) {
