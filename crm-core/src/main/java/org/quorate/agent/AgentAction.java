@@ -24,6 +24,11 @@ public enum AgentAction {
         return word;
     }
 
+    /** Whether the action makes its node an owner, and so must not begin after the guardian's deadline. */
+    public boolean activates() {
+        return this == START || this == PROMOTE || this == MIGRATE_FROM;
+    }
+
     public static Optional<AgentAction> of(String word) {
         return Arrays.stream(values()).filter(action -> action.word.equals(word)).findFirst();
     }

@@ -147,11 +147,7 @@ final class Effects {
 
     /** Refuses to start or promote if this process has stalled beyond its deadline. */
     private void run(ActionId action, AgentCall call) {
-        boolean activates = switch (call.action()) {
-            case START, PROMOTE, MIGRATE_FROM -> true;
-            default -> false;
-        };
-        if (activates && isTooLateFor(call)) {
+        if (call.action().activates() && isTooLateFor(call)) {
             parts.inbox().accept(new NodeEvent.ActionEnded(action,
                     new AgentOutcome.CouldNotRun("this node stalled for longer than its lease"),
                     Duration.ZERO));

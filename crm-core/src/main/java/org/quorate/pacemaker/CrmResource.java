@@ -247,8 +247,8 @@ final class CrmResource {
         if (!(cluster.state().resource(id).on(node).activity() instanceof Activity.Active)) {
             return ToolStep.Says.NOTHING;
         }
-        var failure = MonitorFailure.of(cluster.state(), id, node, "failed with crm_resource "
-                + "--fail", cluster.now())
+        var failure = MonitorFailure.of(cluster.state(), id, node,
+                "failed with crm_resource --fail", cluster.now())
                 .orElseThrow(() -> new Refused(CrmExit.ERROR, id + " has no monitor on " + node
                         + " that could fail; add one, or restart the whole clone with --restart"));
         return new ToolStep.Submits(_ -> failure, ToolStep.Says.NOTHING);

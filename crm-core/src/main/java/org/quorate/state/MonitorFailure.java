@@ -26,13 +26,10 @@ public final class MonitorFailure {
                 .filter(last -> last.getKey().startsWith("monitor_") && !last.getKey().equals("monitor_0"))
                 .findFirst().map(last -> {
                     var result = new OpRecord(last.getValue().action(), ExitCode.ERROR.number(),
-                            OpRecord.Status.DONE,
-                            now, Duration.ZERO, why, "");
-                    var first = new Command.MonitorChanged(node, status.incarnation(), resource,
-                            last.getKey(), 1,
-                            result, now);
+                            OpRecord.Status.DONE, now, Duration.ZERO, why, "");
+                    var prefix = MonitorResults.prefix(node, status.incarnation(), resource, last.getKey());
                     return new Command.MonitorChanged(node, status.incarnation(), resource, last.getKey(),
-                            MonitorResults.lastSequence(state, first) + 1, result, now);
+                            MonitorResults.lastSequence(state, prefix) + 1, result, now);
                 });
     }
 }

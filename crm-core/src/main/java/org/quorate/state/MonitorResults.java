@@ -1,5 +1,8 @@
 package org.quorate.state;
 
+import org.quorate.model.ResourceId;
+import org.quorate.membership.Incarnation;
+import org.quorate.membership.NodeName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +32,7 @@ final class MonitorResults {
         var known = status.on(changed.node());
         if (node == null || !node.isMember() || !node.incarnation().equals(changed.incarnation())
                 || !isOfRecurring(known, changed)
-                || lastSequence(state, changed) >= changed.sequence()) {
+                || lastSequence(state, prefix(changed)) >= changed.sequence()) {
             return Applied.duplicate(state);
         }
         var isPromotedByOthers = isUnexpectedlyPromoted(state, known, changed);
@@ -77,12 +80,14 @@ final class MonitorResults {
      * late is ignored.
      */
     private static String prefix(Command.MonitorChanged changed) {
-        return "monitor/" + changed.node() + "/" + changed.incarnation() + "/" + changed.resource() + "/"
-                + changed.operation() + "/";
+        return prefix(changed.node(), changed.incarnation(), changed.resource(), changed.operation());
     }
 
-    static long lastSequence(ClusterState state, Command.MonitorChanged changed) {
-        var prefix = prefix(changed);
+    static String prefix(NodeName node, Incarnation incarnation, ResourceId resource, String operation) {
+        return "monitor/" + node + "/" + incarnation + "/" + resource + "/" + operation + "/";
+    }
+
+    static long lastSequence(ClusterState state, String prefix) {
         return state.keys().keys().stream().filter(key -> key.startsWith(prefix))
                 .mapToLong(key -> sequence(key.substring(prefix.length()))).max().orElse(0);
     }

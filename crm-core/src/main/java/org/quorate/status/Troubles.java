@@ -14,8 +14,6 @@ import org.quorate.state.OpRecord;
 public record Troubles(List<Warning> warnings, List<Failure> failures, List<String> unknownOn,
         List<String> blocked, List<Consent> consents) {
 
-    public static final Troubles NONE = new Troubles(List.of(), List.of(), List.of(), List.of(), List.of());
-
     /** A problem of an instance that still runs. */
     public record Warning(String node, String why) {}
 

@@ -3,7 +3,6 @@ package org.quorate.simulation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.dc.DcEvent;
@@ -150,8 +149,7 @@ final class SimulatedEffects {
     }
 
     private boolean stoodStill(AgentCall call) {
-        return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE
-                || call.action() == AgentAction.MIGRATE_FROM) && isTooLate(new ResourceId(call.resource()));
+        return call.action().activates() && isTooLate(new ResourceId(call.resource()));
     }
 
     private boolean isTooLate(ResourceId resource) {

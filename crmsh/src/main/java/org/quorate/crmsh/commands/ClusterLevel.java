@@ -46,8 +46,8 @@ final class ClusterLevel implements Level {
                 ShellCommand.of("health", "[sbd]", Arity.of(0, 2), new ClusterHealth(session)::run)
                         .withJson(),
                 ShellCommand
-                        .of("wait", "[[--timeout] <time>] [--settings "
-                                + "<file>]", Arity.of(0, 4), this::waitIdle)
+                        .of("wait", "[[--timeout] <time>] [--settings <file>]", Arity.of(0, 4),
+                                this::waitIdle)
                         .alias("wait_for_startup"),
                 ShellCommand.of("force-quorum", "[<cluster name>]", Arity.of(0, 1),
                         new ForceQuorumCommand(session)::run),
@@ -197,8 +197,8 @@ final class ClusterLevel implements Level {
     private void waitIdle(Arguments arguments) {
         var options = new CommandOptions(arguments, TIMEOUT + "=", SETTINGS + "=");
         if (options.words().size() > (options.value(TIMEOUT).isPresent() ? 0 : 1)) {
-            throw Refusal.usage(arguments.command() + ": expected an option, got "
-                    + "'" + options.words().getLast() + "'");
+            throw Refusal.usage(arguments.command() + ": expected an option, got '"
+                    + options.words().getLast() + "'");
         }
         var limit = options.words().stream().findFirst().map(ClusterLevel::limit)
                 .orElseGet(() -> limit(options, session.options().limit()));
@@ -216,8 +216,8 @@ final class ClusterLevel implements Level {
         var status = session.clusterStatus();
         var source = status.source();
         var quorum = status.quorum();
-        session.say("quorated " + source.version() + " runs on " + source.node() + ", "
-                + "cluster " + source.cluster());
+        session.say("quorated " + source.version() + " runs on " + source.node() + ", cluster "
+                + source.cluster());
         session.say("quorum: " + (quorum.isQuorate() ? "yes" : "NO") + ", lease: "
                 + Durations.text(quorum.leaseRemaining()) + " left, DC: " + quorum.dc().orElse("none"));
         quorum.voters().forEach(voter -> session.say("  " + voterLine(voter)));
@@ -228,8 +228,8 @@ final class ClusterLevel implements Level {
 
     /** Shows when a voter was last heard, and which nodes it hears. */
     static String voterLine(QuorumStatus.Vote voter) {
-        var heard = voter.heardAgo().map(ago -> "heard " + Durations.text(ago) + " ago").orElse("never "
-                + "heard");
+        var heard = voter.heardAgo().map(ago -> "heard " + Durations.text(ago) + " ago")
+                .orElse("never heard");
         var hears = voter.hears().orElse(List.of());
         return voter.node() + ": " + (voter.isSelf() ? "this node" : heard)
                 + (hears.isEmpty() ? "" : ", hears " + String.join(" ", hears));
@@ -250,7 +250,7 @@ final class ClusterLevel implements Level {
 
     private static Duration limit(String word) {
         return Durations.parse(word).filter(limit -> limit.isPositive() && limit.compareTo(LONGEST) <= 0)
-                .orElseThrow(() -> Refusal.usage("'" + word + "' is not a time of at most 10min (60s, 2min, "
-                        + "...)"));
+                .orElseThrow(() -> Refusal
+                        .usage("'" + word + "' is not a time of at most 10min (60s, 2min, ...)"));
     }
 }

@@ -67,7 +67,6 @@ final class CorosyncLevel implements Level {
             }
         }
         if (part.isEmpty() || part.equals("quorum")) {
-
             session.say("Quorate:        " + (quorum.isQuorate() ? "Yes" : "No"));
             session.say("Expected votes: " + quorum.voters().size());
             session.say("Total votes:    " + status.votes());

@@ -107,22 +107,22 @@ final class NodeLevel implements Level {
         }
         var state = String.join(", ", words);
         return node.isLastKnown()
-                ? (node.sight() == NodeLine.Sight.SILENT ? "not heard" : "heard") + " (last known "
-                        + "as " + state + ")"
+                ? (node.sight() == NodeLine.Sight.SILENT ? "not heard" : "heard")
+                        + " (last known as " + state + ")"
                 : state;
     }
 
     private void details(NodeLine node) {
         headline(node);
         node.life().ifPresent(life -> {
-            life.since().ifPresent(since -> session.say("\tsince " + since + ", "
-                    + "incarnation " + life.incarnation()));
+            life.since().ifPresent(since -> session
+                    .say("\tsince " + since + ", incarnation " + life.incarnation()));
             life.isolation().ifPresent(kind -> session.say("\tisolation: " + EnumWords.word(kind)));
         });
         node.attributes().forEach((name, value) -> session.say("\t" + Printable.line(name + "=" + value)));
         node.transients().forEach(
-                (name, value) -> session.say("\t" + Printable.line(name + "=" + value) + " (until it "
-                        + "leaves)"));
+                (name, value) -> session.say("\t" + Printable.line(name + "=" + value)
+                        + " (until it leaves)"));
     }
 
     private static void rename(Arguments arguments) {

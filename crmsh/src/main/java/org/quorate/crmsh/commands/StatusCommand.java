@@ -41,7 +41,9 @@ final class StatusCommand {
             session.say(new PacemakerTools(session).output("crm_mon", "-1", "--output-as", format));
             return;
         }
-        var status = show(session.clusterStatusJson(), arguments);
+        var json = session.clusterStatusJson();
+        var status = StatusJson.status(json);
+        show(json, status, arguments);
         while (arguments.has("--watch")) {
             long revision = status.source().revision();
             var reply = session.api().tryGetWithin(
@@ -51,9 +53,10 @@ final class StatusCommand {
                 session.say(""); // The terminal has already echoed ^C.
                 return;
             }
-            var next = session.api().accept(reply);
-            if (StatusJson.status(next).source().revision() != revision) {
-                status = show(next, arguments);
+            json = session.api().accept(reply);
+            status = StatusJson.status(json);
+            if (status.source().revision() != revision) {
+                show(json, status, arguments);
             }
         }
         if (!status.quorum().isQuorate()) {
@@ -88,11 +91,10 @@ final class StatusCommand {
         return String.join("\n", lines);
     }
 
-    private ClusterStatus show(JsonAt reply, Arguments arguments) {
-        var status = StatusJson.status(reply);
+    private void show(JsonAt reply, ClusterStatus status, Arguments arguments) {
         if (arguments.has("--json")) {
             session.say(reply.value());
-            return status;
+            return;
         }
         if (arguments.has("--watch")) {
             session.screen().clear();
@@ -101,6 +103,5 @@ final class StatusCommand {
         if (arguments.has("--watch")) {
             session.say("\nWatching; Ctrl-C ends it.");
         }
-        return status;
     }
 }

@@ -73,7 +73,7 @@ record StatusSections(ClusterStatus status, Paint paint) {
         return Printable.line(
                 (troubles.isEmpty() ? "CLUSTER OK: " : "CLUSTER WARN: " + String.join("; ", troubles) + "; ")
                         + status.votes() + " of " + status.nodes().size() + " nodes online, "
-                        + active(status.primitives()) + " of " + status.primitives().size() + " resources "
-                        + "active");
+                        + active(status.primitives()) + " of " + status.primitives().size()
+                        + " resources active");
     }
 }

@@ -92,8 +92,8 @@ final class StatusView {
         }
         return paint.as(Tone.WARNING, transition.isComplete()
                 ? "waiting"
-                : "working "
-                        + "(" + transition.done() + " of " + (transition.total() + transition.toCome())
+                : "working (" + transition.done() + " of "
+                        + (transition.total() + transition.toCome())
                         + " actions done)");
     }
 

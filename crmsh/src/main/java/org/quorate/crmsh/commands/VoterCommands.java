@@ -147,8 +147,8 @@ final class VoterCommands {
     }
 
     private static String setUp(Voter voter) {
-        return "quorated setup --join " + voter.name() + " --number " + voter.number() + " --out "
-                + "DIR " + peer(voter);
+        return "quorated setup --join " + voter.name() + " --number " + voter.number()
+                + " --out DIR " + peer(voter);
     }
 
     /** The value of a voter's {@code peer} line in the settings. */

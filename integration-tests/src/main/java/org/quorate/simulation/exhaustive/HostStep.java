@@ -337,7 +337,7 @@ final class HostStep extends HostSite {
 
     /** A daemon that was paused past its guardian's deadline starts and promotes nothing. */
     private boolean isTooLate(AgentCall call) {
-        return (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE)
+        return call.action().activates()
                 && machine.orders().isTooLateFor(new ResourceId(call.resource()), now);
     }
 
