@@ -1,6 +1,6 @@
 package org.quorate.api;
 
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -10,12 +10,11 @@ import org.quorate.agent.ExitCode;
 import org.quorate.agent.NearTimeout;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
-import org.quorate.model.MetaAttributes;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
+import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Role;
 import org.quorate.model.Suggestion;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Action;
@@ -25,21 +24,22 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
-import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Serving;
 import org.quorate.state.TermsChanges;
+import org.quorate.status.Places;
+import org.quorate.status.ResourceLine;
 import org.quorate.transition.Readiness;
 
 /** The state, the local view and the decision, read together for one API call. */
 record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision,
-        Optional<NoQuorumView> alone) {
+        Optional<NoQuorumView> alone, Instant at) {
 
     /** Reads the view first: its revision must not be newer than the state shown with it. */
     static ClusterSnapshot of(ClusterView control) {
         var view = control.view();
         var alone = view.quorum().isQuorate() ? Optional.<NoQuorumView>empty() : Optional.of(control.alone());
         var state = alone.map(NoQuorumView::state).orElseGet(control::state);
-        return new ClusterSnapshot(view, state, control.decision(state), alone);
+        return new ClusterSnapshot(view, state, control.decision(state), alone, control.at());
     }
 
     /** Whether the information about a node may be out of date. */
@@ -48,43 +48,18 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
                 && (!node.equals(view.node()) || alone.get().itself() == NoQuorumView.Itself.AS_LAST_KNOWN);
     }
 
-    /** Where a resource runs, or may run after a failure. */
-    record Running(NodeName node, Role role, ResourceOnNode known) {
-
-        boolean isFailing() {
-            return known.activity() instanceof Activity.Failing;
-        }
-
-        boolean isStopFailed() {
-            return known.activity() instanceof Activity.StopFailed;
-        }
-    }
-
-    List<Running> running(ResourceId primitive) {
-        var running = new ArrayList<Running>();
-        state.resource(primitive).nodes().forEach((node, known) -> {
-            var role = switch (known.activity()) {
-                case Activity.Unknown() -> Role.STOPPED;
-                case Activity.Inactive() -> Role.STOPPED;
-                case Activity.Active(var active) -> active;
-                case Activity.Failing(var failing, _) -> failing;
-                case Activity.StopFailed(var left) -> left;
-            };
-            if (role != Role.STOPPED || known.activity() instanceof Activity.StopFailed) {
-                running.add(new Running(node, role, known));
-            }
-        });
-        return running;
+    List<ResourceLine.Place> running(ResourceId primitive) {
+        return Places.of(state, primitive, this::isLastKnown);
     }
 
     /** A problem of a resource that is still running. */
     record Warning(NodeName node, String why) {}
 
     List<Warning> warnings(ResourceId primitive) {
-        return running(primitive).stream()
-                .flatMap(running -> running.known().operations().entrySet().stream()
+        return running(primitive).stream().map(place -> new NodeName(place.node()))
+                .flatMap(node -> state.resource(primitive).on(node).operations().entrySet().stream()
                         .flatMap(last -> warning(primitive, last.getKey(), last.getValue()).stream())
-                        .map(why -> new Warning(running.node(), why)))
+                        .map(why -> new Warning(node, why)))
                 .distinct().toList();
     }
 
@@ -124,7 +99,10 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
     }
 
     String meta(ResourceId id, String name, String otherwise) {
-        return MetaAttributes.unconditional(state.configuration(), id, name).orElse(otherwise);
+        var configuration = state.configuration();
+        return configuration.primitive(id).map(Resource.class::cast).or(() -> configuration.resource(id))
+                .map(resource -> new EffectiveAttributes(configuration, at).meta(resource).get(name))
+                .orElse(otherwise);
     }
 
     boolean isOn(ResourceId id, String meta, String otherwise) {
@@ -135,7 +113,8 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
     boolean isManaged(ResourceId id) {
         boolean resting = isOn(id, "maintenance", "false")
                 || OptionCatalog.isOn(state.configuration(), "maintenance-mode")
-                || running(id).stream().anyMatch(running -> nodeIs(running.node(), "maintenance"));
+                || running(id).stream()
+                        .anyMatch(running -> nodeIs(new NodeName(running.node()), "maintenance"));
         return isOn(id, "is-managed", "true") && !resting;
     }
 

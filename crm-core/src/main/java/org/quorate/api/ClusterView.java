@@ -1,5 +1,6 @@
 package org.quorate.api;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import org.quorate.membership.NodeName;
@@ -12,6 +13,11 @@ public interface ClusterView {
 
     /** How this daemon sees itself and its peers. */
     LocalView view();
+
+    /** The time at which date rules are evaluated. */
+    default Instant at() {
+        return Instant.now();
+    }
 
     /** The newest state that this node has applied. */
     ClusterState state();

@@ -100,7 +100,7 @@ final class NodeCalls {
                 .filter(id -> snapshot.state().configuration().resource(id).isPresent()
                         && !snapshot.isManaged(id))
                 .filter(id -> snapshot.running(id).stream()
-                        .anyMatch(running -> running.node().equals(snapshot.view().node())))
+                        .anyMatch(running -> running.node().equals(snapshot.view().node().value())))
                 .map(ResourceId::value).toList();
         if (!unmanaged.isEmpty()) {
             throw new CallRefusal(Reply.CONFLICT, "node " + snapshot.view().node(), String.join(", ",

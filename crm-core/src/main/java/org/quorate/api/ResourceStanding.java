@@ -1,5 +1,6 @@
 package org.quorate.api;
 
+import org.quorate.status.ResourceLine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -18,15 +19,15 @@ record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason
      * A one-sentence summary. It never reports a resource as healthy if it has failed, or if it should run
      * and does not.
      */
-    String headline(List<ClusterSnapshot.Running> running, DecisionView.Judgement judged) {
-        var places = running.stream().map(place -> place.node().value()).distinct().toList();
+    String headline(List<ResourceLine.Place> running, DecisionView.Judgement judged) {
+        var places = running.stream().map(ResourceLine.Place::node).distinct().toList();
         var wanted = judged.wanted().stream().map(place -> place.node().value()).distinct().toList();
         var is = places.isEmpty() ? id + " runs nowhere" : id + " runs on " + String.join(", ", places);
         if (!places.equals(wanted)) {
             return is + "; it should run "
                     + (wanted.isEmpty() ? "nowhere" : "on " + String.join(", ", wanted));
         }
-        if (running.stream().anyMatch(place -> place.isFailing() || place.isStopFailed())) {
+        if (running.stream().anyMatch(place -> place.health() != ResourceLine.Health.SOUND)) {
             return is + ", and has failed there";
         }
         return is + (places.isEmpty() && !isToRest(judged) ? ", though it should run" : ", as it should")

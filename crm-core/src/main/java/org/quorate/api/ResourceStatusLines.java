@@ -82,7 +82,7 @@ final class ResourceStatusLines {
     private ResourceLine line(ResourceId id, ResourceLine.Shape shape) {
         var container = snapshot.state().configuration().containerOf(id).map(found -> found.id().value());
         return new ResourceLine(id.value(), shape, container.orElse(""),
-                snapshot.running(id).stream().map(running -> place(snapshot, running)).toList(), troubles(id),
+                snapshot.running(id), troubles(id),
                 pending.getOrDefault(id, ""),
                 snapshot.state().resource(id).requests().stream().map(ResourceStatusLines::request).toList());
     }
@@ -106,20 +106,6 @@ final class ResourceStatusLines {
                         loss.facts().getOrDefault("attribute", ""), loss.facts().getOrDefault("value", "")));
         return new Troubles(warnings.toList(), failed, unknown, blocked.stream().map(control::words).toList(),
                 consents.toList());
-    }
-
-    static ResourceLine.Place place(ClusterSnapshot snapshot, ClusterSnapshot.Running running) {
-        var health = running.isFailing() ? ResourceLine.Health.FAILING : ResourceLine.Health.SOUND;
-        return new ResourceLine.Place(running.node().value(), running.role(),
-                running.isStopFailed() ? ResourceLine.Health.STOP_FAILED : health,
-                since(running.known()).map(OpRecord::at), snapshot.isLastKnown(running.node()));
-    }
-
-    private static Optional<OpRecord> since(ResourceOnNode known) {
-        var operations = known.operations();
-        return Optional.ofNullable(operations.get("promote_0"))
-                .or(() -> Optional.ofNullable(operations.get("start_0")))
-                .or(() -> Optional.ofNullable(operations.get(PROBE)));
     }
 
     private static void failures(NodeName node, ResourceOnNode known, List<Troubles.Failure> failed) {

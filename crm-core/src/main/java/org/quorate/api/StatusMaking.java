@@ -23,7 +23,7 @@ import org.quorate.status.TransitionStatus;
 import org.quorate.transition.Readiness;
 
 /** Makes the status from the agreed state, this node's view and the decision. */
-final class StatusMaking {
+public final class StatusMaking {
 
     private static final long LOG_WAIT_SHOWN_S = 2;
 
@@ -38,8 +38,11 @@ final class StatusMaking {
     }
 
     static Reply reply(ClusterView control, Instant now) {
-        return Reply.ok(Reply.fields()
-                .putAll(StatusJson.json(new StatusMaking(ClusterSnapshot.of(control), control).status(now))));
+        return Reply.ok(Reply.fields().putAll(StatusJson.json(of(control, now))));
+    }
+
+    public static ClusterStatus of(ClusterView control, Instant now) {
+        return new StatusMaking(ClusterSnapshot.of(control), control).status(now);
     }
 
     private ClusterStatus status(Instant now) {

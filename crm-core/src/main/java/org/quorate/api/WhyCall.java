@@ -1,5 +1,6 @@
 package org.quorate.api;
 
+import org.quorate.status.ResourceLine;
 import static org.quorate.codec.Json.list;
 import static org.quorate.codec.Json.object;
 
@@ -23,7 +24,7 @@ record WhyCall(ClusterView control) {
         var id = snapshot.known(asked);
         var node = call.query("node").map(snapshot::knownNode);
         var judged = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE);
-        var running = new ArrayList<ClusterSnapshot.Running>();
+        var running = new ArrayList<ResourceLine.Place>();
         snapshot.primitives(id).forEach(primitive -> running.addAll(snapshot.running(primitive)));
         var scores = new ArrayList<Json>();
         judged.nodes().forEach((name, score) -> {
@@ -38,8 +39,7 @@ record WhyCall(ClusterView control) {
         return Reply.ok(Reply.fields().put("resource", id.value())
                 .put("index", snapshot.state().position().index())
                 .put("running",
-                        list(running,
-                                each -> ResourceLineJson.json(ResourceStatusLines.place(snapshot, each))))
+                        list(running, ResourceLineJson::json))
                 .put("wanted", list(judged.wanted(), place -> object().put("node", place.node().value())
                         .put("role", place.role().word()).done()))
                 .put("why", list(judged.why(), reason -> Json.text(control.words(reason))))
@@ -49,7 +49,7 @@ record WhyCall(ClusterView control) {
                         .orElse(List.of())))));
     }
 
-    private List<String> says(ClusterSnapshot snapshot, ResourceId id, List<ClusterSnapshot.Running> running,
+    private List<String> says(ClusterSnapshot snapshot, ResourceId id, List<ResourceLine.Place> running,
             DecisionView.Judgement judged, List<NodeName> nodes) {
         if (snapshot.alone().isPresent()) {
             return saysAlone(snapshot, id, snapshot.alone().get());
@@ -74,7 +74,7 @@ record WhyCall(ClusterView control) {
      * misleading.
      */
     private static List<String> saysAlone(ClusterSnapshot snapshot, ResourceId id, NoQuorumView alone) {
-        var self = snapshot.view().node();
+
         var says = new ArrayList<String>();
         says.add("this node has no quorum and decides nothing; ask a node that has it");
         for (var primitive : snapshot.primitives(id)) {
@@ -85,7 +85,7 @@ record WhyCall(ClusterView control) {
                 says.add(primitive + " was last known to be stopped");
             }
             places.forEach(
-                    place -> says.add(primitive + (place.node().equals(self) && !snapshot.isLastKnown(self)
+                    place -> says.add(primitive + (!place.isLastKnown()
                             ? " runs here"
                             : " was last known to run on " + place.node())));
         }

@@ -8,6 +8,10 @@ import java.util.Optional;
 /** A whole CIB: its configuration and its status. */
 public final class Cib {
 
+    /** The attribute of a {@code node_state} that names its writer, and our daemon's name there. */
+    public static final String ORIGIN = "crm-debug-origin";
+    public static final String DAEMON = "quorated";
+
     private static final Element NONE = Element.of("none");
 
     private final Element root;
@@ -52,5 +56,10 @@ public final class Cib {
     /** The children of {@code <status>}, one per node. */
     public List<Element> nodeStates() {
         return status().children("node_state");
+    }
+
+    /** Whether a Quorate cluster wrote the status. */
+    public boolean isOfQuorate() {
+        return nodeStates().stream().anyMatch(state -> state.attribute(ORIGIN, "").equals(DAEMON));
     }
 }

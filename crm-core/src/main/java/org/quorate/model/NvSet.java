@@ -2,13 +2,13 @@ package org.quorate.model;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A set of name-value pairs (parameters, meta-attributes, properties, node attributes).
@@ -62,17 +62,21 @@ public record NvSet(String id, Score score, List<Rule> rules, SortedMap<String, 
         return new NvSet("", Score.ZERO, List.of(), new TreeMap<>(values));
     }
 
-    /** The value from the sets without rules. The highest score wins, then the first set. */
+    /** The precedence among one owner's sets: the highest score wins, then the first set. */
+    public static List<NvSet> strongestFirst(List<NvSet> sets) {
+        return sets.size() < 2
+                ? sets
+                : sets.stream().sorted(Comparator.comparing(NvSet::score).reversed()).toList();
+    }
+
+    /** The value from the sets without rules. */
     public static Optional<String> unconditional(List<NvSet> sets, String name) {
-        @Nullable
-        NvSet best = null;
-        for (var set : sets) {
-            if (set.rules.isEmpty() && set.values.containsKey(name)
-                    && (best == null || set.score.compareTo(best.score) > 0)) {
-                best = set;
+        for (var set : strongestFirst(sets)) {
+            if (set.rules.isEmpty() && set.values.containsKey(name)) {
+                return Optional.of(set.values.get(name));
             }
         }
-        return best == null ? Optional.empty() : Optional.ofNullable(best.values.get(name));
+        return Optional.empty();
     }
 
     /** Sets a value. A new name is printed last. */

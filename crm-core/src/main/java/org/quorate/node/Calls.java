@@ -52,11 +52,12 @@ final class Calls {
         var meta = new TreeMap<>(effective.meta(primitive));
         CloneFacts.of(state.cluster().configuration(), primitive.id(), primitive.id().value(),
                 state.cluster().resourceNodes().size()).ifPresent(facts -> meta.putAll(facts.meta()));
-        effective.operation(primitive, run.key()).map(effective::attributes).ifPresent(attributes -> {
-            var told = new TreeMap<>(attributes);
-            told.keySet().retainAll(List.of("role", "on-fail"));
-            meta.putAll(told);
-        });
+        effective.operation(primitive, run.key()).map(one -> effective.attributes(primitive, one))
+                .ifPresent(attributes -> {
+                    var told = new TreeMap<>(attributes);
+                    told.keySet().retainAll(List.of("role", "on-fail"));
+                    meta.putAll(told);
+                });
         meta.putAll(run.told());
         meta.keySet().removeAll(List.of(OperationTimes.DELAY, OperationTimes.ORIGIN, Fall.NAME));
         effective.operation(primitive, run.key()).map(op -> op.params().values().get(Fall.NAME))

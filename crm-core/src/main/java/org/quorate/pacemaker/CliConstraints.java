@@ -29,7 +29,7 @@ final class CliConstraints {
     CliConstraints(Given given, Files files) {
         this.given = given;
         this.files = files;
-        report = Report.of(files.cibOrLive(), files.cluster().now());
+        report = files.report();
     }
 
     /** A primitive in a clone stands for the clone. */

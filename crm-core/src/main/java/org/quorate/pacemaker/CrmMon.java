@@ -31,7 +31,7 @@ final class CrmMon {
     /** Produces one report. With {@code -d}, the client command calls this repeatedly. */
     static ToolStep run(Given given, Files files) {
         var format = format(given);
-        var report = Report.of(files.cibOrLive(), files.cluster().now());
+        var report = files.report();
         var display = MonitorView.of(given, files.zone(), format.equals("xml"));
         var fencings = files.cibFile().isPresent() ? List.<Fencing>of() : files.cluster().state().fencings();
         var text = new MonitorText(report, display, fencings);

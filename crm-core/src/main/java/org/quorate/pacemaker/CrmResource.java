@@ -92,7 +92,7 @@ final class CrmResource {
     }
 
     private Report report() {
-        return Report.of(files.cibOrLive(), files.cluster().now());
+        return files.report();
     }
 
     private String resource() {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
 import org.quorate.decision.fencing.Unclean;
@@ -30,15 +29,15 @@ final class CrmSimulate {
         var file = given.has("xml-pipe")
                 ? Optional.of(Invocation.INPUT)
                 : given.text("xml-file").or(files::cibFile);
-        var cib = file.map(files::cib).orElseGet(() -> LiveCib.of(files.cluster()));
-        var simulation = file.isPresent()
-                ? SavedStatus.simulate(cib, now, List.of())
-                : rehearsed(files.cluster());
+        var cib = file.map(files::cib);
+        var before = cib.map(read -> Report.of(read, now)).orElseGet(() -> Report.of(files.cluster()));
+        var simulation = cib.map(read -> SavedStatus.simulate(read, now, List.of()))
+                .orElseGet(() -> rehearsed(files.cluster()));
         var graph = given.text("save-graph").filter(path -> !files.call().files().containsKey(path));
         if (graph.isPresent()) {
             return new ToolStep.WritesFirst(graph.get(), ElementText.indented(graph(simulation.plan())));
         }
-        var says = ToolStep.Says.lines(lines(given, cib, simulation));
+        var says = ToolStep.Says.lines(lines(given, before, simulation));
         return given.text("save-output").<ToolStep>map(
                 path -> new ToolStep.Writes(path, ElementText.indented(simulation.cib().root()), says))
                 .orElse(says);
@@ -58,10 +57,10 @@ final class CrmSimulate {
                 new RehearsedSimulation.Ending(rehearsal, List.of(), !isQuorate, after));
     }
 
-    private static List<String> lines(Given given, Cib before, Simulation simulation) {
+    private static List<String> lines(Given given, Report before, Simulation simulation) {
         var now = simulation.decided().now();
         var lines = new ArrayList<>(List.of("Current cluster status:"));
-        lines.addAll(new ResourceLines(Report.of(before, now), MonitorView.RESOURCES).section());
+        lines.addAll(new ResourceLines(before, MonitorView.RESOURCES).section());
         lines.add("");
         if (given.has("show-scores")) {
             lines.add("Assignment Scores:");

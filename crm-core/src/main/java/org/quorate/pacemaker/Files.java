@@ -76,6 +76,11 @@ record Files(Invocation call, LocalCluster cluster, Surroundings around) {
         return cibFile().map(path -> cib(path)).orElseGet(() -> LiveCib.of(cluster));
     }
 
+    /** What runs where, by {@code CIB_file} or in the live cluster. */
+    Report report() {
+        return cibFile().map(path -> Report.of(cib(path), cluster.now())).orElseGet(() -> Report.of(cluster));
+    }
+
     Cib cib(String path) {
         var root = read(path, text(path));
         if (!root.is("cib")) {

@@ -3,14 +3,13 @@ package org.quorate.pacemaker;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.cib.Cib;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.cib.TicketCib;
+import org.quorate.decision.cib.StatusCib;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ResourceId;
 import org.quorate.pacemaker.LocalCluster.Quorum;
 
 /** Writes the live cluster as a Pacemaker CIB, with configuration and status. */
@@ -81,44 +80,24 @@ public final class LiveCib {
     }
 
     private Element nodeState(NodeName node) {
-        var state = Element.of("node_state", "id", id(node), "uname", node.value(), SavedStatus.ORIGIN,
-                SavedStatus.DAEMON);
-        boolean isReachable = cluster.isReachable(node);
-        // An unclean node is offline but expected. DRBD's handler polls until one of the two changes.
-        var seen = state.with("in_ccm", Boolean.toString(isReachable))
-                .with("crmd", isReachable ? "online" : "offline")
-                .with("join", isReachable ? "member" : "down")
-                .with("expected",
-                        cluster.isMember(node) || cluster.unclean().contains(node) ? "member" : "down");
-        return cluster.isMember(node) ? seen.withChildren(List.of(attributes(node), history(node))) : seen;
+        // DRBD's handler polls while a node is unclean.
+        var absence = cluster.isMember(node) || cluster.unclean().contains(node)
+                ? StatusCib.Presence.UNCLEAN
+                : StatusCib.Presence.OFFLINE;
+        var state = StatusCib.node(id(node), node,
+                cluster.isReachable(node) ? StatusCib.Presence.ONLINE : absence);
+        return cluster.isMember(node)
+                ? StatusCib.with(state, NodeValues.of(cluster, node), histories(node))
+                : state;
     }
 
-    private Element attributes(NodeName node) {
-        var set = "status-" + id(node);
-        var pairs = new ArrayList<Element>();
-        NodeValues.of(cluster, node).forEach((name, value) -> pairs
-                .add(Element.of("nvpair", "id", clean(set + "-" + name), "name", name, "value", value)));
-        return Element.of("transient_attributes", "id", id(node))
-                .withChild(Element.of("instance_attributes", "id", set).withChildren(pairs));
-    }
-
-    private static String clean(String text) {
-        return text.replaceAll("[^A-Za-z0-9_.-]", ".");
-    }
-
-    private Element history(NodeName node) {
+    private List<Element> histories(NodeName node) {
         var records = new ArrayList<Element>();
-        for (var resource : resources()) {
-            var known = cluster.state().resource(resource).on(node);
-            cluster.state().definition(resource).flatMap(
-                    primitive -> ResourceRecords.element(primitive, known, node, cluster.state().progress()))
-                    .ifPresent(records::add);
-        }
-        return Element.of("lrm", "id", id(node))
-                .withChild(Element.of("lrm_resources").withChildren(records));
-    }
-
-    private Set<ResourceId> resources() {
-        return cluster.state().resources().keySet();
+        var state = cluster.state();
+        state.resources().forEach((id, resource) -> state.definition(id)
+                .flatMap(primitive -> ResourceRecords.element(primitive, resource.on(node), node,
+                        state.progress()))
+                .ifPresent(records::add));
+        return records;
     }
 }

@@ -173,7 +173,7 @@ record MonitorXml(Report report, MonitorView display, List<Fencing> fencings) {
 
     private static Element primitive(Primitive primitive) {
         return withTarget(Element.of("resource", "id", Report.name(primitive), "resource_agent",
-                Report.agent(primitive), "role", Report.role(primitive).word()), primitive)
+                Report.agent(primitive), "role", Report.state(primitive)), primitive)
                 .with("active", is(!primitive.active().isEmpty()))
                 .with("orphaned", is(primitive.is(Flag.REMOVED)))
                 .with("blocked", is(primitive.is(Flag.BLOCKED)))

@@ -1,5 +1,8 @@
 package org.quorate.pacemaker;
 
+import org.quorate.model.ResourceId;
+import org.quorate.status.ResourceLine;
+import org.quorate.status.Places;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -35,6 +38,23 @@ record Report(Cluster cluster) {
         return new Report(Policy.read(cib, now));
     }
 
+    /** The live cluster. Roles and health are those of the status, whatever the histories suggest. */
+    static Report of(LocalCluster live) {
+        var report = of(LiveCib.of(live), live.now());
+        for (var primitive : report.cluster().primitives()) {
+            var places = Places.of(live.state(), new ResourceId(name(primitive)), _ -> false).stream()
+                    .filter(place -> primitive.active().stream()
+                            .anyMatch(node -> node.name().equals(place.node())))
+                    .toList();
+            if (!places.isEmpty()) {
+                primitive.status().role(places.getFirst().role());
+                primitive.status().failed(!primitive.status().isFailureIgnored()
+                        && places.stream().anyMatch(place -> place.health() != ResourceLine.Health.SOUND));
+            }
+        }
+        return report;
+    }
+
     /** A time as ctime(3) writes it. */
     static String time(Instant at, ZoneId zone) {
         return CTIME.format(at.atZone(zone));
@@ -43,7 +63,7 @@ record Report(Cluster cluster) {
     /** When the configuration last changed. Quorate's CIB has that in UTC, and Pacemaker's in local time. */
     String lastChange(ZoneId zone) {
         var written = cluster.cib().root().attribute("cib-last-written", "");
-        return written.isEmpty() || !SavedStatus.isOfQuorate(cluster.cib())
+        return written.isEmpty() || !cluster.cib().isOfQuorate()
                 ? written
                 : time(LocalDateTime.parse(written, CTIME).toInstant(ZoneOffset.UTC), zone);
     }
@@ -56,7 +76,7 @@ record Report(Cluster cluster) {
         return cluster.cib().section("crm_config").tree()
                 .filter(pair -> pair.attribute("name", "").equals(name))
                 .map(pair -> pair.attribute("value", "")).findFirst()
-                .filter(_ -> !SavedStatus.isOfQuorate(cluster.cib())).orElse(otherwise);
+                .filter(_ -> !cluster.cib().isOfQuorate()).orElse(otherwise);
     }
 
     long count(Predicate<Primitive> which) {
@@ -147,6 +167,18 @@ record Report(Cluster cluster) {
                 && isInPromotable(primitive)
                         ? Role.UNPROMOTED
                         : primitive.status().role();
+    }
+
+    /** The role, or what is being done to change it. */
+    static String state(Primitive primitive) {
+        return switch (primitive.status().pendingTask()) {
+            case "start" -> "Starting";
+            case "stop" -> "Stopping";
+            case "promote" -> "Promoting";
+            case "demote" -> "Demoting";
+            case "migrate_to", "migrate_from" -> "Migrating";
+            default -> role(primitive).word();
+        };
     }
 
     private static boolean isInPromotable(ScheduledResource resource) {

@@ -123,7 +123,7 @@ record ResourceLines(Report report, MonitorView display) {
                 : names.size() == 1 ? " " + names.getFirst() : " [ " + String.join(" ", names) + " ]";
         var role = Report.role(primitive);
         var state = !primitive.status().isFailed()
-                ? role.word()
+                ? Report.state(primitive)
                 : role == Role.PROMOTED ? "FAILED Promoted" : role == Role.STOPPED ? "Stopped" : "FAILED";
         var remarks = new ArrayList<String>();
         if (primitive.active().stream().anyMatch(node -> node.is(Node.Flag.UNCLEAN))) {

@@ -1,13 +1,13 @@
 package org.quorate.pacemaker;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
+import org.quorate.decision.cib.StatusCib;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.Role;
@@ -30,7 +30,7 @@ final class ResourceRecords {
     /** The exit code and status of a pending operation. */
     private static final int UNKNOWN = 193;
     private static final int PENDING = -1;
-    private static final String NO_TRANSITION = "00000000-0000-0000-0000-000000000000";
+    private static final String NO_TRANSITION = "0:0";
 
     private final Primitive primitive;
     private final List<Element> records = new ArrayList<>();
@@ -45,15 +45,9 @@ final class ResourceRecords {
         var history = new ResourceRecords(primitive);
         history.add(known);
         history.addPending(node, progress);
-        var agent = primitive.agent();
-        var element = Element.of("lrm_resource", "id", primitive.id().value(), "class", agent.standard(),
-                "type",
-                agent.type());
         return history.records.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        (agent.provider().isEmpty() ? element : element.with("provider", agent.provider()))
-                                .withChildren(history.records));
+                : Optional.of(StatusCib.history(primitive, history.records));
     }
 
     /**
@@ -110,13 +104,7 @@ final class ResourceRecords {
     }
 
     private void add(String key, OpRecord record, int expected, boolean isPast) {
-        var status = switch (record.status()) {
-            case DONE, PAUSED -> 0;
-            case TIMED_OUT -> 2;
-            case NOT_INSTALLED -> 7;
-            case COULD_NOT_RUN -> 4;
-        };
-        var element = record(key, record.exit(), status, expected,
+        var element = record(key, record.exit(), StatusCib.number(record.status()), expected,
                 record.action().number() + ":" + record.action().transition());
         element = element.with("last-rc-change", Long.toString(record.at().getEpochSecond()))
                 .with("exec-time", Long.toString(record.took().toMillis())).with("queue-time", "0");
@@ -128,26 +116,20 @@ final class ResourceRecords {
                 : element.with("exit-reason", record.exitReason()));
     }
 
-    /** Adds the first action without a result as pending. Callers wait until none is pending. */
+    /** Adds the action that runs, as the status does. */
     private void addPending(NodeName node, Progress progress) {
         progress.transition().actions().stream().filter(action -> !progress.hasEnded(action))
-                .sorted(Comparator.comparing(action -> action.id()))
                 .filter(action -> action.work() instanceof Run run && run.resource().equals(primitive.id())
-                        && run.node().equals(node) && !run.isRecurring())
+                        && run.node().equals(node) && !run.isRecurring()
+                        && action.after().stream().allMatch(progress::hasSucceeded))
                 .findFirst().ifPresent(action -> records.add(record(((Run) action.work()).key(), UNKNOWN,
                         PENDING, OK, action.id().number() + ":" + action.id().transition())));
     }
 
     private Element record(String key, int exit, int status, int expected, String transition) {
-        var cut = key.lastIndexOf('_');
-        var transitionKey = transition.equals(NO_TRANSITION)
-                ? "0:0:" + expected + ":" + NO_TRANSITION
-                : transition + ":" + expected + ":" + NO_TRANSITION;
-        var interval = key.substring(cut + 1);
-        return Element.of("lrm_rsc_op", "id", primitive.id() + "_" + key, "operation_key",
-                primitive.id() + "_" + key, "operation", key.substring(0, cut), "transition-key",
-                transitionKey, "transition-magic", status + ":" + exit + ";" + transitionKey, "call-id",
-                Integer.toString(records.size() + 1), "rc-code", Integer.toString(exit), "op-status",
-                Integer.toString(status), "interval", interval);
+        var element = StatusCib.operation(primitive.id() + "_" + key, primitive.id(), records.size() + 1,
+                transition, new StatusCib.Entry(key, exit, expected, status));
+        return element.with("transition-magic",
+                status + ":" + exit + ";" + element.attribute("transition-key", ""));
     }
 }

@@ -14,19 +14,13 @@ import org.quorate.policy.play.Simulation;
 /** A CIB that a Quorate cluster has written, for simulation by Pacemaker's rules. */
 public final class SavedStatus {
 
-    static final String ORIGIN = "crm-debug-origin";
-    static final String DAEMON = "quorated";
     private static final String STICKINESS = "resource-stickiness";
 
     private SavedStatus() {}
 
-    public static boolean isOfQuorate(Cib cib) {
-        return cib.nodeStates().stream().anyMatch(state -> state.attribute(ORIGIN, "").equals(DAEMON));
-    }
-
     /** Simulates any CIB. One of Quorate's gets the defaults that differ from Pacemaker's. */
     public static Simulation simulate(Cib cib, Instant now, List<Failure> failures) {
-        if (!isOfQuorate(cib)) {
+        if (!cib.isOfQuorate()) {
             return Simulation.of(cib, now, failures);
         }
         var made = Simulation.of(AssumedDigests.assume(with(cib, inForce(cib)), now), now, failures);
@@ -70,7 +64,7 @@ public final class SavedStatus {
 
     /** Gives a configuration the nodes of a status, with their ids. Quorate's nodes need no entry in it. */
     public static Element withMembers(Element configuration, Cib status) {
-        if (!isOfQuorate(status)) {
+        if (!status.isOfQuorate()) {
             return configuration;
         }
         var nodes = new LinkedHashMap<String, Element>();

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Durations;
 import org.quorate.model.MetaAttributes;
@@ -23,13 +23,26 @@ import org.quorate.model.ResourceId;
 
 /**
  * Resolves the attributes of a resource from defaults, parents and sets with rules. The precedence is
- * {@code rsc_defaults < clone < group < resource} and {@code op_defaults < operation}. Among the sets of one
- * owner the highest score wins, and among equal scores the first set.
+ * {@code rsc_defaults < clone < group < resource} and {@code op_defaults < operation}.
  */
 public final class EffectiveAttributes {
 
-    /** A placeholder for sets that are not evaluated per node, such as meta-attributes. */
-    private static final NodeFacts NOWHERE = new NodeFacts(new NodeName("nowhere"), new TreeMap<>());
+    /** What the rules in meta-attributes and defaults can test. They are not evaluated per node. */
+    private record Subject(Optional<Facts.Agent> agent,
+            Optional<Facts.Operation> operation) implements Facts {
+
+        static Subject of(Resource resource, Optional<Facts.Operation> operation) {
+            return new Subject(resource instanceof Primitive primitive
+                    ? Optional.of(new Facts.Agent(primitive.agent().standard(), primitive.agent().provider(),
+                            primitive.agent().type()))
+                    : Optional.empty(), operation);
+        }
+
+        @Override
+        public Optional<String> attribute(String name) {
+            return Optional.empty();
+        }
+    }
 
     private final Configuration configuration;
     private final Instant now;
@@ -43,20 +56,21 @@ public final class EffectiveAttributes {
         return configuration.groupOf(member);
     }
 
-    public SortedMap<String, String> meta(Primitive primitive) {
+    public SortedMap<String, String> meta(Resource resource) {
         var result = new TreeMap<String, String>();
-        add(result, configuration.rscDefaults(), NOWHERE);
-        containers(primitive.id()).forEach(container -> add(result, container.meta(), NOWHERE));
-        add(result, primitive.meta(), NOWHERE);
+        var facts = Subject.of(resource, Optional.empty());
+        AttributeSets.fill(result, resource.meta(), facts, now);
+        containers(resource.id()).forEach(outer -> AttributeSets.fill(result, outer.meta(), facts, now));
+        AttributeSets.fill(result, configuration.rscDefaults(), facts, now);
         return Collections.unmodifiableSortedMap(result);
     }
 
-    /** The group and clone of a resource, the outermost first. */
+    /** The group and clone of a resource, the innermost first. */
     private List<Resource> containers(ResourceId member) {
         var containers = new ArrayList<Resource>();
         for (var outer = configuration.containerOf(member); outer.isPresent(); outer = configuration
                 .containerOf(outer.get().id())) {
-            containers.addFirst(outer.get());
+            containers.add(outer.get());
         }
         return containers;
     }
@@ -77,16 +91,25 @@ public final class EffectiveAttributes {
     /** The parameters with which the agent runs on that node. */
     public SortedMap<String, String> parameters(Primitive primitive, NodeFacts node) {
         var result = new TreeMap<String, String>();
-        containers(primitive.id()).forEach(container -> add(result, params(container), node));
-        add(result, primitive.params(), node);
+        AttributeSets.fill(result, primitive.params(), node, now);
+        containers(primitive.id()).forEach(outer -> AttributeSets.fill(result, params(outer), node, now));
         return Collections.unmodifiableSortedMap(result);
     }
 
     /** The attributes of an operation ({@code timeout}, {@code on-fail}, ...). */
-    public SortedMap<String, String> attributes(Operation operation) {
-        var result = new TreeMap<String, String>();
-        add(result, configuration.opDefaults(), NOWHERE);
-        result.putAll(operation.attributes());
+    public SortedMap<String, String> attributes(Primitive primitive, Operation operation) {
+        return withDefaults(primitive, operation.key(), operation.attributes());
+    }
+
+    private SortedMap<String, String> withDefaults(Primitive primitive, String key, Map<String, String> own) {
+        var result = new TreeMap<>(own);
+        if (!configuration.opDefaults().isEmpty()) {
+            var cut = key.lastIndexOf('_');
+            var operation = new Facts.Operation(key.substring(0, cut),
+                    Duration.ofMillis(Long.parseLong(key.substring(cut + 1))));
+            AttributeSets.fill(result, configuration.opDefaults(),
+                    Subject.of(primitive, Optional.of(operation)), now);
+        }
         return Collections.unmodifiableSortedMap(result);
     }
 
@@ -96,10 +119,8 @@ public final class EffectiveAttributes {
     }
 
     private SortedMap<String, String> attributesOf(Primitive primitive, String key) {
-        var attributes = new TreeMap<String, String>();
-        add(attributes, configuration.opDefaults(), NOWHERE);
-        operation(primitive, key).ifPresent(operation -> attributes.putAll(operation.attributes()));
-        return attributes;
+        return withDefaults(primitive, key,
+                operation(primitive, key).<Map<String, String>>map(Operation::attributes).orElse(Map.of()));
     }
 
     /** The timing options of an operation. Defaults apply if it is not configured. */
@@ -129,17 +150,5 @@ public final class EffectiveAttributes {
                 .filter(operation -> !operation.interval().isZero()
                         || operation.attributes().containsKey("timeout"))
                 .min(Comparator.comparing(Operation::interval)).map(Operation::key);
-    }
-
-    /** Adds the sets whose rules match, the highest score last. */
-    private void add(SortedMap<String, String> result, List<NvSet> sets, NodeFacts node) {
-        var weakestFirst = new ArrayList<>(sets);
-        Collections.reverse(weakestFirst);
-        weakestFirst.sort(Comparator.comparing(NvSet::score));
-        for (var set : weakestFirst) {
-            if (set.rules().isEmpty() || set.rules().stream().anyMatch(r -> Rules.holds(r, node, now))) {
-                result.putAll(set.values());
-            }
-        }
     }
 }

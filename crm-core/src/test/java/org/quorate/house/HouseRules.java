@@ -41,7 +41,8 @@ final class HouseRules {
             Map.entry("pair", Set.of("model", "rules", "agent", "state", "decision")),
             Map.entry("node", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("pacemaker",
-                    Set.of("model", "rules", "agent", "state", "transition", "cib", "policy", "decision"))));
+                    Set.of("model", "rules", "agent", "state", "transition", "cib", "policy", "decision",
+                            "status"))));
 
     /** The other edge packages that each edge package may use. */
     private static final Map<String, Set<String>> EDGES = new TreeMap<>(

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.AgentXml;
 import org.quorate.membership.NodeName;
@@ -71,6 +72,36 @@ class CrmMonTest {
     void printsPacemakersLines(String options) throws IOException, InterruptedException {
         assertThat(lines(ours(options).out()))
                 .containsExactlyElementsOf(lines(run("/usr/sbin/crm_mon " + options)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, start", "a, stop", "a, migrate_to", "db, promote", "db, demote", "db, stop", "cp, start"})
+    void anActionUnderWayShowsAsInPacemaker(String resource, String task)
+            throws IOException, InterruptedException {
+        var pending = "<lrm_rsc_op id='p' operation_key='" + resource + "_" + task + "_0' operation='" + task
+                + "' transition-key='9:9:0:u' transition-magic='-1:193;9:9:0:u' call-id='99' rc-code='193'"
+                + " op-status='-1' interval='0'/>";
+        Files.writeString(cib, Files.readString(cib)
+                .replaceFirst("(<lrm_resource id=\"" + resource + "\"[^>]*>)", "$1" + pending));
+
+        assertThat(lines(ours("-1 -r").out())).containsExactlyElementsOf(lines(run("/usr/sbin/crm_mon -1 "
+                + "-r")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"quorated, Stopped (disabled)", "do_update_resource, Stopped"})
+    void setsOfOneScoreCountAsForTheClusterThatWroteTheStatus(String writer, String shown)
+            throws IOException {
+        Files.writeString(cib, """
+                <cib><configuration><nodes><node id="1" uname="n1"/></nodes><resources>
+                <primitive id="d" class="ocf" provider="heartbeat" type="Dummy">
+                <meta_attributes id="a"><nvpair name="target-role" value="Stopped"/></meta_attributes>
+                <meta_attributes id="b"><nvpair name="target-role" value="Started"/></meta_attributes>
+                </primitive></resources></configuration>
+                <status><node_state id="1" uname="n1" crm-debug-origin="WRITER"/></status></cib>
+                """.replace("WRITER", writer));
+
+        assertThat(ours("-1 -r").out()).contains("Dummy):\t " + shown + "\n");
     }
 
     @Test

@@ -46,6 +46,33 @@ class EffectiveAttributesTest {
     }
 
     @Test
+    void defaultsCanNameAnAgentOrAnOperation() {
+        var web = primitive(List.of(), List.of());
+        var configuration = Configuration.EMPTY.withResources(List.of(web))
+                .withRscDefaults(List.of(where(new Expression.OfAgent("", "", "other"), "priority", "1"),
+                        where(new Expression.OfAgent("", "", web.agent().type()), "priority", "2")))
+                .withOpDefaults(List.of(where(new Expression.OfOperation("stop", ""), "timeout", "70s")));
+
+        var attributes = new EffectiveAttributes(configuration, NOON);
+
+        assertThat(attributes.meta(web)).containsEntry("priority", "2");
+        assertThat(attributes.timeout(web, "stop_0")).hasSeconds(70);
+        assertThat(attributes.timeout(web, "start_0")).hasSeconds(20);
+    }
+
+    private static NvSet where(Expression test, String name, String value) {
+        return new NvSet("", Score.ZERO, List.of(new Rule("", Score.ZERO, "", test)),
+                new TreeMap<>(Map.of(name, value)));
+    }
+
+    @Test
+    void theWordForTheDefaultIsNoValue() {
+        var web = primitive(List.of(), List.of(NvSet.of(Map.of("ip", "#default"))));
+
+        assertThat(new EffectiveAttributes(Configuration.EMPTY, NOON).parameters(web, NODE)).isEmpty();
+    }
+
+    @Test
     void unsetOptionsUseTheDefaults() {
         var web = primitive(List.of(), List.of());
         var configuration = Configuration.EMPTY.withResources(List.of(web));

@@ -1,7 +1,9 @@
 package org.quorate.simulation;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
@@ -23,12 +25,15 @@ final class HealthyIsLeftAlone implements Invariant {
 
     /** When an ordered action last began or ended on each node. */
     private final Map<NodeName, Long> acted = new HashMap<>();
+    /** Actions that began and have no end. A daemon's death leaves one so, until a probe has looked. */
+    private final Set<Map.Entry<NodeName, String>> unfinished = new HashSet<>();
 
     @Override
     public void begins(Machine machine, ActionId action, AgentCall call) {
         var world = machine.world();
         var resource = new ResourceId(call.resource());
         if (call.action() != AgentAction.MONITOR) {
+            unfinished.add(Map.entry(machine.name(), call.resource()));
             acted.put(machine.name(), world.agenda().now());
         }
         boolean takesDown = call.action() == AgentAction.STOP || call.action() == AgentAction.DEMOTE;
@@ -41,6 +46,7 @@ final class HealthyIsLeftAlone implements Invariant {
 
     @Override
     public void ended(Machine machine, String operation, String resource, AgentOutcome outcome) {
+        unfinished.remove(Map.entry(machine.name(), resource));
         if (!operation.startsWith("monitor")) {
             acted.put(machine.name(), machine.world().agenda().now());
         }
@@ -56,7 +62,8 @@ final class HealthyIsLeftAlone implements Invariant {
         var promises = machine.promises();
         boolean wasBusy = acted.getOrDefault(machine.name(), Long.MIN_VALUE) >= promises.leaseEnd(resource)
                 - LEASE
-                || machine.services().isChanging(resource);
+                || machine.services().isChanging(resource)
+                || unfinished.contains(Map.entry(machine.name(), resource.value()));
         require(promises.isOver(resource, harm == Harm.PAUSED || wasBusy ? Promise::runs : Promise::lives),
                 () -> "the healthy " + resource + " is " + harm + " on " + machine + "; "
                         + promises.describe(resource));

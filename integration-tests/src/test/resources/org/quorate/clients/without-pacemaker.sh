@@ -2,7 +2,7 @@
 # usage: without-pacemaker.sh HOME
 # shellcheck shell=sh
 set -e
-for folder in /usr/sbin /usr/lib/pacemaker /etc /var/lib; do
+for folder in /usr/sbin /usr/local/sbin /usr/lib/pacemaker /etc /var/lib; do
     layer=/run/layers$folder
     mkdir -p "$layer/upper" "$layer/work"
     mount -t overlay overlay -o "lowerdir=$folder,upperdir=$layer/upper,workdir=$layer/work" "$folder"

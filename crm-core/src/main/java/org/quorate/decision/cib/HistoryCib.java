@@ -72,9 +72,7 @@ final class HistoryCib {
             // The instance has been demoted since. Policy takes a failed promote for the promoted role.
             history.add("demote_0", OK, OK, 0);
         }
-        var agent = resource.primitive().agent();
-        return Element.of("lrm_resource", "id", resource.id().value(), "class", agent.standard(), "provider",
-                agent.provider(), "type", agent.type()).withChildren(history.operations);
+        return StatusCib.history(resource.primitive(), history.operations);
     }
 
     /** The failed operation that the resource must recover from; empty if there is none. */
@@ -125,11 +123,10 @@ final class HistoryCib {
                 || (isProbe && FOUND_NOTHING.contains(record.exit()))
                         ? ERROR
                         : record.exit();
-        var status = record == null ? 0 : switch (record.status()) {
-            case DONE, PAUSED, COULD_NOT_RUN -> 0;
-            case TIMED_OUT -> 2;
-            case NOT_INSTALLED -> isProbe ? 0 : 7;
-        };
+        var ended = record == null ? OpRecord.Status.DONE : record.status();
+        var isPlainError = ended == OpRecord.Status.COULD_NOT_RUN
+                || (isProbe && ended == OpRecord.Status.NOT_INSTALLED);
+        var status = isPlainError ? 0 : StatusCib.number(ended);
         add(key, exit, isProbe ? NOT_RUNNING : OK, status);
     }
 
@@ -138,15 +135,11 @@ final class HistoryCib {
     }
 
     private void add(String key, int exit, int expected, int status) {
-        var cut = key.lastIndexOf('_');
         var call = operations.size() + 1;
-        operations.add(Element.of("lrm_rsc_op", "id",
-                resource + "-" + call + (exit == expected ? "" : "_last_failure_0"), "operation_key",
-                resource + "_" + key, "operation", key.substring(0, cut), "interval",
-                key.substring(cut + 1), "call-id", Integer.toString(call), "rc-code",
-                Integer.toString(exit), "op-status", Integer.toString(status), "transition-key",
-                call + ":0:" + expected + ":0", Digests.DEFINITION,
-                definition(key)));
+        operations.add(StatusCib
+                .operation(resource + "-" + call + (exit == expected ? "" : "_last_failure_0"),
+                        resource, call, call + ":0", new StatusCib.Entry(key, exit, expected, status))
+                .with(Digests.DEFINITION, definition(key)));
     }
 
     private String definition(String key) {

@@ -1,16 +1,17 @@
 package org.quorate.decision.cib;
 
 import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.quorate.cib.Element;
-import org.quorate.model.Score;
-import org.quorate.rules.ClusterOptions.StartFailure;
 import org.quorate.decision.situation.Availability;
+import org.quorate.decision.situation.FailureResponse;
 import org.quorate.decision.situation.NodeView;
 import org.quorate.decision.situation.Observed;
-import org.quorate.decision.situation.FailureResponse;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
+import org.quorate.model.Score;
+import org.quorate.rules.ClusterOptions.StartFailure;
 
 /** Writes one node's part of the status section: membership, fail counts and histories. */
 final class NodeStateCib {
@@ -18,33 +19,30 @@ final class NodeStateCib {
     private NodeStateCib() {}
 
     static Element element(Situation situation, NodeView node) {
-        var name = node.name().value();
         var isThere = node.isMember() && node.availability() != Availability.TO_BE_FENCED;
-        var state = isThere
-                ? Element.of("node_state", "id", name, "uname", name, "in_ccm", "true", "crmd", "online",
-                        "join", "member", "expected", "member")
-                : Element.of("node_state", "id", name, "uname", name, "in_ccm", "false", "crmd", "offline",
-                        "join", "down", "expected", "down");
-        return isThere
-                ? state.withChildren(List.of(attributes(situation, node), histories(situation, node)))
-                : state;
-    }
-
-    private static Element attributes(Situation situation, NodeView node) {
-        var pairs = new ArrayList<Element>();
+        var state = StatusCib.node(node.name().value(), node.name(),
+                isThere ? StatusCib.Presence.ONLINE : StatusCib.Presence.OFFLINE);
+        if (!isThere) {
+            return state;
+        }
+        var attributes = new LinkedHashMap<String, String>();
         if (node.availability() == Availability.LEAVING) {
-            pairs.add(pair("shutdown", "1"));
+            attributes.put("shutdown", "1");
         }
+        var histories = new ArrayList<Element>();
         for (var resource : situation.resources().values()) {
-            resource.history().on(node.name()).ifPresent(observed -> addCounts(situation, resource, observed,
-                    pairs));
+            resource.history().on(node.name()).ifPresent(observed -> {
+                addCounts(situation, resource, observed, attributes);
+                if (!observed.isUnknown()) {
+                    histories.add(HistoryCib.element(situation, node, resource, observed));
+                }
+            });
         }
-        return Element.of("transient_attributes")
-                .withChildren(List.of(Element.of("instance_attributes").withChildren(pairs)));
+        return StatusCib.with(state, attributes, histories);
     }
 
     private static void addCounts(Situation situation, ResourceView resource, Observed observed,
-            List<Element> pairs) {
+            Map<String, String> attributes) {
         observed.failures().forEach((key, failure) -> {
             if (resource.onFail(key) != FailureResponse.IGNORE) {
                 // Policy bans only the instance whose stop failed. The count keeps the others away too.
@@ -52,23 +50,9 @@ final class NodeStateCib {
                         ? situation.configuration().cloneOf(resource.id()).isPresent()
                         : key.startsWith("start_")
                                 && situation.options().startFailure() == StartFailure.FATAL;
-                pairs.add(pair("fail-count-" + resource.id() + "#" + key,
-                        (isFatal ? Score.INFINITY : new Score(failure.count())).toString()));
+                attributes.put("fail-count-" + resource.id() + "#" + key,
+                        (isFatal ? Score.INFINITY : new Score(failure.count())).toString());
             }
         });
-    }
-
-    private static Element pair(String name, String value) {
-        return Element.of("nvpair", "name", name, "value", value);
-    }
-
-    private static Element histories(Situation situation, NodeView node) {
-        var records = new ArrayList<Element>();
-        for (var resource : situation.resources().values()) {
-            resource.history().on(node.name()).filter(observed -> !observed.isUnknown())
-                    .ifPresent(observed -> records.add(HistoryCib.element(situation, node, resource,
-                            observed)));
-        }
-        return Element.of("lrm").withChildren(List.of(Element.of("lrm_resources").withChildren(records)));
     }
 }

@@ -31,9 +31,6 @@ import org.quorate.state.FeatureLevel;
  *
  * <p>Parameters are removed too, because the history says whether they changed. So are the nodes, because the
  * cluster has more than the configured ones.
- *
- * <p>Lists of sets are reversed. Among equal scores the daemon takes the first set, and {@code policy} the
- * last.
  */
 final class WholeConfiguration {
 
@@ -72,7 +69,7 @@ final class WholeConfiguration {
                 .withConstraints(withoutWeaker(configured.constraints()).stream()
                         .map(WholeConfiguration::withoutFencing).map(Layouts.REMOVED::in).toList())
                 .withProperties(List.of(properties(configured))).withOpDefaults(List.of())
-                .withRscDefaults(configured.rscDefaults().reversed().stream()
+                .withRscDefaults(configured.rscDefaults().stream()
                         .map(set -> set.withValues(forPolicy(set.values()))).toList())
                 .withFencing(List.of());
     }
@@ -117,10 +114,10 @@ final class WholeConfiguration {
                     .<Resource>map(whole -> Resource.Derived.of(derived.template(), primitive(whole)))
                     .orElse(derived);
             case Resource.Group group ->
-                new Resource.Group(group.id(), group.members(), List.of(), group.meta().reversed(),
+                new Resource.Group(group.id(), group.members(), List.of(), group.meta(),
                         group.extras());
             case Resource.Clone clone -> new Resource.Clone(clone.id(), clone.member(), clone.form(),
-                    List.of(), clone.meta().reversed(), clone.extras());
+                    List.of(), clone.meta(), clone.extras());
             case Resource.Template(var definition) -> new Resource.Template(
                     definition.withParams(List.of()).withOperations(List.of()).withMeta(List.of()));
             case Resource.Bundle _,Resource.Tag _ -> resource;
@@ -133,9 +130,9 @@ final class WholeConfiguration {
         var meta = isMultiplied ? own(whole) : effective(whole);
         var operations = new ArrayList<Operation>();
         whole.operations().stream().filter(operation -> !isForStopped(operation))
-                .forEach(operation -> operations.add(operation(operation)));
+                .forEach(operation -> operations.add(operation(whole, operation)));
         return new Resource.Primitive(whole.id(), whole.agent(), List.of(), meta, operations,
-                whole.utilization().reversed(), whole.extras());
+                whole.utilization(), whole.extras());
     }
 
     /** Instances inherit the clone's meta-attributes, so no defaults are filled in. */
@@ -146,7 +143,7 @@ final class WholeConfiguration {
         }
         primitive.meta()
                 .forEach(set -> sets.add(new NvSet("", set.score(), set.rules(), forPolicy(set.values()))));
-        return sets.reversed();
+        return sets;
     }
 
     private List<NvSet> effective(Resource.Primitive primitive) {
@@ -181,8 +178,8 @@ final class WholeConfiguration {
      * Replaces on-fail=fence. With fencing enabled, policy sees such a failure only if the node cannot be
      * fenced.
      */
-    private Operation operation(Operation operation) {
-        var attributes = new TreeMap<>(situation.attributes().attributes(operation));
+    private Operation operation(Resource.Primitive primitive, Operation operation) {
+        var attributes = new TreeMap<>(situation.attributes().attributes(primitive, operation));
         if (situation.options().fencing().enabled()
                 && attributes.getOrDefault("on-fail", "").equalsIgnoreCase("fence")) {
             attributes.put("on-fail", operation.name().equals("stop") ? "block" : "restart");

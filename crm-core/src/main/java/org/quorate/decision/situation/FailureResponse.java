@@ -18,7 +18,7 @@ public enum FailureResponse {
     public static FailureResponse of(Primitive primitive, String key, EffectiveAttributes attributes,
             ClusterOptions options) {
         return attributes.operation(primitive, key)
-                .flatMap(o -> Optional.ofNullable(attributes.attributes(o).get("on-fail")))
+                .flatMap(o -> Optional.ofNullable(attributes.attributes(primitive, o).get("on-fail")))
                 .flatMap(FailureResponse::parse).orElseGet(() -> byDefault(key, options));
     }
 

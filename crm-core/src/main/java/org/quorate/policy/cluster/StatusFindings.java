@@ -133,8 +133,8 @@ public final class StatusFindings {
         return isFailed;
     }
 
-    public void markFailed() {
-        isFailed = true;
+    public void failed(boolean changed) {
+        isFailed = changed;
     }
 
     /** Whether the recovery from its failure needs a stop. */

@@ -34,7 +34,7 @@ public final class FenceMarks {
                 .filter(machine -> !machine.status().isFailed() && machine.is(Flag.MANAGED))
                 .ifPresent(machine -> {
                     node.set(Node.Flag.REMOTE_NEEDS_RESET);
-                    machine.status().markFailed();
+                    machine.status().failed(true);
                     machine.status().markStopRequired();
                 });
     }
@@ -42,7 +42,7 @@ public final class FenceMarks {
     private static void fenceRemote(Cluster cluster, Node node, Reason why) {
         var connection = node.connection().orElse(null);
         if (connection != null && wasGuest(connection)) {
-            connection.status().markFailed();
+            connection.status().failed(true);
             connection.status().markStopRequired();
             return;
         }

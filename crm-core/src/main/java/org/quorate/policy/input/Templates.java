@@ -21,13 +21,14 @@ record Templates(Cib cib) {
                 .orElse(primitive);
     }
 
-    private static Element merge(Element template, Element primitive) {
+    private Element merge(Element template, Element primitive) {
         var attributes = new LinkedHashMap<>(template.attributes());
         attributes.putAll(primitive.attributes());
         attributes.remove("template");
         var children = new ArrayList<Element>();
-        template.children().stream().filter(child -> !child.is("operations")).forEach(children::add);
-        primitive.children().stream().filter(child -> !child.is("operations")).forEach(children::add);
+        for (var part : cib.isOfQuorate() ? List.of(primitive, template) : List.of(template, primitive)) {
+            part.children().stream().filter(child -> !child.is("operations")).forEach(children::add);
+        }
         var operations = operations(template, primitive);
         if (!operations.isEmpty()) {
             children.add(Element.of("operations").withChildren(operations));

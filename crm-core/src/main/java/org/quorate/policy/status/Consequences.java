@@ -68,7 +68,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
     /** The resource may still run on an offline node. */
     private void fenceLostNode(Primitive resource, Node node) {
         if (node.kind() == Node.Kind.GUEST) {
-            resource.status().markFailed();
+            resource.status().failed(true);
             resource.status().markStopRequired();
         } else if (!cluster.options().isFencingEnabled()) {
             return;
@@ -96,7 +96,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
         switch (onFail) {
             case IGNORE -> throw new IllegalStateException("an ignored failure has no consequences");
             case DEMOTE -> {
-                resource.status().markFailed();
+                resource.status().failed(true);
                 ResourceActions.require(cluster, resource, Task.DEMOTE, node, why);
             }
             case FENCE -> fence(node, resource, "it failed there");
@@ -149,7 +149,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
     }
 
     private static void markToStop(ScheduledResource resource) {
-        resource.status().markFailed();
+        resource.status().failed(true);
         resource.status().markStopRequired();
     }
 
@@ -158,7 +158,7 @@ record Consequences(Cluster cluster, Set<ScheduledResource> containersToStop) {
             case IGNORE -> {
                 // The resource is healthy.
             }
-            case DEMOTE, BLOCK -> resource.status().markFailed();
+            case DEMOTE, BLOCK -> resource.status().failed(true);
             case RESTART, RESET_REMOTE, RESTART_CONTAINER, BAN, STOP, STANDBY, FENCE -> markToStop(resource);
         }
     }

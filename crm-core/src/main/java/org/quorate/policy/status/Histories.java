@@ -140,7 +140,7 @@ final class Histories {
     private void stopContainers() {
         for (var container : histories.containersToStop()) {
             container.active().stream().findFirst().ifPresent(node -> {
-                container.status().markFailed();
+                container.status().failed(true);
                 container.status().markStopRequired();
                 ResourceActions.require(cluster, container, Task.STOP, node,
                         Reason.of(Reason.Kind.FAILED, "resource", container.id()));

@@ -88,7 +88,7 @@ record MigrationHistory(Cluster cluster, Records records) {
     }
 
     private static void demandRecovery(Primitive resource) {
-        resource.status().markFailed();
+        resource.status().failed(true);
         resource.status().markStopRequired();
         resource.clear(Flag.ALLOW_MIGRATE);
     }

@@ -94,7 +94,7 @@ final class OperationHistory {
 
     private static void distrustConnection(Node node) {
         node.connection().filter(connection -> connection.is(Flag.MANAGED)).ifPresent(connection -> {
-            connection.status().markFailed();
+            connection.status().failed(true);
             connection.status().markStopRequired();
         });
     }

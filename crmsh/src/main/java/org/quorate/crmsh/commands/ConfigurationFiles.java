@@ -110,9 +110,13 @@ final class ConfigurationFiles {
         if (ConfigurationEdits.apply(staging.now(), edits) instanceof EditResult.Edited(var result)) {
             problems.addAll(Validation.problems(result));
         }
-        return problems.stream().filter(problem -> parsed.problems().isEmpty()
-                || !places.define(ProblemLocator.blamed(problem))).limit(Limits.ERRORS).map(places::locate)
-                .toList();
+        problems.removeIf(
+                problem -> !parsed.problems().isEmpty() && places.define(ProblemLocator.blamed(problem)));
+        var shown = new ArrayList<>(problems.stream().limit(Limits.ERRORS).map(places::locate).toList());
+        if (problems.size() > Limits.ERRORS) {
+            shown.add(new Problem("the file", "has " + (problems.size() - Limits.ERRORS) + " more errors"));
+        }
+        return shown;
     }
 
     private void save(Arguments arguments) {

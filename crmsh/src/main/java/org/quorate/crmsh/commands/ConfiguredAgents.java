@@ -1,7 +1,6 @@
 package org.quorate.crmsh.commands;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,8 +104,7 @@ final class ConfiguredAgents {
     /** The arguments of {@code ra validate} and {@code ra test} for a primitive. */
     private static Arguments asTyped(Arguments arguments, Resource.Primitive primitive) {
         var values = new TreeMap<String, String>();
-        primitive.params().stream().sorted(Comparator.comparing(NvSet::score).reversed())
-                .forEach(set -> set.values().forEach(values::putIfAbsent));
+        NvSet.strongestFirst(primitive.params()).forEach(set -> set.values().forEach(values::putIfAbsent));
         if (values.values().stream().anyMatch(Secrets::isSealed)
                 || primitive.params().stream().anyMatch(set -> !set.rules().isEmpty())) {
             throw Refusal.because(primitive.id() + " has sealed parameters or rules, which only the nodes"

@@ -113,7 +113,7 @@ final class SimulateCommand {
     Simulation run(SimulateOptions options, String name, Cib cib) {
         var now = options.date().or(() -> Batch.recordedClock(cib)).orElseGet(clock::instant);
         check(options, cib, now);
-        if (SavedStatus.isOfQuorate(cib)) {
+        if (cib.isOfQuorate()) {
             session.screen().errorLine("note: a saved status is simulated by Pacemaker's rules; the cluster "
                     + "may hold a start back, and says so in crm simulate --live");
         }
