@@ -85,6 +85,8 @@ final class CorosyncTools {
                 keys.put(node + ".name", "(str) = " + voter.name());
                 keys.put(node + ".nodeid", "(u32) = " + files.cluster().id(voter.name()));
                 keys.put(node + ".ring0_addr", "(str) = " + host(voter.log()));
+                keys.put("runtime.members." + files.cluster().id(voter.name()) + ".status",
+                        "(str) = " + (files.around().heard().contains(voter.name()) ? "joined" : "left"));
             }
         }
         var wanted = given.text("get").map(List::of).orElse(given.rest());

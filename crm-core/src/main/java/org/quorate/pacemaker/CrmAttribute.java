@@ -51,14 +51,16 @@ final class CrmAttribute {
             this.word = word;
         }
 
-        static Scope of(String word) {
+        /** {@code --type} and {@code --lifetime} take each other's words. */
+        static Scope of(String given) {
+            var word = Map.of("reboot", "status", "forever", "nodes").getOrDefault(given, given);
             for (var scope : values()) {
                 if (scope.word.equals(word)) {
                     return scope;
                 }
             }
-            throw new Refused(CrmExit.USAGE,
-                    "there is no type '" + word + "'; there are status, nodes, crm_config");
+            throw new Refused(CrmExit.USAGE, "there is no type or lifetime '" + word
+                    + "'; there are reboot (status), forever (nodes) and crm_config");
         }
     }
 
@@ -85,7 +87,7 @@ final class CrmAttribute {
         var lifetime = given.text("lifetime").orElse("forever");
         return new CrmAttribute(given, files.cluster(),
                 PROMOTION + resource(given.text("resource"), files.call()),
-                scopeOf(lifetime)).step();
+                Scope.of(lifetime)).step();
     }
 
     /** The instances of an anonymous clone share one score per node. Their agents get no instance number. */
@@ -98,7 +100,7 @@ final class CrmAttribute {
     /** {@code --lifetime} overrides {@code --type}. Without either, a promotion score is transient. */
     private static Scope scope(Given given) {
         if (given.has("lifetime")) {
-            return scopeOf(given.needed("lifetime"));
+            return Scope.of(given.needed("lifetime"));
         }
         if (given.has("type")) {
             return Scope.of(given.needed("type"));
@@ -106,15 +108,6 @@ final class CrmAttribute {
         return given.has("promotion")
                 ? Scope.STATUS
                 : given.has("node") || given.has("utilization") ? Scope.NODES : Scope.CRM_CONFIG;
-    }
-
-    private static Scope scopeOf(String lifetime) {
-        return switch (lifetime) {
-            case "reboot" -> Scope.STATUS;
-            case "forever" -> Scope.NODES;
-            default -> throw new Refused(CrmExit.USAGE,
-                    "there is no lifetime '" + lifetime + "'; there are reboot and forever");
-        };
     }
 
     private ToolStep step() {
@@ -141,11 +134,13 @@ final class CrmAttribute {
                 : "scope=" + scope.word + "  name=" + name + " value=" + value);
     }
 
-    /** The options that Pacemaker's DC writes. Tools wait for them. */
+    /**
+     * The options that Pacemaker's DC writes. Tools wait for them, and choose their commands by the stack.
+     */
     private Optional<String> written() {
         return Optional
                 .ofNullable(
-                        Map.of("dc-version", Tools.VERSION, "cluster-infrastructure", "quorate").get(name))
+                        Map.of("dc-version", Tools.VERSION, "cluster-infrastructure", "corosync").get(name))
                 .filter(_ -> scope == Scope.CRM_CONFIG && !cluster.dc().isEmpty());
     }
 

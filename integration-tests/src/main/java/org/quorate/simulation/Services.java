@@ -108,9 +108,10 @@ final class Services {
         }
     }
 
+    /** A unique instance is exclusive even when demoted, so a false stop of it stays excused. */
     void demote(ResourceId resource) {
         if (promoted.remove(resource)) {
-            active.put(resource, Truth.HONEST);
+            active.merge(resource, Truth.HONEST, (before, honest) -> resource.isInstance() ? before : honest);
             changed();
         }
     }

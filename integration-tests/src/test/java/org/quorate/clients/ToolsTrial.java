@@ -1,5 +1,6 @@
 package org.quorate.clients;
 
+import java.util.function.Function;
 import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,10 +61,20 @@ class ToolsTrial {
     @Test
     @Order(1)
     void pcsDoesItsDailyWork() throws IOException {
+        runLines("pcs.txt", line -> List.of(("pcs " + line).split(" ", -1)));
+    }
+
+    @Test
+    @Order(2)
+    void sapHanaCheckmkAndSaltGetWhatTheyRead() throws IOException {
+        runLines("calls.txt", line -> List.of("sh", "-c", line));
+    }
+
+    private void runLines(String file, Function<String, List<String>> words) throws IOException {
         var wrong = new ArrayList<String>();
-        for (var line : BundledScript.of(ToolsTrial.class, "pcs.txt").lines().skip(1).toList()) {
+        for (var line : BundledScript.of(ToolsTrial.class, file).lines().skip(1).toList()) {
             var parts = line.split(" [=!]> ", 2);
-            var output = node.exec(List.of(("pcs " + parts[0]).split(" ", -1)), LIMIT);
+            var output = node.exec(words.apply(parts[0]), LIMIT);
             if (output.succeeded() == line.contains(" !> ")
                     || (parts.length > 1 && !Pattern.compile(parts[1]).matcher(output.text()).find())) {
                 wrong.add(line + "\n" + output.text());
@@ -147,7 +158,7 @@ class ToolsTrial {
                 "scrape_success\\{collector=\"corosync\"} 1", "corosync_quorate 1", "type=\"total_votes\"} 3",
                 "node=\"n2\",status=\"expected_up\",type=\"member\"} 1");
 
-        // Nagios' check_crm and Checkmk parse these lines. Debian has neither.
+        // Nagios' check_crm parses these lines. Debian does not have it.
         assertThat(must("env", "TZ=UTC", "crm_mon", "-1", "-r", "-f")).contains("Last updated: ", "3 nodes "
                 + "configured",
                 " resource instances configured", "Clone Set: s-clone [s] (promotable):")

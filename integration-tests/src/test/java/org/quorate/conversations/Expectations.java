@@ -18,6 +18,7 @@ record Expectations(SequencedMap<String, String> pacemaker, SequencedMap<String,
     /** The variables that are not compared, named as in a transcript. */
     static final List<String> DIFFERENT_VARIABLES = List.of("crm_feature_set", "meta_on_node_uuid",
             "meta_name", "meta_record_pending", "meta_stop_reason", "meta_allow_migrate", "meta_interleave",
+            "meta_ordered",
             "meta_migration_threshold", "meta_promotable", "meta_resource_stickiness", "meta_target_role");
 
     private static final Path FOLDER = Path

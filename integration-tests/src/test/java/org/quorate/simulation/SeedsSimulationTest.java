@@ -280,6 +280,8 @@ class SeedsSimulationTest {
             "2613728850, 3",
             // Simulator bug: a start that the death of its daemon had cut short counted as finished.
             "2613813847, 2+1",
+            // Simulator bug: a demotion ended the excuse of a unique instance whose stop was a lie.
+            "2613824345, 2+1",
             // Simulator bugs: a target that was off was an owner; a withdrawn promise still counted.
             "2612275386, 3", "2612268411, 2+1"})
     void whatASeedWithMigrationOnceFoundStaysMended(long seed, String shape) {

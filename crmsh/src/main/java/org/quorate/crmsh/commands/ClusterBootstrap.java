@@ -20,7 +20,7 @@ final class ClusterBootstrap {
     private static final int LOG_PORT = 7480;
     private static final int HEARTBEAT_PORT = 7481;
     private static final List<String> COMMON = List.of("--yes -y", "--quiet -q", "--interface -i=",
-            "--watchdog -w=", "--use-ssh-agent");
+            "--watchdog -w=", "--use-ssh-agent", "--no-overwrite-sshkey");
 
     private final Session session;
     private final Hosts hosts;
