@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>crmsh</artifactId>
   <packaging>jar</packaging>
@@ -12,14 +12,12 @@
     <dependency><groupId>org.quorate</groupId><artifactId>crm-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
-    <dependency><groupId>org.eclipse.elk</groupId><artifactId>org.eclipse.elk.alg.layered</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
-      <resource><directory>src/main/filtered</directory><filtering>true</filtering></resource>
       <resource><directory>../docs/man</directory><targetPath>org/quorate/crmsh/man</targetPath></resource>
     </resources>
     <plugins>

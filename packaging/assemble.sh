@@ -1,7 +1,7 @@
 #!/bin/sh
-# Assembles the distribution from the jars in a class path: assemble.sh ROOT CLASSPATH-FILE [FOLDER]
-# The output is target/quorate, or FOLDER. FOLDER gets no start-up caches, because they cost tests more time
-# than they save.
+# Assembles the distribution from the jars in a class path: assemble.sh ROOT CLASSPATH-FILE [FOLDER [RUNTIME]]
+# The output is target/quorate, or FOLDER. RUNTIME is a Java runtime to include. A FOLDER without one gets no
+# start-up caches, because they cost tests more time than they save.
 # Jars and caches go in a folder unique to this build. A running program has them open, and would crash if a
 # new version were copied over them.
 # The new tree is built beside the old one and swapped in, so that a running daemon keeps its files.
@@ -49,30 +49,37 @@ tr ':' '\n' <"$class_path_file" | while IFS= read -r jar; do
     [ -n "$jar" ] || continue
     name=${jar##*/}
     cp -p "$jar" "$new/lib/$build/$name"
-    echo "$build/$name" >>"$new/lib/quorated.jars"
     case $name in
-    ratis-* | log4j-*) ;;
-    *) echo "$build/$name" >>"$new/lib/crm.jars" ;;
+    ratis-* | log4j-*) programs=quorated ;;
+    crmsh-* | jline-* | commons-*) programs=crm ;;
+    *) programs='quorated crm' ;;
     esac
+    for program in $programs; do
+        echo "$build/$name" >>"$new/lib/$program.jars"
+    done
 done
-sed -i '/\/jline-/d; /\/crmsh-/d' "$new/lib/quorated.jars"
 
 copy_tree "$root/resource-agents/ocf/quorate" "$new/lib/ocf/resource.d/quorate"
 copy_tree "$root/resource-agents/helpers" "$new/lib/helpers"
 copy_tree "$root/resource-agents/guardian" "$new/lib/guardian"
 copy_tree "$root/config-examples" "$new/config-examples"
-copy_tree "$root/docs/man" "$new/docs/man"
+copy_tree "$root/docs" "$new/docs"
+cp -p "$root/README.md" "$new"
 for page in "$root"/docs/man/*.md "$root"/docs/man/agents/*.md; do
     name=$(sed -n '1s/^# \([^(]*\)(\([0-9]\)).*/\1.\2/p' "$page")
     mkdir -p "$new/share/man/man${name##*.}"
     awk -f "$root/packaging/man.awk" "$page" >"$new/share/man/man${name##*.}/$name"
 done
-echo "$jdk" >"$new/lib/java-home"
+if [ $# -eq 4 ]; then
+    copy_tree "$4" "$new/lib/$build/runtime"
+else
+    echo "$jdk" >"$new/lib/java-home"
+fi
 
 [ ! -e "$dist" ] || mv "$dist" "$dist.old"
 mv "$new" "$dist"
 rm -rf "$dist.old"
-if [ $# -ge 3 ]; then
+if [ $# -eq 3 ]; then
     give_second_names "$dist"
     exit 0
 fi

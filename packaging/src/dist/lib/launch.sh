@@ -20,8 +20,15 @@ find_home() {
 # $1 is the program's name.
 find_runtime() {
     cache=
-    built_with=
-    [ -r "$home/lib/java-home" ] && IFS= read -r built_with <"$home/lib/java-home"
+    build=
+    [ -r "$home/lib/build" ] && IFS= read -r build <"$home/lib/build"
+    if [ -r "$home/lib/java-home" ] && [ ! -d "$home/lib/$build/runtime" ]; then
+        IFS= read -r built_with <"$home/lib/java-home"
+    elif [ -d "$home/lib/kept/$build" ]; then
+        built_with=$home/lib/kept/$build # see package-hook
+    else
+        built_with=$home/lib/$build/runtime
+    fi
     if [ -n "${QUORATE_JAVA_HOME:-}" ] || [ ! -x "$built_with/bin/java" ]; then
         # shellcheck source-path=SCRIPTDIR source=jdk.sh
         . "$home/lib/jdk.sh"
@@ -32,8 +39,6 @@ find_runtime() {
     else
         jdk=$built_with
     fi
-    build=
-    [ -r "$home/lib/build" ] && IFS= read -r build <"$home/lib/build"
     if [ "$jdk" = "$built_with" ] && [ -r "$home/lib/$build/$1.aot" ]; then
         cache=-XX:AOTCache=$home/lib/$build/$1.aot
     fi

@@ -24,7 +24,7 @@ final class Build {
 
     private final Path root;
     private final List<Path> modules;
-    private final String version;
+
     private final Map<Path, Map<String, String>> shapes = new HashMap<>();
     private final List<SourceSet> sets = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
@@ -32,7 +32,7 @@ final class Build {
     Build(Path root, List<Path> modules) throws IOException {
         this.root = root;
         this.modules = modules;
-        this.version = Settings.version(root);
+
     }
 
     /** Returns and clears the progress messages. */
@@ -117,7 +117,7 @@ final class Build {
         if (outcome.compiled() > 0) {
             log.add("compiled " + outcome.compiled() + " files of " + root.relativize(set.sources()));
         }
-        ResourceFiles.copy(set, version);
+        ResourceFiles.copy(set);
         return outcome.shapes();
     }
 }

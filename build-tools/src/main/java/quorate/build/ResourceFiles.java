@@ -1,7 +1,6 @@
 package quorate.build;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -12,7 +11,7 @@ final class ResourceFiles {
 
     private ResourceFiles() {}
 
-    static void copy(SourceSet set, String version) throws IOException {
+    static void copy(SourceSet set) throws IOException {
         var kept = new HashSet<Path>();
         for (var resources : Settings.resources(set.module(), set.scope())) {
             if (!Files.isDirectory(resources.folder())) {
@@ -23,10 +22,7 @@ final class ResourceFiles {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
                     var copy = target.resolve(resources.folder().relativize(file).toString());
                     kept.add(copy);
-                    write(copy, resources.filtered()
-                            ? Files.readString(file).replace("${project.version}", version)
-                                    .getBytes(StandardCharsets.UTF_8)
-                            : Files.readAllBytes(file));
+                    write(copy, Files.readAllBytes(file));
                 }
             }
         }

@@ -17,10 +17,8 @@ final class Settings {
 
     private Settings() {}
 
-    /**
-     * A resource folder that appears below {@code target} on the class path. Filtering fills in the version.
-     */
-    record Resources(Path folder, String target, boolean filtered) {}
+    /** A resource folder that appears below {@code target} on the class path. */
+    record Resources(Path folder, String target) {}
 
     /** The main or test resource folders of a module. */
     static List<Resources> resources(Path module, SourceSet.Scope scope) throws IOException {
@@ -30,16 +28,12 @@ final class Settings {
         for (var i = 0; i < named.getLength(); i++) {
             var resource = (Element) named.item(i);
             found.add(new Resources(module.resolve(text(resource, "directory")).normalize(),
-                    text(resource, "targetPath"), text(resource, "filtering").equals("true")));
+                    text(resource, "targetPath")));
         }
         if (found.isEmpty()) {
-            found.add(new Resources(module.resolve("src/" + scope.name() + "/resources"), "", false));
+            found.add(new Resources(module.resolve("src/" + scope.name() + "/resources"), ""));
         }
         return found;
-    }
-
-    static String version(Path root) throws IOException {
-        return text(read(root.resolve("pom.xml")), "version");
     }
 
     static List<String> jvmFlags(Path root) throws IOException {

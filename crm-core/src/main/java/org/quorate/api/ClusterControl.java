@@ -46,11 +46,14 @@ public interface ClusterControl extends ClusterView {
     AgentCatalog agents();
 
     /**
-     * Asks a member's agents to validate the calls. Empty if it does not answer within 24 s.
+     * Asks a member's agents to validate the calls. Empty if it does not answer within 24 s. Without calls it
+     * answers with the problems of its machine.
      *
      * @param life identifies the run of its daemon
      */
     CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls);
+
+    Invitations invitations();
 
     /** Seals values so that only this cluster's nodes can read them. */
     Vault vault();

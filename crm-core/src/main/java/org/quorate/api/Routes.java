@@ -61,6 +61,9 @@ final class Routes {
         routes.put("POST", "/v1/cluster/restart", nodes::restart);
         routes.put("POST", "/v1/cluster/graces", nodes::graces);
         routes.put("POST", "/v1/cluster/voters", voters::change);
+        routes.put("POST", "/v1/cluster/token", voters::token);
+        routes.put("GET", "/v1/cluster/machines", _ -> MachinesCall.answer(control));
+        routes.put("POST", "/v1/secrets", secrets::values);
         routes.put("POST", "/v1/cluster/force-quorum", new ForceQuorumCall(control)::answer);
         new HistoryCalls(control, control.history(), clock).addTo(routes);
         return routes;

@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.quorate.agent.Vault;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -85,6 +86,21 @@ final class SecretCalls {
             }
         }
         throw new CallRefusal(Reply.CONFLICT, "configuration", "it keeps changing; try again");
+    }
+
+    /** Opens, checks or seals values apart from any resource, for a backup and its restoring. */
+    Reply values(Call call) {
+        var body = call.body("v", "key", "client", "open", "check", "seal");
+        var opened = new TreeMap<String, String>();
+        body.list("open", JsonAt::text)
+                .forEach(sealed -> vault.open(sealed).ifPresent(value -> opened.put(sealed, value)));
+        if (!opened.isEmpty()) {
+            LOG.info("secrets are shown user={} count={}", call.caller().user(), opened.size());
+        }
+        return Reply.ok(Reply.fields().put("opened", Json.texts(opened))
+                .put("foreign", Json.texts(body.list("check", JsonAt::text).stream()
+                        .filter(sealed -> vault.open(sealed).isEmpty()).toList()))
+                .put("sealed", Json.texts(body.list("seal", value -> vault.seal(value.text())))));
     }
 
     private static Parameter parameter(ClusterState state, JsonAt body) {

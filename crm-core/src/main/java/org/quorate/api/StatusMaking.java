@@ -109,7 +109,7 @@ public final class StatusMaking {
     private NodeLine node(NodeName name, List<NodeStatus> known) {
         var life = known.stream().findFirst().map(status -> new NodeLine.Life(status.presence(),
                 Optional.of(status.since()), status.incarnation().value(),
-                Optional.of(Owners.isolationOf(snapshot.state(), status))));
+                Optional.of(Owners.isolationOf(snapshot.state(), status)), status.traits().version()));
         return new NodeLine(name.value(),
                 known.isEmpty() ? NodeStatus.Kind.NODE : known.getFirst().traits().kind(),
                 life, snapshot.nodeIs(name, "standby") || snapshot.decision().isStandbyByFailure(name),

@@ -1,5 +1,6 @@
 package org.quorate.api;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -13,12 +14,15 @@ import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
+import org.slf4j.LoggerFactory;
 
 /** The API calls that manage the voter list. */
 final class VoterCalls {
 
     /** How long this node may take to catch up with the DC. */
     private static final Duration APPLY_LIMIT = Duration.ofSeconds(2);
+    private static final Duration TOKEN_LIFE = Duration.ofHours(1);
+    private static final Duration LONGEST_TOKEN_LIFE = Duration.ofDays(7);
 
     private final ClusterControl control;
     private final InstantSource clock;
@@ -47,6 +51,25 @@ final class VoterCalls {
         }
         return Reply.ok(CommandSubmitter.fields(effect)
                 .putUnlessEmpty("awaited", Json.list(awaited(name), VotersJson::json)));
+    }
+
+    /** Makes a token with which one machine can join. */
+    Reply token(Call call) {
+        var life = call.body("v", "key", "client", "life").maybe("life").map(JsonAt::duration)
+                .orElse(TOKEN_LIFE);
+        if (life.compareTo(Duration.ofSeconds(1)) < 0 || life.compareTo(LONGEST_TOKEN_LIFE) > 0) {
+            throw new CallRefusal(Reply.INVALID, "token", "lasts from 1 s to 7 days");
+        }
+        try {
+            var invitation = control.invitations().invite(life);
+            LoggerFactory.getLogger(VoterCalls.class).info("a token is made user={} "
+                    + "until={}", call.caller().user(),
+                    invitation.until());
+            return Reply.ok(Reply.fields().put("host", invitation.host()).put("token", invitation.token())
+                    .put("until", invitation.until().toString()));
+        } catch (IOException e) {
+            throw new CallRefusal(Reply.CONFLICT, "token", String.valueOf(e.getMessage()));
+        }
     }
 
     private static VoterChange change(JsonAt body, NodeName name) {

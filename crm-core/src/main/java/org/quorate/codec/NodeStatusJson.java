@@ -32,7 +32,7 @@ final class NodeStatusJson {
                 .put("isolation", EnumWords.word(traits.isolation()))
                 .put("featureLevel", traits.featureLevel())
                 .putUnlessEmpty("machine", traits.boot().machine())
-                .putUnlessEmpty("boot", traits.boot().id());
+                .putUnlessEmpty("boot", traits.boot().id()).putUnlessEmpty("version", traits.version());
         return traits.resetTakes().isZero()
                 ? fields.done()
                 : fields.put("resetTakes", Values.nanos(traits.resetTakes())).done();
@@ -48,6 +48,7 @@ final class NodeStatusJson {
     static Traits traits(JsonAt in) {
         return new Traits(in.field("kind").word(Kind.class), in.field("isolation").word(Isolation.class),
                 in.count("featureLevel"), new Boot(in.text("machine", ""), in.text("boot", "")),
-                in.has("resetTakes") ? Values.nanos(in, "resetTakes") : Duration.ZERO);
+                in.has("resetTakes") ? Values.nanos(in, "resetTakes") : Duration.ZERO,
+                in.text("version", ""));
     }
 }

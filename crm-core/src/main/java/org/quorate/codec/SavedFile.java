@@ -139,11 +139,23 @@ public record SavedFile(Kind kind, String text, List<Problem> problems) {
             throw new CodecException("is compressed, but not with gzip or bzip2; unpack it first", "");
         }
         if (begins(bytes, 'B', 'Z', 'h')) {
-            return unpacked(() -> new BZip2CompressorInputStream(new ByteArrayInputStream(bytes), true));
+            try {
+                return unpacked(() -> Bzip2.open(bytes));
+            } catch (NoClassDefFoundError e) {
+                throw new CodecException("is compressed with bzip2; unpack it first", "");
+            }
         }
         return begins(bytes, 0x1f, 0x8b)
                 ? unpacked(() -> new GZIPInputStream(new ByteArrayInputStream(bytes)))
                 : bytes;
+    }
+
+    /** Apart, because the daemon's class path lacks the library. */
+    private static final class Bzip2 {
+
+        static InputStream open(byte[] bytes) throws IOException {
+            return new BZip2CompressorInputStream(new ByteArrayInputStream(bytes), true);
+        }
     }
 
     private interface Unpacking {

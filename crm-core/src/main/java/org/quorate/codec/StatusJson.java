@@ -121,7 +121,7 @@ public final class StatusJson {
                 .put("presence", node.presence());
         node.life().ifPresent(life -> {
             life.since().ifPresent(since -> fields.put("since", since.toString()));
-            fields.put("incarnation", life.incarnation());
+            fields.put("incarnation", life.incarnation()).putUnlessEmpty("version", life.version());
             life.isolation().ifPresent(isolation -> fields.put("isolation", EnumWords.word(isolation)));
         });
         return fields.put("standby", node.isStandby()).put("maintenance", node.isInMaintenance())
@@ -136,7 +136,8 @@ public final class StatusJson {
         var life = in.maybe("presence").filter(presence -> !presence.text().equals(NodeLine.NEVER))
                 .map(presence -> new NodeLine.Life(presence.word(NodeStatus.Presence.class),
                         in.maybe("since").map(JsonAt::instant), in.whole("incarnation", 0),
-                        in.maybe("isolation").map(word -> word.word(NodeStatus.Isolation.class))));
+                        in.maybe("isolation").map(word -> word.word(NodeStatus.Isolation.class)),
+                        in.text("version", "")));
         return new NodeLine(in.text("node"),
                 in.maybe("kind").map(word -> word.word(NodeStatus.Kind.class)).orElse(NodeStatus.Kind.NODE),
                 life,

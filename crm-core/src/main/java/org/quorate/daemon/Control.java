@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.quorate.agent.AgentCall;
@@ -27,6 +26,7 @@ import org.quorate.api.NoQuorumView;
 import org.quorate.api.Punctuality;
 import org.quorate.codec.CommandCodec;
 import org.quorate.codec.OutcomeCodec;
+import org.quorate.daemon.enrolment.EnrolmentDesk;
 import org.quorate.decision.Explain;
 import org.quorate.executor.Pauses;
 import org.quorate.membership.Incarnation;
@@ -34,6 +34,7 @@ import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 import org.quorate.model.Printable;
+import org.quorate.model.Release;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
 import org.quorate.pair.ForcedQuorum;
@@ -59,8 +60,8 @@ final class Control implements ClusterControl {
     private final VoterAddresses places;
     private final ClusterHistory history;
     private final Supplier<Punctuality> punctuality;
-    private final AtomicLong revision = new AtomicLong(1);
-    private final List<Waiting> waiting = new ArrayList<>();
+    private final Revisions revisions = new Revisions();
+    private final EnrolmentDesk invitations;
     private final DecisionCache decisions = new DecisionCache(System::nanoTime);
     private final Alone alone;
     private final AtomicReference<QuorumLossRecord> quorumLoss = new AtomicReference<>(QuorumLossRecord.NONE);
@@ -77,8 +78,6 @@ final class Control implements ClusterControl {
     /** This node's agents, the vault for their secrets, the way to ask other nodes' agents, and pausing. */
     record Agents(AgentCatalog installed, Vault vault, InquiryDesk inquiries, Pauses pauses) {}
 
-    private record Waiting(long known, CompletableFuture<Long> change) {}
-
     Control(DaemonSettings settings, Parts parts, ClusterHistory history) {
         this.history = history;
         this.settings = settings;
@@ -93,17 +92,12 @@ final class Control implements ClusterControl {
         places = parts.places();
         punctuality = parts.punctuality();
         alone = parts.alone();
+        invitations = new EnrolmentDesk(settings, this);
     }
 
     /** Signals that the status has changed. */
     void touch() {
-        var now = revision.incrementAndGet();
-        List<Waiting> due;
-        synchronized (waiting) {
-            due = waiting.stream().filter(one -> one.known() != now).toList();
-            waiting.removeAll(due);
-        }
-        due.forEach(one -> one.change().complete(now));
+        revisions.advance();
     }
 
     /** Records whether this node holds its lease. */
@@ -162,7 +156,8 @@ final class Control implements ClusterControl {
                 : Math.max(0, lease - membership.clock().nanos());
         var quorum = new LocalView.Quorum(Duration.ofNanos(left),
                 places.voters(replicated.current()));
-        return new LocalView(settings.cluster(), settings.node(), Version.TEXT, revision.get(), quorum,
+        return new LocalView(settings.cluster(), settings.node(), Release.VERSION, revisions.current(),
+                quorum,
                 membership.log().leadership(), membership.view(), logFile());
     }
 
@@ -259,20 +254,12 @@ final class Control implements ClusterControl {
 
     @Override
     public CompletionStage<Long> changed(long known, Duration limit) {
-        var change = new CompletableFuture<Long>();
-        var one = new Waiting(known, change);
-        synchronized (waiting) {
-            if (revision.get() != known) {
-                return CompletableFuture.completedFuture(revision.get());
-            }
-            waiting.add(one);
-        }
-        return change.completeOnTimeout(known, limit.toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete((_, _) -> {
-                    synchronized (waiting) {
-                        waiting.remove(one);
-                    }
-                }).thenApply(_ -> revision.get());
+        return revisions.changed(known, limit);
+    }
+
+    @Override
+    public EnrolmentDesk invitations() {
+        return invitations;
     }
 
     @Override

@@ -2,10 +2,10 @@ package org.quorate.daemon;
 
 import java.io.IOException;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -44,6 +44,7 @@ final class Daemon implements AutoCloseable {
     /** Identifies this daemon process. */
     private final String life = UUID.randomUUID().toString();
     private final InquiryDesk inquiries;
+    private final MachineChecks machine;
     private final FileLock lock;
     private final HistoryStore history;
     private final LocalExecutor executor;
@@ -81,7 +82,7 @@ final class Daemon implements AutoCloseable {
         this.settings = settings;
         places = new VoterAddresses(settings.peers());
         Files.createDirectories(settings.folders().run());
-        lock = lock(settings);
+        lock = RunLock.ofDaemon(settings.folders().run());
         secure(settings);
         var sink = new AtomicReference<Effects>();
         var vault = new ClusterVault(ClusterKey.read(settings.security(), settings.cluster()));
@@ -89,7 +90,8 @@ final class Daemon implements AutoCloseable {
                 result -> with(sink, wired -> wired.agentEnded(result)),
                 result -> with(sink, wired -> wired.monitorEnded(result)),
                 (ticket, outcome) -> with(sink, wired -> wired.fenced(ticket, outcome))));
-        inquiries = new InquiryDesk(life, executor.validations(), this::log);
+        machine = new MachineChecks(settings);
+        inquiries = new InquiryDesk(life, executor.validations(), this::findings, this::log);
         history = HistoryStore.open(settings.folders().data().resolve("history"), InstantSource.system());
         replicated = new ReplicatedState(() -> listener().changed(), new EntryReaders(settings.node(), life,
                 new Narrator(Instant.now()), inquiries, executor, history));
@@ -182,13 +184,10 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    private static FileLock lock(DaemonSettings settings) throws IOException {
-        var lock = RunLock.take(settings.folders().run()).orElseThrow(() -> new IOException(
-                "another quorated runs with the run folder " + settings.folders().run()
-                        + "; stop it with 'crm cluster stop', or name another folder in the settings"));
-        lock.channel().truncate(0);
-        lock.channel().write(StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
-        return lock;
+    private List<String> findings() {
+        var state = replicated.current();
+        return machine.findings(state, state.voters().or(places.atSetUp(), Instant.now()).all(),
+                Instant.now());
     }
 
     private JoinGate joinGate() {
@@ -240,6 +239,7 @@ final class Daemon implements AutoCloseable {
     public void close() throws IOException {
         roles.ifPresent(RoleServer::close);
         api.close();
+        control.invitations().close();
         pair.close();
         voterKeeper.close();
         attributes.close();
@@ -287,6 +287,9 @@ final class Daemon implements AutoCloseable {
 
         @Override
         public void onEvent(MembershipEvent event) {
+            if (event instanceof MembershipEvent.Notice(var text)) {
+                machine.notice(text, Instant.now());
+            }
             router.route(event);
         }
     }

@@ -1,5 +1,6 @@
 package org.quorate.daemon;
 
+import java.util.function.Function;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,14 +27,22 @@ final class InquiryDesk {
     private static final Duration LIMIT = Duration.ofSeconds(24);
 
     private final String life;
-    private final Validations validations;
+    private final Function<List<AgentCall>, List<Objection>> objections;
     private final Supplier<AgreedLog> log;
     private final Map<String, CompletableFuture<Optional<List<Objection>>>> awaited;
 
-    /** @param life names this run of the daemon, so that a later run ignores replayed inquiries */
-    InquiryDesk(String life, Validations validations, Supplier<AgreedLog> log) {
+    /**
+     * Creates the desk.
+     *
+     * @param life names this run of the daemon, so that a later run ignores replayed inquiries
+     * @param machine answers an inquiry without calls
+     */
+    InquiryDesk(String life, Validations validations, Supplier<List<String>> machine,
+            Supplier<AgreedLog> log) {
         this.life = life;
-        this.validations = validations;
+        objections = calls -> calls.isEmpty()
+                ? machine.get().stream().map(why -> new Objection("", Objection.Kind.INVALID, why)).toList()
+                : validations.of(calls);
         this.log = log;
         awaited = new ConcurrentHashMap<>();
     }
@@ -47,7 +56,7 @@ final class InquiryDesk {
         var answer = new CompletableFuture<Optional<List<Objection>>>();
         awaited.put(id, answer);
         if (whom.equals(life)) {
-            Thread.startVirtualThread(() -> answer.complete(Optional.of(validations.of(calls))));
+            Thread.startVirtualThread(() -> answer.complete(Optional.of(objections.apply(calls))));
         } else {
             submit(new Command.Inquiry(id, whom, calls, Instant.now())).thenAccept(submission -> {
                 if (submission instanceof Submission.Refused) {
@@ -63,10 +72,10 @@ final class InquiryDesk {
     void heard(Command command) {
         if (command instanceof Command.Inquiry(var id, var whom, var calls, _) && whom.equals(life)) {
             Thread.startVirtualThread(
-                    () -> submit(new Command.InquiryAnswered(id, validations.of(calls), Instant.now())));
-        } else if (command instanceof Command.InquiryAnswered(var id, var objections, _)) {
+                    () -> submit(new Command.InquiryAnswered(id, objections.apply(calls), Instant.now())));
+        } else if (command instanceof Command.InquiryAnswered(var id, var answered, _)) {
             Optional.ofNullable(awaited.get(id))
-                    .ifPresent(answer -> answer.complete(Optional.of(objections)));
+                    .ifPresent(answer -> answer.complete(Optional.of(answered)));
         }
     }
 

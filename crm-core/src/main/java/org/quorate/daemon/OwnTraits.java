@@ -1,5 +1,7 @@
 package org.quorate.daemon;
 
+import org.quorate.state.FeatureLevel;
+import org.quorate.model.Release;
 import java.time.Duration;
 import java.util.Optional;
 import org.quorate.executor.GuardedWatchdog;
@@ -21,8 +23,8 @@ final class OwnTraits {
             Timings atStart) {
         var own = settings.peers().get(settings.node());
         return new NodeStatus.Traits(own == null ? NodeStatus.Kind.NODE : VoterAddresses.kind(own.role()),
-                isolation(watchdog.notice(), guardian, atStart), Version.FEATURE_LEVEL, BootNames.read(),
-                watchdog.notice().orElse(Duration.ZERO));
+                isolation(watchdog.notice(), guardian, atStart), FeatureLevel.NEWEST, BootNames.read(),
+                watchdog.notice().orElse(Duration.ZERO), Release.VERSION);
     }
 
     /** Without graces a watchdog counts only if it resets the machine within the isolation budget. */

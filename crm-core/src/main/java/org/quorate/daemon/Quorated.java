@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
+import org.quorate.daemon.enrolment.Enrol;
 import org.quorate.executor.PlainCheck;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Timings;
@@ -16,6 +17,7 @@ import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
+import org.quorate.model.Release;
 import org.quorate.model.Suggestion;
 import org.quorate.node.Leaving;
 import org.slf4j.Logger;
@@ -99,11 +101,12 @@ public final class Quorated {
                 yield 0;
             }
             case "--version" -> {
-                out.println("quorated " + Version.TEXT);
+                out.println("quorated " + Release.VERSION);
                 yield 0;
             }
             case "setup" -> new SetUp(out, err).run(args.subList(1, args.size()));
             case "rejoin" -> new Rejoin(out, err).run(args.subList(1, args.size()));
+            case "enrol" -> Enrol.run(args.subList(1, args.size()), System.in, err);
             case "--check" -> PlainCheck.run(args.subList(1, args.size()), System.getenv(), err);
             case "--train" -> Training.run(args.subList(1, args.size()), err);
             case "run" -> withSettings(args.isEmpty() ? args : args.subList(1, args.size()), this::serve);

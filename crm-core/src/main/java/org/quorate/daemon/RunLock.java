@@ -3,6 +3,7 @@ package org.quorate.daemon;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -17,6 +18,16 @@ final class RunLock {
     private static final Duration LOOK = Duration.ofMillis(20);
 
     private RunLock() {}
+
+    /** Takes the lock for a daemon, and writes its process id into the file. */
+    static FileLock ofDaemon(Path run) throws IOException {
+        var lock = take(run).orElseThrow(() -> new IOException("another quorated runs with the run "
+                + "folder " + run
+                + "; stop it with 'crm cluster stop', or name another folder in the settings"));
+        lock.channel().truncate(0);
+        lock.channel().write(StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
+        return lock;
+    }
 
     /** Takes the lock until its channel is closed. Empty if another daemon keeps holding it. */
     static Optional<FileLock> take(Path run) throws IOException {

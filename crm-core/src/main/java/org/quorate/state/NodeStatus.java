@@ -71,8 +71,14 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
      * @param boot the boot of its machine in which this daemon runs
      * @param resetTakes the longest time from the last feeding of its watchdog to the reset; zero without a
      *     watchdog
+     * @param version of its daemon, for display; empty for 0.1.0, which reported none
      */
-    public record Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes) {
+    public record Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes,
+            String version) {
+
+        public Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes) {
+            this(kind, isolation, featureLevel, boot, resetTakes, "");
+        }
 
         /** For a machine without a watchdog and with an unknown boot. */
         public Traits(Kind kind, Isolation isolation, int featureLevel) {

@@ -3,6 +3,8 @@ package org.quorate.status;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.quorate.state.Fencing;
 
 /**
@@ -34,6 +36,19 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
 
     public List<String> nodeNames() {
         return nodes.stream().map(NodeLine::name).toList();
+    }
+
+    /** The version that each member runs. One that reports none is older than 0.2.0. */
+    public SortedMap<String, String> versions() {
+        var versions = new TreeMap<String, String>();
+        nodes.stream().filter(NodeLine::isMember).forEach(node -> versions.put(node.name(),
+                node.life().map(NodeLine.Life::version).filter(text -> !text.isEmpty()).orElse("before "
+                        + "0.2.0")));
+        return versions;
+    }
+
+    public boolean hasMixedVersions() {
+        return versions().values().stream().distinct().count() > 1;
     }
 
     /** How many nodes are members, and not known to be silent. */

@@ -17,9 +17,9 @@ public record NodeLine(String name, NodeStatus.Kind kind, Optional<Life> life, b
 
     public static final String NEVER = "never";
 
-    /** The node's newest incarnation. */
+    /** The node's newest incarnation. Its version is empty if that is not known. */
     public record Life(NodeStatus.Presence presence, Optional<Instant> since, long incarnation,
-            Optional<NodeStatus.Isolation> isolation) {}
+            Optional<NodeStatus.Isolation> isolation, String version) {}
 
     /** How the telling node knows of this one. The last two occur only without quorum. */
     public enum Sight {

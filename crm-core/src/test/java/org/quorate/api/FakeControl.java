@@ -279,4 +279,9 @@ final class FakeControl implements ClusterControl {
     public CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls) {
         return CompletableFuture.completedFuture(Optional.of(List.of()));
     }
+
+    @Override
+    public Invitations invitations() {
+        return life -> new Invitations.Invitation("10.0.0.1", "secret.pin", Instant.EPOCH.plus(life));
+    }
 }

@@ -15,7 +15,7 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * {@code ./verify --upgrade}: upgrades a cluster node by node as quorated(8) describes, and uses it with
+ * {@code ./verify --upgrade}: upgrades a cluster node by node as docs/upgrade.md describes, and uses it with
  * mixed versions. It takes one node back, if that version can read the log, and then turns graces on. It is
  * not part of the normal build, because it needs a build of the earlier version.
  */

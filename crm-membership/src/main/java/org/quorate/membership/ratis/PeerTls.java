@@ -1,26 +1,20 @@
 package org.quorate.membership.ratis;
 
-import java.security.Signature;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -31,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.setup.Pem;
 import org.quorate.membership.setup.Security;
 
 /**
@@ -51,14 +46,14 @@ final class PeerTls {
     static GrpcTlsConfig of(Security.Secured files, UUID cluster, NodeName self, Calls calls)
             throws LogStartFailed {
         try {
-            var authority = certificate(files.authority());
-            var own = certificate(files.certificate());
+            var authority = Pem.certificate(Files.readString(files.authority()));
+            var own = Pem.certificate(Files.readString(files.certificate()));
             check(files, authority, own, cluster, self);
-            var key = privateKey(files.privateKey());
+            var key = Pem.privateKey(Files.readString(files.privateKey()));
             if (!isPair(key, own)) {
                 throw wrong("the private key does not belong to the certificate", files.privateKey());
             }
-            var keys = keyManager(key, own);
+            var keys = Pem.keyManager(key, own);
             var builder = GrpcTlsConfig.newBuilder();
             builder.setKeyManager(keys);
             builder.setTrustManager(new ClusterCaTrust(trustManager(authority), calls));
@@ -119,28 +114,6 @@ final class PeerTls {
     /** The common name. In a node's certificate it is the node name. */
     static String nameOf(X509Certificate certificate) {
         return certificate.getSubjectX500Principal().getName().replaceFirst("^CN=", "");
-    }
-
-    private static X509Certificate certificate(Path file) throws IOException, CertificateException {
-        try (var stream = Files.newInputStream(file)) {
-            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(stream);
-        }
-    }
-
-    private static PrivateKey privateKey(Path file) throws IOException, GeneralSecurityException {
-        var base64 = Files.readString(file).replaceAll("-----(BEGIN|END) PRIVATE KEY-----|\\s", "");
-        return KeyFactory.getInstance("EC")
-                .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(base64)));
-    }
-
-    private static KeyManager keyManager(PrivateKey key, X509Certificate certificate)
-            throws GeneralSecurityException, IOException {
-        var store = KeyStore.getInstance("PKCS12");
-        store.load(null, NO_PASSWORD);
-        store.setKeyEntry("node", key, NO_PASSWORD, new X509Certificate[]{certificate});
-        var factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, NO_PASSWORD);
-        return factory.getKeyManagers()[0];
     }
 
     private static X509TrustManager trustManager(X509Certificate authority)

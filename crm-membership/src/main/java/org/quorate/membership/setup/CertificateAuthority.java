@@ -2,24 +2,16 @@ package org.quorate.membership.setup;
 
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.UUID;
 import org.quorate.membership.NodeName;
 
@@ -28,7 +20,7 @@ import org.quorate.membership.NodeName;
  * itself (X.509 version 3, RFC 5280; EC keys on secp256r1). The JDK's only alternative is one keytool process
  * per step, which takes seconds for three nodes.
  */
-final class CertificateAuthority {
+public final class CertificateAuthority {
 
     /**
      * The DNS name in every node's certificate. Any holder of a certificate from the cluster's CA is a peer,
@@ -58,9 +50,9 @@ final class CertificateAuthority {
 
     private CertificateAuthority(String name) throws GeneralSecurityException {
         this.name = name;
-        keys = newKeys();
+        keys = Pem.newKeys();
         // keyUsage: keyCertSign and cRLSign are bits 5 and 6.
-        certificate = pem("CERTIFICATE", signed(name, keys.getPublic(), Instant.now(),
+        certificate = Pem.text("CERTIFICATE", signed(name, keys.getPublic(), Instant.now(),
                 extension(BASIC_CONSTRAINTS, Critical.YES,
                         Der.sequence(Der.yes(), Der.integer(BigInteger.ZERO))),
                 extension(KEY_USAGE, Critical.YES, Der.bits(1, (byte) 0b0000_0110))));
@@ -73,11 +65,11 @@ final class CertificateAuthority {
     }
 
     /** Loads the CA of an existing cluster from its folder. */
-    static CertificateAuthority open(Path folder) throws IOException {
+    public static CertificateAuthority open(Path folder) throws IOException {
         var file = folder.resolve("ca.pem");
         var key = Files.readString(folder.resolve("ca-key.pem"));
         try {
-            var own = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der(key)));
+            var own = Pem.privateKey(key);
             return new CertificateAuthority(NAME + clusterOf(file),
                     new KeyPair(certificate(file).getPublicKey(), own), Files.readString(file));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
@@ -100,21 +92,17 @@ final class CertificateAuthority {
     }
 
     private static X509Certificate certificate(Path file) throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+        try {
+            return Pem.certificate(Files.readString(file));
         } catch (GeneralSecurityException e) {
             throw new IOException(file + " is not a certificate: " + e.getMessage(), e);
         }
     }
 
-    private static byte[] der(String pem) {
-        return Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", ""));
-    }
-
     static CertificateAuthority make(Path folder, UUID cluster) throws IOException {
         try {
             var authority = new CertificateAuthority(NAME + cluster);
-            ClusterSetup.writePrivate(folder.resolve("ca-key.pem"), pem(authority.keys.getPrivate()));
+            ClusterSetup.writePrivate(folder.resolve("ca-key.pem"), Pem.text(authority.keys.getPrivate()));
             Files.writeString(folder.resolve("ca.pem"), authority.certificate);
             return authority;
         } catch (GeneralSecurityException e) {
@@ -129,23 +117,26 @@ final class CertificateAuthority {
 
     void issue(NodeName node, Path folder, Instant at) throws IOException {
         try {
-            var own = newKeys();
-            var signed = signed(node.value(), own.getPublic(), at,
-                    extension(ALTERNATIVE_NAME, Critical.NO, Der.sequence(Der.choice(DNS_NAME, TLS_NAME))),
-                    extension(EXTENDED_KEY_USAGE, Critical.NO,
-                            Der.sequence(Der.identifier(SERVER), Der.identifier(CLIENT))));
-            Files.writeString(folder.resolve("node.pem"), pem("CERTIFICATE", signed));
+            var own = Pem.newKeys();
+            Files.writeString(folder.resolve("node.pem"), certify(node.value(), own.getPublic(), at));
             Files.writeString(folder.resolve("ca.pem"), certificate);
-            ClusterSetup.writePrivate(folder.resolve("node-key.pem"), pem(own.getPrivate()));
+            ClusterSetup.writePrivate(folder.resolve("node-key.pem"), Pem.text(own.getPrivate()));
         } catch (GeneralSecurityException e) {
             throw new IOException("this JDK cannot make keys: " + e.getMessage(), e);
         }
     }
 
-    private KeyPair newKeys() throws GeneralSecurityException {
-        var generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"), random);
-        return generator.generateKeyPair();
+    /** The CA's own certificate, as PEM text. */
+    public String own() {
+        return certificate;
+    }
+
+    /** A certificate for a key that its holder has made, as PEM text. */
+    public String certify(String subject, PublicKey key, Instant at) throws GeneralSecurityException {
+        return Pem.text("CERTIFICATE", signed(subject, key, at,
+                extension(ALTERNATIVE_NAME, Critical.NO, Der.sequence(Der.choice(DNS_NAME, TLS_NAME))),
+                extension(EXTENDED_KEY_USAGE, Critical.NO,
+                        Der.sequence(Der.identifier(SERVER), Der.identifier(CLIENT)))));
     }
 
     private byte[] signed(String subject, PublicKey key, Instant at, byte[]... extensions)
@@ -177,15 +168,5 @@ final class CertificateAuthority {
             case YES -> Der.sequence(Der.identifier(identifier), Der.yes(), Der.octets(value));
             case NO -> Der.sequence(Der.identifier(identifier), Der.octets(value));
         };
-    }
-
-    private static String pem(PrivateKey key) {
-        return pem("PRIVATE KEY", key.getEncoded());
-    }
-
-    private static String pem(String kind, byte[] bytes) {
-        var lines = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
-        return "-----BEGIN " + kind + "-----\n" + lines.encodeToString(bytes) + "\n-----END " + kind
-                + "-----\n";
     }
 }

@@ -166,7 +166,7 @@ public final class ClusterSetup {
         return HexFormat.of().formatHex(bytes);
     }
 
-    static Path privateFolder(Path folder) throws IOException {
+    public static Path privateFolder(Path folder) throws IOException {
         Files.createDirectories(folder.toAbsolutePath().getParent());
         return Files.createDirectories(folder,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -3,6 +3,7 @@ package org.quorate.membership.setup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,6 +16,14 @@ import java.nio.file.StandardOpenOption;
 public final class DurableFile {
 
     private DurableFile() {}
+
+    /** Like {@link #replace}, for a file that only its owner may read. */
+    public static void replaceSecret(Path file, String text) throws IOException {
+        var successor = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(successor);
+        ClusterSetup.writePrivate(successor, "");
+        replace(file, text.getBytes(StandardCharsets.UTF_8));
+    }
 
     /** Returns when the new content is on disk. A failure leaves no temporary file. */
     public static void replace(Path file, byte[] content) throws IOException {

@@ -1,5 +1,7 @@
 package org.quorate.crmsh.commands;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.model.IpAddress;
 
 /**
@@ -19,6 +22,9 @@ final class ClusterBootstrap {
 
     private static final int LOG_PORT = 7480;
     private static final int HEARTBEAT_PORT = 7481;
+    /** The data folder of a node whose settings are in the usual place. */
+    static final String DATA = "/var/lib/quorate";
+    private static final int FIRST_TOKENS = 2;
     private static final List<String> COMMON = List.of("--yes -y", "--quiet -q", "--interface -i=",
             "--watchdog -w=", "--use-ssh-agent", "--no-overwrite-sshkey");
 
@@ -59,6 +65,9 @@ final class ClusterBootstrap {
         session.say("the keys and the CA are in " + setup + "; 'crm cluster join' needs them");
         nodes.forEach(node -> install(Hosts.HERE, node, options));
         start(nodes);
+        if (nodes.size() == 1) {
+            TokenCommand.print(session, FIRST_TOKENS, Json.object());
+        }
         options.value("--admin-ip")
                 .ifPresent(
                         ip -> hosts
@@ -68,9 +77,13 @@ final class ClusterBootstrap {
     }
 
     void join(Arguments arguments) {
-        var options = options(arguments, "--cluster-node -c=", "--arbiter");
+        var options = options(arguments, "--cluster-node -c=", "--arbiter", "--token=");
+        if (options.has("--token")) {
+            joinWithToken(options);
+            return;
+        }
         var seed = options.value("--cluster-node").orElseThrow(
-                () -> Refusal.usage("join: name the node that ran 'crm cluster init': -c [USER@]HOST"));
+                () -> Refusal.usage("join: paste a line of 'crm cluster token', or use ssh: -c [USER@]HOST"));
         var here = NewNode.probe(hosts, Hosts.HERE, options.values("--interface"), settings);
         hosts.run(seed, Hosts.line("test", "-d", setup.resolve("ca").toString()) + " || { "
                 + Hosts.line("echo",
@@ -78,10 +91,7 @@ final class ClusterBootstrap {
                                 + "; name the node that ran init, or use: crm cluster add")
                 + " >&2; exit 1; }").orRefuse();
         confirm(options, "Join the cluster of " + seed + " as " + here.setupWord() + "?");
-        var places = " " + Hosts.line(Stream
-                .concat(Stream.of(here.addresses().getFirst() + ":" + LOG_PORT),
-                        here.addresses().stream().map(address -> address + ":" + HEARTBEAT_PORT))
-                .toArray(String[]::new));
+        var places = " " + places(here);
         var added = hosts.run(seed, hosts.crm("cluster", "add", "--json", here.name())
                 + (options.has("--arbiter") ? " arbiter" : "") + places).orRefuse();
         var voter = JsonAt.root(Json.read(added.bytes())).field("awaited").items().getFirst();
@@ -100,11 +110,48 @@ final class ClusterBootstrap {
         start(List.of(here));
     }
 
+    private static String places(NewNode node) {
+        return Hosts.line(Stream.concat(Stream.of(node.addresses().getFirst() + ":" + LOG_PORT),
+                node.addresses().stream().map(address -> address + ":" + HEARTBEAT_PORT))
+                .toArray(String[]::new));
+    }
+
+    private void joinWithToken(CommandOptions options) {
+        var host = Stream.concat(options.words().stream(), options.values("--cluster-node").stream())
+                .toList();
+        if (host.size() != 1) {
+            throw Refusal.usage("join: expected HOST --token TOKEN, as 'crm cluster token' prints it");
+        }
+        var here = NewNode.probe(hosts, Hosts.HERE, options.values("--interface"), settings);
+        var enrolled = hosts.run(Hosts.HERE,
+                Hosts.program("quorated", "enrol", settings.toString(), isUsualPlace() ? DATA : "data",
+                        host.getFirst(), here.name(), options.has("--arbiter") ? "arbiter" : "node")
+                        + " " + places(here) + watchdogLine(options),
+                options.value("--token").orElse("").getBytes(StandardCharsets.UTF_8));
+        if (enrolled.exit() != 0) {
+            throw Refusal.because("not joined: " + enrolled.error());
+        }
+        start(List.of(here));
+    }
+
+    private boolean isUsualPlace() {
+        return settings.equals(DaemonPlace.SETTINGS);
+    }
+
+    /** Continues a command line, and adds the watchdog to the settings. */
+    private String watchdogLine(CommandOptions options) {
+        return options.value("--watchdog")
+                .or(() -> Optional.of("auto").filter(_ -> options.has("--enable-sbd")))
+                .map(device -> " && " + Hosts.line("echo", "watchdog = " + device) + " >>"
+                        + Hosts.line(settings.toString()))
+                .orElse("");
+    }
+
     /** Parses the options, and refuses unsupported ones before anything is changed. */
     private CommandOptions options(Arguments arguments, String... own) {
         var options = new CommandOptions(arguments,
                 Stream.concat(COMMON.stream(), Stream.of(own)).toArray(String[]::new));
-        if (!options.words().isEmpty()) {
+        if (!options.words().isEmpty() && !options.has("--token")) {
             throw Refusal.because(options.words().getFirst() + ": " + insteadOf(options.words().getFirst()));
         }
         if (options.has("--sbd-device")) {
@@ -150,16 +197,14 @@ final class ClusterBootstrap {
     private void install(String from, NewNode node, CommandOptions options) {
         var source = setup.resolve(node.name()).toString();
         var folder = String.valueOf(settings.getParent());
-        var watchdog = options.value("--watchdog")
-                .or(() -> Optional.of("auto").filter(_ -> options.has("--enable-sbd")));
         var archive = hosts.run(from, Hosts.line("tar", "-C", source, "-cf", "-", ".")).orRefuse();
-        var copied = hosts
-                .run(node.host(),
-                        Hosts.line("mkdir", "-p", folder) + " && "
-                                + Hosts.line("tar", "-C", folder, "-xpf", "-")
-                                + watchdog.map(device -> " && " + Hosts.line("echo", "watchdog = " + device)
-                                        + " >>" + Hosts.line(settings.toString())).orElse(""),
-                        archive.bytes());
+        var moveData = " && " + Hosts.line("cd", folder) + " && mkdir -p -m 700 " + DATA + " && mv "
+                + "data/voter.json " + DATA + " && rmdir data && sed -i 's|^data = data$|data "
+                + "= " + DATA + "|' quorated.conf";
+        var copied = hosts.run(node.host(),
+                Hosts.line("mkdir", "-p", folder) + " && " + Hosts.line("tar", "-C", folder, "-xpf", "-")
+                        + (isUsualPlace() ? moveData : "") + watchdogLine(options),
+                archive.bytes());
         if (copied.exit() != 0) {
             throw Refusal.because(
                     copied.problem() + "\n  To go on, copy " + setup + "/NODE from " + from + " to " + folder
@@ -174,6 +219,8 @@ final class ClusterBootstrap {
             session.api().waitUntil("member:" + node.name(), session.options().limit());
             session.say(node.name() + " is online");
         }
-        session.say("to start at boot, install the unit (man quorated), then: crm cluster enable --all");
+        if (!Files.exists(Hosts.home().resolve("lib/package-hook"))) {
+            session.say("to start at boot, install the unit (man quorated), then: crm cluster enable --all");
+        }
     }
 }

@@ -1,15 +1,20 @@
 package org.quorate.crmsh.commands;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
+import org.quorate.crmsh.client.CallResult;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.ResourceLine;
 
 /** {@code cluster health}: reports current problems, and risks to surviving the next failure. */
 final class ClusterHealth {
+
+    private static final Duration MACHINES_LIMIT = Duration.ofSeconds(30);
 
     private final Session session;
 
@@ -39,6 +44,12 @@ final class ClusterHealth {
                 .forEach(each -> problems.add(each.toString()));
         verified.maybe("warnings").map(ConfigurationJson::readProblems).orElse(List.of())
                 .forEach(each -> warnings.add(each.toString()));
+        // An older daemon lacks this call.
+        if (session.api().tryGet("/v1/cluster/machines",
+                MACHINES_LIMIT) instanceof CallResult.Done(var machines)) {
+            ConfigurationJson.readProblems(machines.field("warnings"))
+                    .forEach(each -> warnings.add(each.toString()));
+        }
         if (arguments.wantsJson()) {
             session.say(Json.object().put("healthy", problems.isEmpty()).put("problems", Json.texts(problems))
                     .put("warnings", Json.texts(warnings)).done());
@@ -46,7 +57,7 @@ final class ClusterHealth {
             problems.forEach(text -> session.say("problem: " + text));
             warnings.forEach(text -> session.say("warning: " + text));
             session.say((problems.isEmpty() ? "healthy" : "NOT healthy")
-                    + " (checked: quorum, nodes, links, resources, configuration)");
+                    + " (checked: quorum, nodes, links, resources, configuration, machines)");
         }
         if (!problems.isEmpty()) {
             throw Refusal.alreadyPrinted(ExitStatus.REFUSED);
@@ -74,6 +85,11 @@ final class ClusterHealth {
         found.addAll(status.remarks().notes());
         if (status.votes() == status.quorum().majority() && !status.quorum().isPair()) {
             found.add("the loss of one more voter ends the quorum; start or add a node or an arbiter");
+        }
+        if (status.hasMixedVersions()) {
+            found.add("the nodes run different versions: " + status.versions().entrySet().stream()
+                    .map(node -> node.getKey() + " " + node.getValue()).collect(Collectors.joining(", "))
+                    + "; finish the upgrade (docs/upgrade.md)");
         }
         if (!status.remarks().hasGraces()) {
             found.add(

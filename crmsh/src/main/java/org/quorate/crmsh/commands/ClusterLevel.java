@@ -13,6 +13,7 @@ import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.Durations;
+import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
 
 /** {@code crm cluster}: starts and stops daemons, and lists the level's other commands. */
@@ -54,8 +55,13 @@ final class ClusterLevel implements Level {
                 ShellCommand.of("turn-on-graces", "", Arity.NONE, _ -> turnOnGraces()),
                 ShellCommand.of("init", "[<option> ...]", Arity.ANY,
                         words -> new ClusterBootstrap(session).init(words)),
-                ShellCommand.of("join", "-c <host> [<option> ...]", Arity.ANY,
+                ShellCommand.of("join", "<host> --token <token>|-c <host> [<option> ...]", Arity.ANY,
                         words -> new ClusterBootstrap(session).join(words)),
+                ShellCommand
+                        .of("token", "[<time>]", Arity.of(0, 1), words -> TokenCommand.run(session, words))
+                        .withJson(),
+                ShellCommand.of("backup", "<file>", Arity.of(1, 1), new BackupCommands(session)::backUp),
+                ShellCommand.of("restore", "<file>", Arity.of(1, 1), new BackupCommands(session)::restore),
                 ShellCommand.replaced("rename",
                         "stop the cluster, change 'cluster =' in quorated.conf on each"
                                 + " node, and start it again"),
@@ -220,7 +226,9 @@ final class ClusterLevel implements Level {
                 + source.cluster());
         session.say("quorum: " + (quorum.isQuorate() ? "yes" : "NO") + ", lease: "
                 + Durations.text(quorum.leaseRemaining()) + " left, DC: " + quorum.dc().orElse("none"));
-        quorum.voters().forEach(voter -> session.say("  " + voterLine(voter)));
+        quorum.voters().forEach(voter -> session.say("  " + voterLine(voter) + status.node(voter.node())
+                .flatMap(NodeLine::life).map(NodeLine.Life::version).filter(version -> !version.isEmpty())
+                .map(version -> ", version " + version).orElse("")));
         VoterCommands.underWay(quorum).forEach(session::say);
         session.say("socket: " + session.place().socket());
         session.say("log: " + (source.logFile().isEmpty() ? session.place().log() : source.logFile()));

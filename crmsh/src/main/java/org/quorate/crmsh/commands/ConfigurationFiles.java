@@ -1,6 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.model.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -8,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.cib.Cib;
 import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
@@ -18,13 +18,14 @@ import org.quorate.codec.SavedFile;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.language.CrmLanguage;
 import org.quorate.crmsh.language.Parsed;
-import org.quorate.crmsh.language.ProblemLocator;
 import org.quorate.crmsh.language.Printer;
 import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.crmsh.language.ProblemLocator;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.EditResult;
+import org.quorate.model.Limits;
 import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
 import org.quorate.model.Validation;
@@ -81,7 +82,9 @@ final class ConfigurationFiles {
         if (!problems.isEmpty()) {
             throw Refusal.of(ProblemLocator.inOrder(problems));
         }
-        staging.workspace().stage(edits);
+        var withoutForeign = new SealedTexts(session).withoutForeign(staging.workspace().after(edits),
+                staging.now());
+        staging.workspace().stage(Stream.concat(edits.stream(), withoutForeign.stream()).toList());
         staging.expectToRun();
     }
 

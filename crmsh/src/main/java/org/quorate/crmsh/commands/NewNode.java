@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.crmsh.client.DaemonPlace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -25,9 +26,11 @@ record NewNode(String host, String name, List<String> interfaces, List<String> a
      * @param wanted interfaces or addresses; none for the interface of the default route
      */
     static NewNode probe(Hosts hosts, String host, List<String> wanted, Path settings) {
-        var text = hosts.run(host, "if " + Hosts.line("test", "-e", settings.toString()) + "; then "
-                + Hosts.line("echo", "it is part of a cluster already: " + settings + " exists")
-                + " >&2; exit 1; fi; "
+        var text = hosts.run(host, refuseIfThere(settings.toString(), "; if its daemon is off: crm cluster "
+                + "start")
+                + (settings.equals(DaemonPlace.SETTINGS)
+                        ? refuseIfThere(ClusterBootstrap.DATA + "/applied", "")
+                        : "")
                 + Hosts.program("quorated", "--version")
                 + " >/dev/null && uname -n && PATH=$PATH:/usr/sbin:/sbin"
                 + " && ip -o route show && ip -o addr show").orRefuse().text();
@@ -47,6 +50,12 @@ record NewNode(String host, String name, List<String> interfaces, List<String> a
                 links.stream()
                         .map(link -> link.group(2).contains(":") ? "[" + link.group(2) + "]" : link.group(2))
                         .toList());
+    }
+
+    private static String refuseIfThere(String file, String advice) {
+        return "if " + Hosts.line("test", "-e", file) + "; then "
+                + Hosts.line("echo", "it is part of a cluster already: " + file + " exists" + advice)
+                + " >&2; exit 1; fi; ";
     }
 
     /** The node as an argument of {@code quorated setup}. */

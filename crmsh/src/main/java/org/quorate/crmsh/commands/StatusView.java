@@ -31,7 +31,7 @@ final class StatusView {
         if (!forms.contains("noheaders")) {
             head(status);
         }
-        nodes(status.nodes());
+        nodes(status);
         if (forms.contains("bynode") || forms.contains("brief")) {
             new StatusSections(status, paint).resources(forms).forEach(page::add);
         } else {
@@ -97,7 +97,8 @@ final class StatusView {
                         + " actions done)");
     }
 
-    private void nodes(List<NodeLine> nodes) {
+    private void nodes(ClusterStatus status) {
+        var nodes = status.nodes();
         page.add("");
         int column = StatusPage.column(nodes.stream().map(NodeLine::name).toList());
         for (var node : nodes) {
@@ -124,6 +125,9 @@ final class StatusView {
             }
             if (node.isArbiter()) {
                 details.add("arbiter");
+            }
+            if (status.hasMixedVersions() && node.isMember()) {
+                details.add("version " + status.versions().get(node.name()));
             }
             node.life().flatMap(NodeLine.Life::since)
                     .ifPresent(since -> details.add("for " + page.ago(since)));

@@ -1,5 +1,5 @@
 /**
- * Draws transitions and configurations. No other package uses the Eclipse Layout Kernel.
+ * Draws transitions and configurations.
  *
  * <p>Kind: edge.
  */

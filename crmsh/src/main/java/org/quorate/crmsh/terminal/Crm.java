@@ -1,7 +1,6 @@
 package org.quorate.crmsh.terminal;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.ExitStatus;
@@ -9,6 +8,7 @@ import org.quorate.crmsh.commands.RootLevel;
 import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.Shell;
 import org.quorate.crmsh.language.Lexer;
+import org.quorate.model.Release;
 
 /**
  * The operator's shell, {@code crm}: one command given as arguments, a file or standard input of commands, or
@@ -60,7 +60,7 @@ public final class Crm {
                 yield ExitStatus.USAGE;
             }
             case CommandLine.Result.ShowVersion() -> {
-                screen.line("crm " + version());
+                screen.line("crm " + Release.VERSION);
                 yield ExitStatus.DONE;
             }
             case CommandLine.Result.Run run -> run(run.line(), screen);
@@ -106,13 +106,5 @@ public final class Crm {
     /** A level name alone, as in {@code crm configure}, opens the prompt in that level. */
     private static boolean isLevel(List<String> words) {
         return words.size() == 1 && RootLevel.isLevel(words.getFirst());
-    }
-
-    private static String version() {
-        try (var in = Crm.class.getResourceAsStream("/org/quorate/crmsh/version")) {
-            return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException e) {
-            return "";
-        }
     }
 }

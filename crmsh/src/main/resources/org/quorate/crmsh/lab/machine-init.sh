@@ -1,7 +1,7 @@
 #!/bin/sh
 # The first PID 1 of a virtual machine. It builds the root file system from the host's read-only root and an
 # overlay in memory. The machine therefore has all the host's programs. Everything written outside /run/disk
-# is lost at power-off.
+# is lost at power-off, unless that has an image root.img for the overlay.
 # The kernel command line sets lab_name, lab_number, lab_disk and lab_calls (two host folders), and lab_init
 # (the final PID 1).
 # shellcheck disable=SC2154
@@ -16,8 +16,17 @@ mount -t proc proc /proc
 modules=/usr/lib/uml/modules/$kernel
 insmod "$modules/kernel/fs/overlayfs/overlay.ko"
 mount -t tmpfs -o size=75%,mode=755 layer /mnt
-mkdir /mnt/upper /mnt/work /mnt/root
-mount -t overlay -o nosuid,lowerdir=/,upperdir=/mnt/upper,workdir=/mnt/work root /mnt/root
+mkdir /mnt/layer /mnt/root
+if [ -e "$lab_disk/root.img" ]; then
+    mkdir /mnt/disk
+    mount -t hostfs -o "$lab_disk" disk /mnt/disk
+    mount -t devtmpfs dev /dev
+    insmod "$modules/kernel/drivers/block/loop.ko"
+    losetup /dev/loop1 /mnt/disk/root.img
+    mount -t ext4 /dev/loop1 /mnt/layer
+fi
+mkdir -p /mnt/layer/upper /mnt/layer/work
+mount -t overlay -o nosuid,lowerdir=/,upperdir=/mnt/layer/upper,workdir=/mnt/layer/work root /mnt/root
 cd /mnt/root
 mkdir -p "lib/modules/$kernel"
 mount --bind "$modules" "lib/modules/$kernel"

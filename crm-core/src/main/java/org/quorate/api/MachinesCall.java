@@ -1,0 +1,37 @@
+package org.quorate.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import org.quorate.agent.Objection;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Printable;
+import org.quorate.model.Problem;
+import org.quorate.state.FeatureLevel;
+
+/** Asks every member for the problems of its machine. */
+final class MachinesCall {
+
+    private MachinesCall() {}
+
+    static Reply answer(ClusterControl control) {
+        var state = control.state();
+        boolean canAskOthers = control.view().quorum().isQuorate()
+                && FeatureLevel.of(state) >= FeatureLevel.LOCKS_AND_INQUIRIES;
+        var asked = new TreeMap<NodeName, CompletionStage<Optional<List<Objection>>>>();
+        state.nodes().forEach((name, status) -> {
+            if (status.isMember() && (canAskOthers || name.equals(control.view().node()))) {
+                asked.put(name, control.inquire(status.life(), List.of()));
+            }
+        });
+        var problems = new ArrayList<Problem>();
+        asked.forEach((name, answer) -> answer.toCompletableFuture().join()
+                .map(found -> found.stream().map(Objection::why).toList())
+                .orElse(List.of("did not answer, and is not checked"))
+                .forEach(why -> problems.add(new Problem("node " + name, Printable.line(why)))));
+        return Reply.ok(Reply.fields().put("warnings", ConfigurationJson.problems(problems)));
+    }
+}

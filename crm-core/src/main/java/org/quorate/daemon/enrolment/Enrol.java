@@ -1,0 +1,209 @@
+package org.quorate.daemon.enrolment;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import org.quorate.codec.CodecException;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.membership.HostPort;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.setup.ClusterSetup;
+import org.quorate.membership.setup.DurableFile;
+import org.quorate.membership.setup.Pem;
+import org.quorate.membership.setup.VoterMarker;
+import org.quorate.model.Printable;
+
+/**
+ * {@code quorated enrol}, which {@code crm cluster join --token} runs: makes this machine's key, asks the
+ * desk, and writes the node's files. The settings are written last. Until then it can be run again.
+ */
+public final class Enrol {
+
+    private static final String USAGE = "expected SETTINGS DATA HOST NODE node|arbiter LOG HEARTBEAT..., and "
+            + "a token on standard input";
+    private static final int FIXED_WORDS = 6;
+    private static final int CONNECT_MS = 5000;
+    private static final int ANSWER_MS = 40_000;
+    private static final int LONGEST_TOKEN = 200;
+    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    private final Path settings;
+    private final Path data;
+    private final HostPort desk;
+    private final List<String> place;
+    private final Path privateKey;
+    private final Path publicKey;
+    /** Whether the cluster may know this machine's key. Only with it can a later run use the token again. */
+    private boolean isKeyNeeded;
+
+    private Enrol(List<String> args) {
+        settings = Path.of(args.get(0)).toAbsolutePath();
+        data = settings.resolveSibling(args.get(1));
+        var host = args.get(2);
+        desk = host.matches("(\\[.*]|[^:]*):\\d+")
+                ? HostPort.parse(host)
+                : new HostPort(host.replaceAll("[\\[\\]]", ""), JoinWire.USUAL_PORT);
+        place = args.subList(3, args.size());
+        privateKey = settings.resolveSibling("node-key.pem");
+        publicKey = settings.resolveSibling("joining.pem");
+    }
+
+    /** Returns the exit code. */
+    public static int run(List<String> args, InputStream in, PrintStream err) {
+        try {
+            if (args.size() <= FIXED_WORDS) {
+                throw new IOException(USAGE);
+            }
+            var token = JoinToken
+                    .parse(new String(in.readNBytes(LONGEST_TOKEN), StandardCharsets.UTF_8).strip())
+                    .orElseThrow(() -> new IOException("that is no token: it has 32 hexadecimal digits, a "
+                            + "dot and 32 more; paste the whole line"));
+            new Enrol(args).join(token);
+            return 0;
+        } catch (IOException | GeneralSecurityException | CodecException | IllegalArgumentException e) {
+            err.println(Printable.line(String.valueOf(e.getMessage())));
+            return 1;
+        }
+    }
+
+    private void join(JoinToken token) throws IOException, GeneralSecurityException {
+        if (Files.exists(settings) || hasStartedBefore()) {
+            throw new IOException("this machine has the files of a cluster already: "
+                    + (Files.exists(settings) ? settings : data));
+        }
+        isKeyNeeded = Files.exists(publicKey);
+        var folder = settings.resolveSibling("");
+        boolean isNew = !Files.exists(folder);
+        try (var probe = new PortProbe()) {
+            listen(probe);
+            if (!isKeyNeeded) {
+                ClusterSetup.privateFolder(folder);
+                var keys = Pem.newKeys();
+                DurableFile.replaceSecret(privateKey, Pem.text(keys.getPrivate()));
+                DurableFile.replaceSecret(publicKey, Pem.text(keys.getPublic()));
+            }
+            write(admitted(token));
+        } finally {
+            if (!isKeyNeeded && Files.deleteIfExists(publicKey)) {
+                Files.delete(privateKey);
+                if (isNew) {
+                    Files.delete(folder);
+                }
+            }
+        }
+    }
+
+    private boolean hasStartedBefore() throws IOException {
+        if (!Files.exists(data)) {
+            return false;
+        }
+        try (var files = Files.list(data)) {
+            return files.anyMatch(
+                    file -> !String.valueOf(file.getFileName()).matches("voter\\.json.*|lost\\+found"));
+        }
+    }
+
+    private void listen(PortProbe probe) throws IOException {
+        try {
+            probe.listen(HostPort.parse(place.get(2)), links().stream().map(HostPort::parse).toList());
+        } catch (IOException e) {
+            throw new IOException("this machine cannot listen at " + place.get(2) + " and "
+                    + String.join(" ", links()) + ": " + e.getMessage(), e);
+        }
+    }
+
+    private List<String> links() {
+        return place.subList(3, place.size());
+    }
+
+    private JsonAt admitted(JoinToken token) throws IOException, GeneralSecurityException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        boolean wasNeeded = isKeyNeeded;
+        var answer = ask(token);
+        while (answer.has("busy") && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            answer = ask(token);
+        }
+        if (answer.has("refused")) {
+            isKeyNeeded = wasNeeded;
+            throw new IOException(answer.text("refused"));
+        }
+        if (answer.has("busy")) {
+            throw new IOException(answer.text("busy") + "; then type this line again");
+        }
+        return answer;
+    }
+
+    private JsonAt ask(JoinToken token) throws IOException, GeneralSecurityException {
+        try (var socket = (SSLSocket) JoinWire.ofCaller(token).getSocketFactory().createSocket()) {
+            connect(socket);
+            var log = new HostPort(desk.host(), desk.port() - JoinWire.ABOVE_THE_LOG);
+            if (!PortProbe.accepts(log)) {
+                throw new IOException("this machine does not reach the cluster at " + log + " (TCP); open "
+                        + "that port");
+            }
+            isKeyNeeded = true;
+            try {
+                JoinWire.send(socket, Json.object().put("secret", token.secret()).put("node", place.get(0))
+                        .put("kind", place.get(1)).put("log", place.get(2))
+                        .put("heartbeats", Json.texts(links()))
+                        .put("key", Files.readString(publicKey)).put("clock", Instant.now().toString()));
+                return JoinWire.receive(socket);
+            } catch (IOException e) {
+                throw new IOException(desk + " gave no answer (" + e.getMessage() + "); type this line "
+                        + "again", e);
+            }
+        }
+    }
+
+    private void connect(SSLSocket socket) throws IOException {
+        try {
+            socket.connect(new InetSocketAddress(desk.host(), desk.port()), CONNECT_MS);
+            socket.setSoTimeout(ANSWER_MS);
+            socket.startHandshake();
+        } catch (UnknownHostException e) {
+            throw new IOException("the name " + desk.host() + " does not resolve; use its address", e);
+        } catch (SSLException e) {
+            var why = e.getCause() instanceof CertificateException cause
+                    ? cause.getMessage()
+                    : e.getMessage();
+            throw new IOException(desk + " is refused: " + why + "; check the host and the token", e);
+        } catch (IOException e) {
+            throw new IOException("nothing answers at " + desk + " (TCP); open that port, or make a token on "
+                    + "that node: crm cluster token", e);
+        }
+    }
+
+    private void write(JsonAt answer) throws IOException {
+        DurableFile.replaceSecret(settings.resolveSibling("cluster.key"), answer.text("clusterKey"));
+        DurableFile.replaceSecret(settings.resolveSibling("ca.pem"), answer.text("authority"));
+        DurableFile.replaceSecret(settings.resolveSibling("node.pem"), answer.text("certificate"));
+        VoterMarker
+                .joining(ClusterSetup.clusterOf(settings.resolveSibling("")), new NodeName(place.getFirst()),
+                        answer.count("number"))
+                .write(ClusterSetup.privateFolder(data));
+        var text = new StringBuilder("# Settings of quorated on this node; see quorated.conf(5).\n");
+        text.append("cluster = ").append(answer.text("cluster")).append("\nnode = ").append(place.getFirst())
+                .append("\ndata = ").append(data).append("\n\n");
+        answer.texts("peers")
+                .forEach((name, peer) -> text.append("peer.").append(name).append(" = ").append(peer)
+                        .append('\n'));
+        DurableFile.replace(settings, text.toString().getBytes(StandardCharsets.UTF_8));
+        Files.delete(publicKey);
+    }
+}

@@ -1,0 +1,44 @@
+package org.quorate.daemon.enrolment;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * What a new machine needs to join.
+ *
+ * @param secret proves the machine to the cluster
+ * @param pin the digest of the CA's certificate; proves the cluster to the machine
+ */
+record JoinToken(String secret, String pin) {
+
+    private static final int BYTES = 16;
+
+    static JoinToken make(X509Certificate authority) throws CertificateException {
+        var secret = new byte[BYTES];
+        new SecureRandom().nextBytes(secret);
+        return new JoinToken(HexFormat.of().formatHex(secret), digest(authority.getEncoded()));
+    }
+
+    static Optional<JoinToken> parse(String text) {
+        return Optional.of(text).filter(whole -> whole.matches("[0-9a-f]{32}\\.[0-9a-f]{32}"))
+                .map(whole -> new JoinToken(whole.substring(0, 2 * BYTES), whole.substring(2 * BYTES + 1)));
+    }
+
+    /** The first half of the SHA-256, in hexadecimal. */
+    static String digest(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    String text() {
+        return secret + "." + pin;
+    }
+}

@@ -1,0 +1,91 @@
+package org.quorate.daemon.enrolment;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.membership.setup.CertificateAuthority;
+import org.quorate.membership.setup.Pem;
+
+/** The desk's protocol: one line of JSON each way, over TLS 1.3. The desk shows a certificate of the CA. */
+final class JoinWire {
+
+    /** The desk listens this far above the log's port. */
+    static final int ABOVE_THE_LOG = 2;
+    static final int USUAL_PORT = 7482;
+
+    /** No node can have this name, so none can pose as the desk. */
+    private static final String DESK = "quorate enrolment";
+    private static final int LONGEST = 16_384;
+
+    private JoinWire() {}
+
+    static SSLContext ofDesk(CertificateAuthority authority) throws GeneralSecurityException, IOException {
+        var keys = Pem.newKeys();
+        var context = SSLContext.getInstance("TLSv1.3");
+        context.init(new KeyManager[]{Pem.keyManager(keys.getPrivate(),
+                Pem.certificate(authority.certify(DESK, keys.getPublic(), Instant.now())),
+                Pem.certificate(authority.own()))}, null, null);
+        return context;
+    }
+
+    static SSLContext ofCaller(JoinToken token) throws GeneralSecurityException {
+        var context = SSLContext.getInstance("TLSv1.3");
+        context.init(null, new TrustManager[]{new Pinned(token.pin())}, null);
+        return context;
+    }
+
+    /** Ignores the certificates' dates, so that a wrong clock gets an error of its own. */
+    private record Pinned(String pin) implements X509TrustManager {
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            if (chain.length != 2 || !JoinToken.digest(chain[1].getEncoded()).equals(pin)
+                    || !chain[0].getSubjectX500Principal().getName().equals("CN=" + DESK)) {
+                throw new CertificateException("it is not the cluster that made this token");
+            }
+            try {
+                chain[0].verify(chain[1].getPublicKey());
+            } catch (GeneralSecurityException e) {
+                throw new CertificateException("its certificate is forged", e);
+            }
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            throw new CertificateException("a caller accepts no calls");
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+
+    static void send(Socket socket, Json.Fields message) throws IOException {
+        socket.getOutputStream().write((message.done().line() + "\n").getBytes(StandardCharsets.UTF_8));
+        socket.getOutputStream().flush();
+    }
+
+    static JsonAt receive(Socket socket) throws IOException {
+        var line = new ByteArrayOutputStream();
+        var in = socket.getInputStream();
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0 || line.size() == LONGEST) {
+                throw new IOException(next < 0 ? "the connection was closed" : "the message is too long");
+            }
+            line.write(next);
+        }
+        return JsonAt.root(Json.read(line.toByteArray()));
+    }
+}

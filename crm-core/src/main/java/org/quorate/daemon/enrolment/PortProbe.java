@@ -1,0 +1,93 @@
+package org.quorate.daemon.enrolment;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.quorate.membership.HostPort;
+
+/** Tries ports before a machine becomes a voter. A voter that cannot be reached would cost the quorum. */
+public final class PortProbe implements AutoCloseable {
+
+    private static final int CONNECT_MS = 3000;
+    private static final int ECHO_MS = 500;
+    private static final int ECHO_TRIES = 4;
+    private static final byte[] GREETING = "quorate?".getBytes(StandardCharsets.US_ASCII);
+
+    private final List<Closeable> open = new ArrayList<>();
+
+    /** Listens at the addresses that the daemon will have, and echoes the datagrams of {@link #echoes}. */
+    void listen(HostPort log, List<HostPort> heartbeats) throws IOException {
+        var server = new ServerSocket();
+        open.add(server);
+        server.bind(address(log));
+        for (var link : heartbeats) {
+            var socket = new DatagramSocket(address(link));
+            open.add(socket);
+            Thread.startVirtualThread(() -> echo(socket));
+        }
+    }
+
+    private static void echo(DatagramSocket socket) {
+        try {
+            while (!socket.isClosed()) {
+                var packet = new DatagramPacket(new byte[GREETING.length], GREETING.length);
+                socket.receive(packet);
+                if (Arrays.equals(packet.getData(), GREETING)) {
+                    socket.send(packet);
+                }
+            }
+        } catch (IOException e) {
+            socket.close();
+        }
+    }
+
+    private static InetSocketAddress address(HostPort place) {
+        return new InetSocketAddress(place.host(), place.port());
+    }
+
+    /** Whether a TCP connection can be opened. */
+    public static boolean accepts(HostPort place) {
+        try (var socket = new Socket()) {
+            socket.connect(address(place), CONNECT_MS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    static boolean echoes(HostPort place) {
+        for (int i = 0; i < ECHO_TRIES; i++) {
+            if (echoesOnce(place)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean echoesOnce(HostPort place) {
+        try (var socket = new DatagramSocket()) {
+            socket.setSoTimeout(ECHO_MS);
+            socket.connect(address(place));
+            socket.send(new DatagramPacket(GREETING, GREETING.length));
+            socket.receive(new DatagramPacket(new byte[GREETING.length], GREETING.length));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (var each : open) {
+            each.close();
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The file that {@code crm cluster backup} writes (docs/backup.md).
+ *
+ * <p>Kind: edge.
+ */
+@NullMarked
+package org.quorate.crmsh.backup;
+
+import org.jspecify.annotations.NullMarked;

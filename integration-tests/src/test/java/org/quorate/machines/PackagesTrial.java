@@ -1,0 +1,176 @@
+package org.quorate.machines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.cluster.ManualPage;
+import org.quorate.crmsh.lab.BundledScript;
+import org.quorate.crmsh.lab.Lab;
+import org.quorate.crmsh.lab.LabCommand;
+import org.quorate.crmsh.lab.LabPlan;
+import org.quorate.crmsh.lab.MachineNode;
+import org.quorate.crmsh.lab.Output;
+import org.quorate.crmsh.lab.Poller;
+import org.quorate.model.Release;
+
+/**
+ * {@code ./verify --packages}: types the manual's pages on two virtual machines with systemd. The arbiter
+ * runs in namespaces, from a tarball.
+ */
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
+class PackagesTrial {
+
+    private static final Path PACKAGES = Path.of("../target/packages").toAbsolutePath().normalize();
+    private static final String EARLIER = Objects.requireNonNull(System.getenv("QUORATE_EARLIER"),
+            "QUORATE_EARLIER names the distribution to upgrade from; ./verify --packages sets it");
+    private static final List<String> MACHINES = List.of("n1", "n2");
+    private static final Duration STEP = Duration.ofMinutes(5);
+    private static final String SLOW = "quorate configure property failure-detection=10s";
+    private static final String OPTIONS = MachineNode.FOR_JAVA.getOrDefault("QUORATE_JAVA_OPTS", "");
+
+    private final ArrayDeque<String> tokens = new ArrayDeque<>();
+    private Lab lab;
+
+    /** The machines keep their root file system over a reboot. */
+    @BeforeEach
+    void boot(@TempDir Path disks) throws IOException, InterruptedException {
+        for (var name : MACHINES) {
+            var image = Files.createDirectories(disks.resolve(name)).resolve("root.img").toString();
+            assertThat(new ProcessBuilder("/sbin/mkfs.ext4", "-q", image, "1G").inheritIO().start().waitFor())
+                    .isZero();
+        }
+        lab = Lab.open(
+                LabPlan.of("n1", "n2", "arb").withMachines("n1", "n2").withSystemd().withDisksUnder(disks));
+        type("arb", "set -- /opt; " + BundledScript.of(ClusterUnderTest.class, "own-folders.sh"));
+        for (var name : MACHINES) {
+            type(name, "mkdir /etc/systemd/system/quorated.service.d && printf "
+                    + "'[Service]\\nEnvironment=\"%s\"\\n' 'QUORATE_JAVA_OPTS=" + OPTIONS + "' "
+                    + ">/etc/systemd/system/quorated.service.d/lab.conf");
+        }
+    }
+
+    @AfterEach
+    void end() {
+        lab.close();
+    }
+
+    private Output run(String node, String line) throws IOException {
+        return lab.node(node).exec(List.of("env", "HOME=/run", "DEBIAN_FRONTEND=noninteractive",
+                "QUORATE_JAVA_OPTS=" + (MACHINES.contains(node) ? OPTIONS : ""), "sh", "-c",
+                "cd \"$1\"; exec </dev/null; " + line, "sh", PACKAGES.toString()), STEP);
+    }
+
+    private String type(String node, String line) throws IOException {
+        var output = run(node, line);
+        assertThat(output.exit()).as("%s# %s%n%s", node, line, output.text()).isZero();
+        output.text().lines().filter(said -> said.startsWith("  crm cluster join "))
+                .forEach(said -> tokens.add(said.substring(said.lastIndexOf(' ') + 1)));
+        return output.text().strip();
+    }
+
+    private void typePage(String page, String heading) throws IOException {
+        for (var step : ManualPage.steps(page, heading, MACHINES)) {
+            var line = step.command().contains("TOKEN")
+                    ? step.command().replace("TOKEN", tokens.remove())
+                    : step.command();
+            type(step.node(), (page.equals("backup.md") ? "echo 'correct horse' | " : "") + line);
+        }
+    }
+
+    private void awaitOutput(String node, String line, String wanted) {
+        Awaitility.await(node + "# " + line).atMost(STEP).pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(run(node, line).text()).contains(wanted));
+    }
+
+    @Test
+    void installsRebootsUpgradesAndIsRemoved() throws IOException {
+        // The host has crmsh, and so have the machines. Its crm comes first in root's PATH.
+        for (var name : MACHINES) {
+            type(name, "dpkg --status crmsh >/dev/null 2>&1 && dpkg-divert --local --rename /usr/sbin/crm || "
+                    + ":");
+        }
+        typePage("install.md", "The first machine");
+        type("n1", SLOW);
+        typePage("install.md", "The others");
+        typePage("install.md", "A first service");
+        type("arb", "ping -c 1 -w 10 10.77.0.100");
+        assertThat(type("n2", "ls /var/lib/quorate; readlink /proc/$(systemctl show -P MainPID "
+                + "quorated)/exe"))
+                .contains("voter.json", "/usr/lib/quorate/lib/kept/");
+        typePage("backup.md", "Back up");
+        typePage("backup.md", "Restore");
+        typePage("trouble.md", "Something is wrong");
+
+        // The lab boots into a target of its own.
+        type("n2", "systemctl is-enabled quorated && systemctl add-wants lab.target quorated");
+        lab.node("n2").start(LabCommand.of("systemctl", "reboot"));
+        Awaitility.await("n2 is off").atMost(STEP).until(() -> !lab.node("n2").isAlive());
+        lab.node("n2").revive();
+        awaitOutput("n2", "quorate status", "3 of 3 nodes");
+
+        var before = type("n1", "systemctl show -P MainPID quorated");
+        typePage("upgrade.md", "From a package");
+        assertThat(type("n1", "systemctl show -P MainPID quorated")).isNotEqualTo(before);
+
+        type("n2", "dpkg-divert --local --rename --remove /usr/sbin/crm; apt-get install -y "
+                + "./quorate-pacemaker_*.deb");
+        assertThat(type("n2", "/usr/sbin/crm_mon -1; /usr/sbin/crm --version; apt-get check"))
+                .contains("partition with quorum", "crm " + Release.VERSION);
+
+        typePage("install.md", "Remove");
+        assertThat(run("n2", "ls -d /usr/lib/quorate /usr/sbin/crm_mon 2>/dev/null; pgrep "
+                + "java").text()).isBlank();
+        assertThat(type("n1", "quorate cluster wait; quorate resource locate vip; quorate status"))
+                .contains("running on: n1", "2 of 3 nodes");
+    }
+
+    @Test
+    void replacesARelease79d00c93UnderLoadAndGoesBack() throws IOException {
+        type("arb", "cp -a " + EARLIER + " /opt/quorate; cd /run/disk; /opt/quorate/bin/quorated setup "
+                + "--cluster web --out web n1=10.77.0.1 n2=10.77.0.2 --arbiter arb=10.77.0.3; cp -a web/arb "
+                + "/etc/quorate");
+        for (var name : MACHINES) {
+            var folder = lab.node("arb").seenFromHere(Path.of("/run/disk/web", name));
+            var disk = lab.node(name).seenFromHere(Path.of("/run/disk"));
+            for (var file : List.of("quorated.conf", "cluster.key", "ca.pem", "node.pem", "node-key.pem",
+                    "data/voter.json")) {
+                Files.copy(folder.resolve(file), disk.resolve(Path.of(file).getFileName()));
+            }
+            type(name, "ln -s " + EARLIER + " /opt/quorate; mkdir -p /etc/quorate/data; cd /run/disk;"
+                    + " cp voter.json /etc/quorate/data; cp *.conf *.key *.pem /etc/quorate;"
+                    + " cp /opt/quorate/init/quorated.service /etc/systemd/system; systemctl enable --now "
+                    + "quorated");
+        }
+        type("arb", "/opt/quorate/bin/crm cluster start");
+        awaitOutput("arb", "/opt/quorate/bin/crm " + SLOW.substring("quorate ".length()) + " && echo "
+                + "set", "set\n");
+        awaitOutput("arb", "/opt/quorate/bin/crm status", "3 of 3 nodes");
+        type("arb", "/opt/quorate/bin/crm -F configure load update "
+                + "/opt/quorate/config-examples/web-vip/web-vip.crm");
+        var poller = lab.poll("10.77.0.100", 80);
+        Awaitility.await("the service answers").atMost(STEP).until(() -> poller.good() > 100);
+        long begun = System.nanoTime();
+
+        typePage("upgrade.md", "From /opt/quorate to a package");
+        assertThat(type("n1", "quorate status")).contains("version " + Release.VERSION, "version before "
+                + "0.2.0");
+        typePage("upgrade.md", "The way back");
+
+        assertThat(type("n2", "quorate cluster status")).contains("quorated 0.1.0");
+        assertThat(poller.since(begun)).isNotEmpty().allMatch(Poller.Answer::ok);
+    }
+}
