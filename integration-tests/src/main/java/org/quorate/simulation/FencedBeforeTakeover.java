@@ -1,6 +1,8 @@
 package org.quorate.simulation;
 
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,6 +25,8 @@ final class FencedBeforeTakeover implements Invariant {
     private final Map<ResourceId, SortedSet<NodeName>> holders = new TreeMap<>();
     /** The target of each resource's latest migrate_to. */
     private final Map<ResourceId, Machine> targets = new TreeMap<>();
+    /** Where the last start found no software. A stop that finds none either counts as done. */
+    private final Set<Map.Entry<NodeName, String>> notInstalled = new HashSet<>();
 
     @Override
     public void begins(Machine machine, ActionId action, AgentCall call) {
@@ -50,9 +54,16 @@ final class FencedBeforeTakeover implements Invariant {
 
     @Override
     public void ended(Machine machine, String operation, String resource, AgentOutcome outcome) {
+        var place = Map.entry(machine.name(), resource);
+        boolean isMissing = outcome.code() == ExitCode.NOT_INSTALLED;
+        if (operation.equals("start_0") && isMissing) {
+            notInstalled.add(place);
+        } else if (operation.equals("start_0")) {
+            notInstalled.remove(place);
+        }
         boolean isGone = switch (operation) {
-            case "stop_0", "migrate_to_0" -> outcome.code() == ExitCode.OK;
-            case "demote_0" -> outcome.code() == ExitCode.OK;
+            case "stop_0" -> outcome.code() == ExitCode.OK || (isMissing && notInstalled.contains(place));
+            case "migrate_to_0", "demote_0" -> outcome.code() == ExitCode.OK;
             case "monitor_0" -> outcome.code() == ExitCode.NOT_RUNNING
                     || ((outcome.code() == ExitCode.OK || outcome.code() == ExitCode.DEGRADED)
                             && machine.world().claim(new ResourceId(resource)) == Claim.PROMOTE);

@@ -47,6 +47,9 @@ final class HealthyIsLeftAlone implements Invariant {
     @Override
     public void ended(Machine machine, String operation, String resource, AgentOutcome outcome) {
         unfinished.remove(Map.entry(machine.name(), resource));
+        if (operation.equals("monitor_0")) {
+            machine.promises().probed(new ResourceId(resource));
+        }
         if (!operation.startsWith("monitor")) {
             acted.put(machine.name(), machine.world().agenda().now());
         }

@@ -66,7 +66,10 @@ record Promise(long grace, long runs, long lives, long stops) {
         boolean isPaused = isKillable
                 && family.stream().allMatch(member -> isPaused(configuration, member, machine)
                         && isSettled(state, member, machine));
-        return new Promise(grace, runs, isPaused ? Math.max(runs, quorumGrace) : runs,
+        // A service that has escaped the guardian has no deadline either.
+        long lives = quorumGrace
+                - (family.stream().anyMatch(machine.services()::hasEscaped) ? LEASE_AND_BUDGET : 0);
+        return new Promise(grace, runs, isPaused ? Math.max(runs, lives) : runs,
                 isKillable ? runs : runs + STOP_BEFORE_RESET);
     }
 

@@ -110,6 +110,14 @@ final class Promises {
         endLeaseBy(machine.world().agenda().now());
     }
 
+    /** A probe's result may be agreed at any time, and then the others wait only for the present lease. */
+    void probed(ResourceId resource) {
+        var known = kept.get(resource);
+        if (known != null && lease != null) {
+            known.leaseEnd = Math.min(known.leaseEnd, leaseEnd);
+        }
+    }
+
     /** The daemon has ended. After a planned restart's exit, what has a deadline has the window on top. */
     void daemonEnded(Duration window) {
         lease = null;

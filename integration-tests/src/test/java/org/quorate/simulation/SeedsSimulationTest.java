@@ -282,6 +282,10 @@ class SeedsSimulationTest {
             "2613813847, 2+1",
             // Simulator bug: a demotion ended the excuse of a unique instance whose stop was a lie.
             "2613824345, 2+1",
+            // Simulator bug: a start and a stop that both exit with 5 did not count as a stop.
+            "2613836360, 3",
+            // Simulator bugs: an old promise outlived a new daemon's probe, or the escape of its service.
+            "2613839828, 3", "2613839923, 2+1", "2613842483, 2+1", "2613847424, 3",
             // Simulator bugs: a target that was off was an owner; a withdrawn promise still counted.
             "2612275386, 3", "2612268411, 2+1"})
     void whatASeedWithMigrationOnceFoundStaysMended(long seed, String shape) {
