@@ -20,19 +20,19 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
     <jspecify.version>1.0.1</jspecify.version>
     <build.folder>target</build.folder>
     <ratis.version>3.3.0</ratis.version>
-    <jackson.version>3.2.4</jackson.version>
+    <jackson.version>3.3.0</jackson.version>
     <jline.version>3.30.6</jline.version>
     <slf4j.version>2.0.20</slf4j.version>
     <log4j.version>2.26.1</log4j.version>
     <compress.version>1.28.0</compress.version>
-    <dbus.version>5.2.0</dbus.version>
+    <dbus.version>5.2.2</dbus.version>
     <pcollections.version>4.0.2</pcollections.version>
     <test.forks>2</test.forks>
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>

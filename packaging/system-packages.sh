@@ -53,7 +53,9 @@ main_tree() { # TREE
     install -Dm644 "$dist/init/default" "$1/etc/default/quorate"
     install -Dm644 "$dist/init/firewalld.xml" "$1/usr/lib/firewalld/services/quorate.xml"
     mkdir -p "$1/usr/lib/systemd/system"
-    sed "1d; s|/opt/quorate|$home|" "$dist/init/quorated.service" >"$1/usr/lib/systemd/system/quorated.service"
+    # The unit is enabled before the machine is in a cluster.
+    sed "1d; s|/opt/quorate|$home|; /^StartLimit/i ConditionPathExists=/etc/quorate/quorated.conf" \
+        "$dist/init/quorated.service" >"$1/usr/lib/systemd/system/quorated.service"
     # crmsh has the names crm.8.gz and completions/crm.
     for name in crm.bash quorate; do
         install -Dm644 "$dist/share/bash-completion/completions/crm" "$1/usr/share/bash-completion/completions/$name"

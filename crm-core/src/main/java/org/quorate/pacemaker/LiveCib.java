@@ -39,10 +39,19 @@ public final class LiveCib {
         }
         return lastChange(Element.of("cib", "crm_feature_set", FEATURE_SET, "validate-with", SCHEMA, "epoch",
                 Long.toString(cluster.state().cib().version()), "num_updates", "0", "admin_epoch",
-                "0", "have-quorum", cluster.quorum() == Quorum.HELD ? "1" : "0", "dc-uuid", cluster
-                        .nodes().stream().filter(node -> node.value().equals(cluster.dc()))
-                        .map(this::id).findFirst().orElse(cluster.dc())))
+                "0", "have-quorum", cluster.quorum() == Quorum.HELD ? "1" : "0", "dc-uuid", dc()))
                 .withChildren(List.of(configuration(), Element.of("status").withChildren(status)));
+    }
+
+    /**
+     * An arbiter is no node of a CIB, and checks take a missing DC for an outage. The first member stands in.
+     */
+    private String dc() {
+        return cluster.nodes().stream().filter(node -> node.value().equals(cluster.dc())).findFirst()
+                .or(() -> cluster.nodes().stream()
+                        .filter(node -> !cluster.dc().isEmpty() && cluster.isReachable(node))
+                        .findFirst())
+                .map(this::id).orElse("");
     }
 
     private Element lastChange(Element root) {

@@ -6,8 +6,14 @@ import static org.quorate.decision.LiveStory.prefers;
 import static org.quorate.state.Story.n;
 import static org.quorate.state.Story.r;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.DecisionViews;
 import org.quorate.model.AgentName;
@@ -23,11 +29,6 @@ import org.quorate.model.Score;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 import org.quorate.state.Work.Run;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
 
 /** A new resource is placed after the probes and first checks that decide its place. */
 class PlacedOnceTest {
@@ -125,6 +126,24 @@ class PlacedOnceTest {
         live.finish();
 
         assertThat(live.changesOf("vip")).containsExactly("start vip n2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, ''", "0, stop vip n1"})
+    void aRunningResourceWaitsForANewCheckBeforeItIsStopped(String value, String change) {
+        live.load(List.of(Story.primitive("vip"), prefers("vip", "n1", 100)));
+        live.finish();
+        live.changes.clear();
+
+        live.load(List.of(ofAgent("ok", "Check", Map.of()), Story.clone("checks", "ok"),
+                rule("vip", Score.MINUS_INFINITY, new Expression.Combined(Expression.Junction.OR,
+                        List.of(new Expression.NotDefined("ok"), is("ok", "0"))))));
+        live.finish();
+        assertThat(live.changesOf("vip")).isEmpty();
+        NODES.forEach(node -> report(node, value));
+        live.finish();
+
+        assertThat(String.join(", ", live.changesOf("vip"))).isEqualTo(change);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package org.quorate.simulation;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.Configuration;
@@ -9,6 +11,7 @@ import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 import org.quorate.state.ActionId;
+import org.quorate.state.Command;
 
 /**
  * Mandatory orders hold. The first resource is running or promoted when the second starts, on the same
@@ -16,6 +19,17 @@ import org.quorate.state.ActionId;
  * violation, nor is an unmanaged one, which counts as running where its probe failed.
  */
 final class OrderHolds implements Invariant {
+
+    /** The configuration under which each action was first adopted. A slow node performs it later. */
+    private final Map<ActionId, Configuration> adoptedUnder = new HashMap<>();
+
+    @Override
+    public void agreed(World world, Invariant.Agreed entry) {
+        if (entry.command() instanceof Command.AdoptTransition) {
+            entry.after().progress().transition().actions()
+                    .forEach(action -> adoptedUnder.putIfAbsent(action.id(), entry.after().configuration()));
+        }
+    }
 
     @Override
     public void begins(Machine machine, ActionId action, AgentCall call) {
@@ -32,8 +46,10 @@ final class OrderHolds implements Invariant {
                 var first = configuration.primitivesOf(order.first().resource());
                 var then = configuration.primitivesOf(order.then().resource());
                 if (call.action() == AgentAction.START && then.contains(resource)) {
-                    first.forEach(id -> requireThere(machine, id, resource,
-                            areTogether(order, configuration), isOfPromotion));
+                    first.stream().filter(
+                            id -> !Promise.isUnmanaged(adoptedUnder.getOrDefault(action, configuration), id))
+                            .forEach(id -> requireThere(machine, id, resource,
+                                    areTogether(order, configuration), isOfPromotion));
                 } else if (first.contains(resource) && (isOfPromotion
                         ? call.action() == AgentAction.DEMOTE
                         : call.action() == AgentAction.STOP)) {

@@ -34,7 +34,8 @@ final class OwnersAreKnown implements Invariant {
     /** For a unique clone, the possible owners of the promoted instance's promotion. */
     private static Stream<PossibleOwner> owners(World world, Machine machine, ResourceId resource) {
         var instance = machine.services().promoted().stream()
-                .filter(promoted -> promoted.isInstance() && promoted.resource().equals(resource))
+                .filter(promoted -> promoted.isInstance() && promoted.resource().equals(resource)
+                        && machine.services().active().get(promoted) != Truth.DENIED)
                 .findFirst();
         return instance.isEmpty()
                 ? world.log().newest().resource(resource).owners().stream()

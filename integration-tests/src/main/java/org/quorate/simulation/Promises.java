@@ -34,6 +34,8 @@ final class Promises {
         final ResourceId resource;
         Promise promise = Promise.NONE;
         long leaseEnd;
+        /** The length of the lease that last covered it. */
+        long lease;
         /** Whether the lease of the current incarnation covers it. */
         boolean isRenewed;
 
@@ -114,7 +116,9 @@ final class Promises {
     void probed(ResourceId resource) {
         var known = kept.get(resource);
         if (known != null && lease != null) {
-            known.leaseEnd = Math.min(known.leaseEnd, leaseEnd);
+            // What is held over keeps its isolation budget, which is two thirds of its lease.
+            known.leaseEnd = Math.min(known.leaseEnd,
+                    leaseEnd - Math.max(0, known.lease - allowedLease) * 2 / 3);
         }
     }
 
@@ -179,6 +183,7 @@ final class Promises {
                 || (mine.isPresent() && (known.isRenewed || isSoleOwner(known.resource))));
         if (known.isRenewed) {
             known.leaseEnd = leaseEnd;
+            known.lease = allowedLease;
             if (leaseEnd > machine.world().agenda().now()
                     && mine.stream().allMatch(StoredTerms::areConfirmed)) {
                 known.promise = promise;

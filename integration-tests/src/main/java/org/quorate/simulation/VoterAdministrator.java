@@ -159,7 +159,8 @@ final class VoterAdministrator {
     /**
      * Checks that a lost voter is no longer a possible owner once all its resources have long been running
      * elsewhere. Otherwise its replacement would wait forever. Resources that may run on several nodes keep
-     * it as an owner, but block nothing. The source of a migration may need fencing.
+     * it as an owner, but block nothing. The source of a migration may need fencing. Or it
+     * was lost while the resource was on its way, and nobody has taken over from it.
      */
     private void requireThatItMayStillRun(NodeName node) {
         var newest = world.log().newest();
@@ -169,7 +170,9 @@ final class VoterAdministrator {
         }
         var owned = newest.resources().entrySet().stream().filter(
                 entry -> entry.getValue().owners().stream()
-                        .anyMatch(owner -> owner.node().equals(node) && !owner.requiresFencing()))
+                        .anyMatch(owner -> owner.node().equals(node) && !owner.requiresFencing()
+                                && entry.getValue().owners().stream()
+                                        .anyMatch(other -> other.grantedAt() > owner.lostAt())))
                 .filter(entry -> MetaAttributes.exclusivity(newest.configuration(),
                         entry.getKey()) == Exclusivity.AT_MOST_ONE)
                 .toList();

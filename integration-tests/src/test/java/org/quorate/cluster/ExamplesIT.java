@@ -75,7 +75,8 @@ class ExamplesIT {
         var file = node.disk().resolve("example.crm");
         Files.writeString(node.seenFromHere(file),
                 text + "property failure-detection=" + ClusterUnderTest.DETECTION.toSeconds() + "s\n");
-        test.crm(node, "configure", "load", "replace", file.toString());
+        assertThat(test.crm(node, "configure", "load", "replace", file.toString()).text())
+                .doesNotContain("the agent advises");
         test.awaitSettled();
     }
 

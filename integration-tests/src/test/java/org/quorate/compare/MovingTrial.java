@@ -21,6 +21,7 @@ import org.quorate.cluster.ManualPage;
 import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabCommand;
+import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.Poller;
@@ -83,15 +84,23 @@ class MovingTrial {
                             LabCommand.of("keepalived", "--dont-fork", "--vrrp", "--config-id", node.name(),
                                     "--use-file", FOLDER + node.name() + ".conf")));
         } else if (words.contains("kill")) {
-            NodeScript.run(node, "kill -KILL $(cat /run/keepalived*.pid /run/vrrp*.pid)");
+            var signal = words.get(2).substring("--signal=".length());
+            NodeScript.run(node, "kill -$1 $(cat /run/keepalived.pid /run/vrrp.pid)", signal);
+            if (signal.equals("KILL")) {
+                assertThat(process(node, unit).waitFor(LIMIT)).isPresent();
+            }
         } else {
-            var process = Objects.requireNonNull(running.get(node.name() + " " + unit));
+            var process = process(node, unit);
             if (process.waitFor(Duration.ZERO).isEmpty()) {
                 process.signal("TERM");
             }
             assertThat(process.waitFor(LIMIT)).as("%s", step).isPresent();
         }
         return "";
+    }
+
+    private LabProcess process(LabNode node, String unit) {
+        return Objects.requireNonNull(running.get(node.name() + " " + unit));
     }
 
     private void typePage(String heading) throws IOException {
@@ -133,7 +142,7 @@ class MovingTrial {
         assertThat(NodeScript.run(lab.node("n1"), "crm_mon -1")).containsPattern("server.*Started n1\n?")
                 .doesNotContain("unmanaged");
         assertThat(NodeScript.run(lab.node("n1"), "cat /run/server.pid")).isEqualTo(pid);
-        assertThat(poller.since(begun)).isNotEmpty().allMatch(Poller.Answer::ok);
+        assertThat(poller.since(begun)).isNotEmpty().filteredOn(answer -> !answer.ok()).isEmpty();
     }
 
     @Test
@@ -150,8 +159,9 @@ class MovingTrial {
         long begun = System.nanoTime();
 
         typePage("From keepalived");
-        assertManaged("ip-" + ComparedService.ADDRESS);
-        assertThat(poller.since(begun)).isNotEmpty().allMatch(Poller.Answer::ok);
+        assertManaged("web");
+
+        assertThat(poller.since(begun)).isNotEmpty().filteredOn(answer -> !answer.ok()).isEmpty();
 
         typePage("Back to keepalived");
         long back = System.nanoTime();

@@ -24,7 +24,6 @@ import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.Output;
-import org.quorate.crmsh.lab.Poller;
 import org.quorate.model.Release;
 
 /**
@@ -76,7 +75,10 @@ class PackagesTrial {
 
     private String type(String node, String line) throws IOException {
         var output = run(node, line);
-        assertThat(output.exit()).as("%s# %s%n%s", node, line, output.text()).isZero();
+        if (!output.succeeded()) {
+            throw new AssertionError(node + "# " + line + "\n" + output.text() + run(node,
+                    "date; journalctl -n 15 -u quorated; tail -n 15 /var/log/quorate/quorated.log").text());
+        }
         output.text().lines().filter(said -> said.startsWith("  crm cluster join "))
                 .forEach(said -> tokens.add(said.substring(said.lastIndexOf(' ') + 1)));
         return output.text().strip();
@@ -129,7 +131,7 @@ class PackagesTrial {
         type("n2", "dpkg-divert --local --rename --remove /usr/sbin/crm; apt-get install -y "
                 + "./quorate-pacemaker_*.deb");
         assertThat(type("n2", "/usr/sbin/crm_mon -1; /usr/sbin/crm --version; apt-get check"))
-                .contains("partition with quorum", "crm " + Release.VERSION);
+                .contains("Online: [ n1 n2 ]", "crm " + Release.VERSION);
 
         typePage("install.md", "Remove");
         assertThat(run("n2", "ls -d /usr/lib/quorate /usr/sbin/crm_mon 2>/dev/null; pgrep "
@@ -171,6 +173,6 @@ class PackagesTrial {
         typePage("upgrade.md", "The way back");
 
         assertThat(type("n2", "quorate cluster status")).contains("quorated 0.1.0");
-        assertThat(poller.since(begun)).isNotEmpty().allMatch(Poller.Answer::ok);
+        assertThat(poller.since(begun)).isNotEmpty().filteredOn(answer -> !answer.ok()).isEmpty();
     }
 }

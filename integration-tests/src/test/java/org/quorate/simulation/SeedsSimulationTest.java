@@ -284,6 +284,12 @@ class SeedsSimulationTest {
             "2613824345, 2+1",
             // Simulator bug: a start and a stop that both exit with 5 did not count as a stop.
             "2613836360, 3",
+            // The lost source of a migration stays a possible owner until the next start, or confirm-dead.
+            "2613872370, 3",
+            // A voter that could not win took a doubled turn, and there was no DC for more than 2 s.
+            "2613884601, 2+1",
+            // Simulator bugs: a lie's instance was taken for the promoted one; "unmanaged" was read too late.
+            "2613878689, 2+1", "2613884913, 2+1", "2613876776, 3",
             // Simulator bugs: an old promise outlived a new daemon's probe, or the escape of its service.
             "2613839828, 3", "2613839923, 2+1", "2613842483, 2+1", "2613847424, 3",
             // Simulator bugs: a target that was off was an owner; a withdrawn promise still counted.

@@ -102,12 +102,14 @@ class ViewsSimulationTest {
             var online = shown.child("nodes").stream().flatMap(nodes -> nodes.children().stream())
                     .filter(node -> node.attribute("online", "").equals("true"))
                     .map(node -> node.attribute("name", "")).toList();
+            require(up.isEmpty() || shown.tree().anyMatch(node -> node.attribute("is_dc", "").equals("true")),
+                    () -> "crm_mon shows no DC while the arbiter leads");
             require(up.equals(online), () -> "the status has the nodes " + up + ", and crm_mon " + online);
         }
     }
 
     private static Element monitor(ClusterState state, Instant now) {
-        var cluster = new LocalCluster(state, SELF, SELF.value(), LocalCluster.Quorum.HELD,
+        var cluster = new LocalCluster(state, SELF, "a1", LocalCluster.Quorum.HELD,
                 Unclean.nodes(state, now), now);
         var call = new Invocation("crm_mon", List.of("-X"), new TreeMap<>(), new TreeMap<>());
         var says = (ToolStep.Says) Tools.run(call, cluster,

@@ -1,5 +1,7 @@
 package org.quorate.decision.plan;
 
+import org.quorate.state.Work;
+import org.quorate.model.Constraint;
 import org.quorate.decision.plan.Planner.Denied;
 import org.quorate.model.Claim;
 import org.quorate.model.Role;
@@ -45,6 +47,7 @@ final class PrematureStarts {
     private final LinkedResources ties;
     private final LinkedResources neighbours;
     private final Map<ResourceId, Run> claims = new HashMap<>();
+    private final Set<ResourceId> stopped = new HashSet<>();
     private final Set<ResourceId> setters = new HashSet<>();
     /** These two are keyed by the representative of a set of neighbours. */
     private final Map<ResourceId, Denied> unprobed = new HashMap<>();
@@ -61,6 +64,9 @@ final class PrematureStarts {
             if (!draft.isCarried() && draft.work() instanceof Run run
                     && Claims.isMadeBy(situation.state(), run)) {
                 claims.putIfAbsent(run.resource(), run);
+            } else if (!draft.isCarried() && draft.work() instanceof Run run
+                    && run.task() == Work.Task.STOP) {
+                stopped.add(run.resource());
             }
         }
     }
@@ -82,7 +88,8 @@ final class PrematureStarts {
         expected.forEach(search::await);
         var held = denied.stream().map(Denied::resource).collect(Collectors.toSet());
         return situation.resources().values().stream().filter(resource -> !held.contains(resource.id()))
-                .flatMap(resource -> search.waitOf(resource).stream()).toList();
+                .flatMap(resource -> search.waitOf(resource).or(() -> search.waitToStop(resource)).stream())
+                .toList();
     }
 
     private static boolean isForProbe(Denied denied) {
@@ -112,7 +119,7 @@ final class PrematureStarts {
 
     /**
      * A stopped resource waits even if the plan does not start it, because holding back its neighbours could
-     * make room for it. A running one waits only to move or to be promoted.
+     * make room for it. A running one waits to move or to be promoted.
      */
     private Optional<Wait> waitOf(ResourceView resource) {
         var id = resource.id();
@@ -135,6 +142,23 @@ final class PrematureStarts {
                         .filter(value -> (isClaim || value.isKnown()) && decides(value, resource))
                         .findFirst().map(Expected::reason))
                 .filter(_ -> areLinkedCalm(id)).map(reason -> new Wait(id, reason, isBanned));
+    }
+
+    /**
+     * A running resource is not stopped because a check on its node has not reported yet. Where a ticket may
+     * be the cause, another site could be waiting for the stop.
+     */
+    private Optional<Wait> waitToStop(ResourceView resource) {
+        var id = resource.id();
+        if (!stopped.contains(id) || claims.containsKey(id) || setters.contains(id)
+                || resource.options().targetRole() == Role.STOPPED || situation.configuration().constraints()
+                        .stream().anyMatch(Constraint.Ticket.class::isInstance)) {
+            return Optional.empty();
+        }
+        return awaited.getOrDefault(neighbours.representative(id), List.of()).stream()
+                .filter(value -> value.isKnown() && value.readers().contains(id)
+                        && resource.history().isActiveOn(value.node()) && decides(value, resource))
+                .findFirst().filter(_ -> areLinkedCalm(id)).map(value -> new Wait(id, value.reason(), false));
     }
 
     /** A node that joins a running cluster holds up only the moves to it and from it. */

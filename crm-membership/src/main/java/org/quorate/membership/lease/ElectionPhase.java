@@ -64,7 +64,7 @@ final class ElectionPhase {
         step.wakeBy(inquiry.nextAskAt());
         if (step.logEnd.equals(LogEnd.EMPTY) || !step.standings().voters().contains(step.self)
                 || inquiry.awaitsCandidate(CURRENT_FOR, step.now)
-                || !inquiry.isLeaderless(step.standings(), fresh, step.now)) {
+                || !inquiry.wouldElect(step.logEnd, step.standings(), fresh, step.now)) {
             step.detector = step.detector.with(inquiry.established(Majority.NONE));
             return;
         }

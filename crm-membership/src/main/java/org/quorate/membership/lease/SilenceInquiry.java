@@ -85,11 +85,14 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
         return better;
     }
 
-    /** Whether a majority has answered that it knows no leader and has a log that can elect one. */
-    boolean isLeaderless(Standings own, Duration failureDetection, long now) {
-        return own.voters().stream().filter(voter -> saidLeaderless(voter, failureDetection, now))
-                .count() >= own
-                        .majority();
+    /**
+     * Whether a majority has answered that it knows no leader, and would vote for a log with that end. A
+     * candidate that cannot win would only use up a turn.
+     */
+    boolean wouldElect(LogEnd ownEnd, Standings own, Duration failureDetection, long now) {
+        return tells.entrySet().stream().filter(tell -> own.voters().contains(tell.getKey())
+                && saidLeaderless(tell.getKey(), failureDetection, now)
+                && tell.getValue().logEnd().compareTo(ownEnd) <= 0).count() >= own.majority();
     }
 
     /** Whether a voter has said within that time that its own election is under way. */

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.model.Problem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ final class ClusterBootstrap {
         nodes.forEach(node -> install(Hosts.HERE, node, options));
         start(nodes);
         if (nodes.size() == 1) {
-            TokenCommand.print(session, FIRST_TOKENS, Json.object());
+            printTokens();
         }
         options.value("--admin-ip")
                 .ifPresent(
@@ -74,6 +75,15 @@ final class ClusterBootstrap {
                                 .run(Hosts.HERE, hosts.crm("configure", "primitive", "admin-ip",
                                         "ocf:quorate:IPaddr", "ip=" + ip, "op", "monitor", "interval=10s"))
                                 .orRefuse());
+    }
+
+    /** The cluster runs, whether or not this works. */
+    private void printTokens() {
+        try {
+            TokenCommand.print(session, FIRST_TOKENS, Json.object());
+        } catch (Refusal refusal) {
+            session.warn(List.of(new Problem("crm cluster token", String.join("; ", refusal.lines()))));
+        }
     }
 
     void join(Arguments arguments) {

@@ -20,6 +20,7 @@ final class DaemonStarter {
     /** The daemon gives its log 30 s to close. */
     private static final Duration END_LIMIT = Duration.ofSeconds(45);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+    private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(25);
     private static final List<Path> UNITS = List.of(Path.of("/etc/systemd/system/quorated.service"),
             Path.of("/usr/lib/systemd/system/quorated.service"),
@@ -61,7 +62,8 @@ final class DaemonStarter {
                 session.place().settings().toAbsolutePath().toString()));
         if (checked.exit() != 0) {
             throw Refusal.because("nothing was restarted, because a new daemon could not start: "
-                    + String.join("; ", checked.error().lines().toList()));
+                    + String.join("; ", (checked.error().isEmpty() ? checked.text() : checked.error()).lines()
+                            .limit(LAST_LINES).toList()));
         }
     }
 
@@ -80,17 +82,22 @@ final class DaemonStarter {
                 && UNITS.stream().anyMatch(Files::exists);
     }
 
+    /** systemd ignores a start while the last daemon is still exiting. So it is asked until one answers. */
     private void startThroughSystemd(DaemonPlace place) throws IOException, InterruptedException {
-        int exit = new ProcessBuilder("systemctl", "start", "quorated").inheritIO().start().waitFor();
-        if (exit != 0) {
-            throw Refusal.because("systemctl start quorated exited with " + exit
-                    + "; see: journalctl -u quorated, and " + place.log());
-        }
-        if (!waitFor(Optional.empty(), place)) {
-            throw Refusal.because("quorated was started but does not answer at " + place.socket() + " after "
-                    + START_LIMIT.toSeconds() + " s; its log: " + place.log());
-        }
-        session.say("quorated is running");
+        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        do {
+            int exit = new ProcessBuilder("systemctl", "start", "quorated").inheritIO().start().waitFor();
+            if (exit != 0) {
+                throw Refusal.because("systemctl start quorated exited with " + exit
+                        + "; see: journalctl -u quorated, and " + place.log());
+            }
+            if (waitFor(Optional.empty(), place, ASK_AGAIN)) {
+                session.say("quorated is running");
+                return;
+            }
+        } while (System.nanoTime() - deadline < 0);
+        throw Refusal.because("quorated was started but does not answer at " + place.socket() + " after "
+                + START_LIMIT.toSeconds() + " s; its log: " + place.log());
     }
 
     private void startInBackground(DaemonPlace place) throws IOException, InterruptedException {
@@ -104,7 +111,7 @@ final class DaemonStarter {
         long before = Files.exists(output) ? Files.size(output) : 0;
         var process = new ProcessBuilder(words).redirectInput(new File("/dev/null")).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile())).start();
-        if (waitFor(Optional.of(process), place)) {
+        if (waitFor(Optional.of(process), place, START_LIMIT)) {
             session.say("quorated is running (pid " + process.pid() + ")");
             return;
         }
@@ -154,8 +161,9 @@ final class DaemonStarter {
         return text.toString();
     }
 
-    private static boolean waitFor(Optional<Process> process, DaemonPlace place) throws InterruptedException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+    private static boolean waitFor(Optional<Process> process, DaemonPlace place, Duration limit)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
         while (System.nanoTime() < deadline && process.map(Process::isAlive).orElse(true)) {
             if (answers(place)) {
                 return true;

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 final class Console {
 
     /** The number of kernel message lines to keep. */
+    private static final int NUDGES = 120;
     private static final int KEPT = 5000;
     /** The exit status of a program whose machine lost power. It equals that of SIGKILL. */
     private static final int KILLED = 137;
@@ -70,7 +71,25 @@ final class Console {
         if (!machine.isAlive()) {
             end(call);
         }
+        Thread.startVirtualThread(() -> nudge(call));
         return call;
+    }
+
+    /** User Mode Linux sometimes misses that input has come, until more comes. An empty line is ignored. */
+    private void nudge(Call call) {
+        try {
+            for (int i = 0; i < NUDGES; i++) {
+                Thread.sleep(Duration.ofSeconds(1));
+                if (call.pid().isDone()) {
+                    return;
+                }
+                write("");
+            }
+        } catch (IOException e) {
+            end(call);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Signals a process. A negative pid means its group, and -1 means all except PID 1. */

@@ -20,7 +20,6 @@ mkdir /mnt/layer /mnt/root
 if [ -e "$lab_disk/root.img" ]; then
     mkdir /mnt/disk
     mount -t hostfs -o "$lab_disk" disk /mnt/disk
-    mount -t devtmpfs dev /dev
     insmod "$modules/kernel/drivers/block/loop.ko"
     losetup /dev/loop1 /mnt/disk/root.img
     mount -t ext4 /dev/loop1 /mnt/layer

@@ -1,0 +1,26 @@
+package org.quorate.tidy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+/** Lints the scripts that build the packages, and those that the packages run. */
+class ShellcheckTest {
+
+    private static final String SCRIPTS = "verify bin/package packaging/*.sh "
+            + "packaging/src/package/package-hook packaging/src/dist/bin/link-pacemaker-commands "
+            + "packaging/src/dist/lib/* integration-tests/src/test/resources/org/quorate/clients/*.sh"
+            + " integration-tests/src/test/resources/org/quorate/cluster/own-folders.sh";
+
+    @Test
+    void shellcheckFindsNothing() throws IOException, InterruptedException {
+        var process = new ProcessBuilder("sh", "-c", "cd .. && shellcheck "
+                + "-x " + SCRIPTS).redirectErrorStream(true)
+                .start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEmpty();
+        assertThat(process.waitFor()).isZero();
+    }
+}
