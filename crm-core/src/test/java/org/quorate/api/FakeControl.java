@@ -45,7 +45,7 @@ import org.quorate.state.Voter;
 import org.quorate.state.Warrant;
 
 /** An in-process daemon that applies commands with the real code, without a log. */
-final class FakeControl implements ClusterControl {
+public final class FakeControl implements ClusterControl {
 
     ClusterHistory history = HistoryStore.open(Path.of("no-history"), InstantSource.system());
 
@@ -66,7 +66,7 @@ final class FakeControl implements ClusterControl {
     private Duration lease = Duration.ofMillis(200);
     private DecisionView decision = new DecisionView(Long.MAX_VALUE, 0, new TreeMap<>(), List.of());
 
-    FakeControl() {
+    public FakeControl() {
         for (var node : List.of(N1, N2)) {
             apply(new Command.NodeJoined(node, new Incarnation(1), "life of " + node, new NodeStatus.Traits(
                     NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, FeatureLevel.NEWEST),

@@ -162,7 +162,9 @@ public final class Enrol {
                 JoinWire.send(socket, Json.object().put("secret", token.secret()).put("node", place.get(0))
                         .put("kind", place.get(1)).put("log", place.get(2))
                         .put("heartbeats", Json.texts(links()))
-                        .put("key", Files.readString(publicKey)).put("clock", Instant.now().toString()));
+                        .put("key", Files.readString(publicKey)).put("clock", Instant.now().toString())
+                        .put("proof", JoinWire.proof(Pem.privateKey(Files.readString(privateKey)),
+                                token.secret())));
                 return JoinWire.receive(socket);
             } catch (IOException e) {
                 throw new IOException(desk + " gave no answer (" + e.getMessage() + "); type this line "

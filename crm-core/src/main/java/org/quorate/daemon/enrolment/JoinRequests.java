@@ -34,6 +34,8 @@ final class JoinRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinRequests.class);
     private static final Duration MOST_SKEW = Duration.ofMinutes(1);
+    /** How long a machine that was admitted in its token's last moment may take to start. */
+    private static final Duration ARRIVAL = Duration.ofMinutes(2);
     private static final Duration COMMIT_LIMIT = Duration.ofSeconds(10);
     private static final Duration APPLY_LIMIT = Duration.ofSeconds(2);
 
@@ -78,6 +80,9 @@ final class JoinRequests {
                 request.list("heartbeats", JsonAt::text));
         if (found.isEmpty()) {
             return refused("this node has not made that token; check it, or make one: crm cluster token");
+        }
+        if (!JoinWire.proves(request.text("proof"), publicKey, request.text("secret"))) {
+            return refused("this machine's private key does not belong to its public key");
         }
         var used = new TokenBook.Entry(found.get().digest(), found.get().until(), add.voter().value(),
                 TokenBook.digest(request.text("key")));
@@ -178,7 +183,7 @@ final class JoinRequests {
         for (var voter : voters().awaited()) {
             var own = tokens.entries(now).stream().filter(entry -> entry.node().equals(voter.name().value()))
                     .toList();
-            if (!own.isEmpty() && own.stream().allMatch(entry -> now.isAfter(entry.until()))
+            if (!own.isEmpty() && own.stream().allMatch(entry -> now.isAfter(entry.until().plus(ARRIVAL)))
                     && !control.state().nodes().containsKey(voter.name()) && forget(own)) {
                 LOG.warn("node {} did not come before its token expired, and is removed", voter.name());
                 submit(new VoterChange.Remove(voter.name()));

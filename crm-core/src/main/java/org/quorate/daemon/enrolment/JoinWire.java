@@ -1,5 +1,9 @@
 package org.quorate.daemon.enrolment;
 
+import java.util.Base64;
+import java.security.PublicKey;
+import java.security.PrivateKey;
+import java.security.Signature;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -26,6 +30,7 @@ final class JoinWire {
 
     /** No node can have this name, so none can pose as the desk. */
     private static final String DESK = "quorate enrolment";
+    private static final String SIGNATURE = "SHA256withECDSA";
     private static final int LONGEST = 16_384;
 
     private JoinWire() {}
@@ -70,6 +75,21 @@ final class JoinWire {
         public X509Certificate[] getAcceptedIssuers() {
             return new X509Certificate[0];
         }
+    }
+
+    /** Proves that a caller has the key that it names. A used token thus serves nobody else. */
+    static String proof(PrivateKey key, String secret) throws GeneralSecurityException {
+        var signature = Signature.getInstance(SIGNATURE);
+        signature.initSign(key);
+        signature.update((DESK + secret).getBytes(StandardCharsets.UTF_8));
+        return Base64.getEncoder().encodeToString(signature.sign());
+    }
+
+    static boolean proves(String proof, PublicKey key, String secret) throws GeneralSecurityException {
+        var signature = Signature.getInstance(SIGNATURE);
+        signature.initVerify(key);
+        signature.update((DESK + secret).getBytes(StandardCharsets.UTF_8));
+        return signature.verify(Base64.getDecoder().decode(proof));
     }
 
     static void send(Socket socket, Json.Fields message) throws IOException {

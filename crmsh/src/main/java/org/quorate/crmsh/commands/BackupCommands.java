@@ -77,7 +77,8 @@ record BackupCommands(Session session) {
     }
 
     private String passphrase(String question) {
-        return session.screen().askSecret(question).orElseThrow(
+        // A byte order mark comes with a file, and cannot be typed.
+        return session.screen().askSecret(question).map(typed -> typed.replace("\uFEFF", "")).orElseThrow(
                 () -> Refusal.usage("the passphrase is missing; type it, or give it on standard input"));
     }
 

@@ -1,0 +1,109 @@
+package org.quorate.daemon.enrolment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.api.FakeControl;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.membership.HostPort;
+import org.quorate.membership.NodeName;
+import org.quorate.membership.setup.CertificateAuthority;
+import org.quorate.membership.setup.ClusterSetup;
+import org.quorate.membership.setup.Pem;
+
+class JoinRequestsTest {
+
+    private static final NodeName NEW = new NodeName("n4");
+
+    @TempDir
+    private Path folder;
+    private final FakeControl control = new FakeControl();
+    private final PortProbe machine = new PortProbe();
+    private final Instant made = Instant.now();
+    private Instant now = made;
+    private CertificateAuthority authority;
+    private JoinToken token;
+    private KeyPair keys;
+    private HostPort place;
+
+    @BeforeEach
+    void makeAToken() throws Exception {
+        new ClusterSetup(folder).make(new TreeSet<>(Set.of(new NodeName("n1"))));
+        authority = CertificateAuthority.open(folder.resolve("ca"));
+        token = JoinToken.make(Pem.certificate(authority.own()));
+        keys = Pem.newKeys();
+        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.74.82"))) {
+            place = new HostPort("127.0.74.82", free.getLocalPort());
+        }
+        machine.listen(place, List.of(place));
+        desk().expect(token, made.plusSeconds(60));
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        machine.close();
+    }
+
+    /** A new one each time, as after a restart of the daemon. */
+    private JoinRequests desk() {
+        return new JoinRequests(control, () -> now, new TokenBook(folder.resolve("tokens")));
+    }
+
+    private JsonAt ask(KeyPair with, Duration ahead) throws IOException, GeneralSecurityException {
+        var request = Json.object().put("secret", token.secret()).put("node", NEW.value()).put("kind", "node")
+                .put("log", place.toString()).put("heartbeats", Json.texts(List.of(place)))
+                .put("key", Pem.text(with.getPublic())).put("clock", now.plus(ahead).toString())
+                .put("proof", JoinWire.proof(with.getPrivate(), token.secret()));
+        return JsonAt.root(desk().answer(JsonAt.root(request.done()), authority, "the key").done());
+    }
+
+    @Test
+    void aClockThatIsFarOffIsRefusedAndSpendsNothing() throws Exception {
+        assertThat(ask(keys, Duration.ofHours(-2)).text("refused")).contains("7200 s behind");
+        assertThat(control.state().voters().awaited()).isEmpty();
+
+        assertThat(Pem.certificate(ask(Pem.newKeys(), Duration.ZERO).text("certificate"))
+                .getSubjectX500Principal())
+                .hasToString("CN=n4");
+    }
+
+    @Test
+    void aUsedTokenServesOnlyTheHolderOfItsKey() throws Exception {
+        var first = ask(keys, Duration.ZERO);
+        var other = Pem.newKeys();
+
+        assertThat(ask(other, Duration.ZERO).names()).containsExactly("refused");
+        assertThat(ask(new KeyPair(keys.getPublic(), other.getPrivate()), Duration.ZERO).names())
+                .containsExactly("refused");
+        assertThat(ask(keys, Duration.ZERO).whole("number")).isEqualTo(first.whole("number"));
+        assertThat(folder.resolve("tokens")).content().doesNotContain(token.secret());
+    }
+
+    @Test
+    void aMachineThatNeverStartsIsForgotten() throws Exception {
+        ask(keys, Duration.ZERO);
+
+        now = made.plusSeconds(61);
+        desk().giveUp();
+        assertThat(control.state().voters().awaited(NEW)).isPresent();
+        now = made.plusSeconds(200);
+        desk().giveUp();
+
+        assertThat(control.state().voters().awaited()).isEmpty();
+    }
+}
