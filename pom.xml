@@ -28,12 +28,12 @@
     <build.folder>target</build.folder>
     <ratis.version>3.3.0</ratis.version>
     <jackson.version>3.3.0</jackson.version>
-    <jline.version>3.30.6</jline.version>
+    <jline.version>3.30.17</jline.version>
     <slf4j.version>2.0.20</slf4j.version>
     <log4j.version>2.26.1</log4j.version>
     <compress.version>1.28.0</compress.version>
     <dbus.version>5.2.2</dbus.version>
-    <pcollections.version>4.0.2</pcollections.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <test.forks>2</test.forks>
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
     <!-- The default test timeout. Each test runs on a separate thread, so that a hang cannot block the

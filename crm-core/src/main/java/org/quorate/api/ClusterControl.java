@@ -55,6 +55,8 @@ public interface ClusterControl extends ClusterView {
 
     Invitations invitations();
 
+    ClusterKeys keys();
+
     /** Seals values so that only this cluster's nodes can read them. */
     Vault vault();
 

@@ -11,6 +11,11 @@ public interface Invitations {
     /** What to paste on one new machine, until that time. */
     record Invitation(String host, String token, Instant until) {}
 
-    /** Throws if this node cannot admit machines. The message says why. */
-    Invitation invite(Duration life) throws IOException;
+    /** Who admits the machine. A node that changes its own name or address needs another. */
+    enum Host {
+        THIS_NODE, ANOTHER_NODE
+    }
+
+    /** Throws if that node cannot admit machines. The message says why. */
+    Invitation invite(Duration life, Host where) throws IOException;
 }

@@ -28,6 +28,7 @@ final class MachinesCall {
             }
         });
         var problems = new ArrayList<Problem>();
+        control.keys().advice().forEach(advice -> problems.add(new Problem("keys", advice)));
         asked.forEach((name, answer) -> answer.toCompletableFuture().join()
                 .map(found -> found.stream().map(Objection::why).toList())
                 .orElse(List.of("did not answer, and is not checked"))

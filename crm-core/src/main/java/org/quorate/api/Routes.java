@@ -1,6 +1,7 @@
 package org.quorate.api;
 
 import java.time.InstantSource;
+import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.codec.CodecException;
 import org.quorate.model.Suggestion;
@@ -10,6 +11,11 @@ final class Routes {
 
     private static final String AGENT = "/v1/agents/";
 
+    /** The calls with a body that a restricted arbiter answers. It has no key for the others. */
+    private static final Set<String> OF_ARBITERS = Set.of("/v1/verify", "/v1/plan", "/v1/simulate",
+            "/v1/agent/command", "/v1/cluster/stop", "/v1/cluster/restart");
+
+    private final ClusterControl control;
     private final TreeMap<String, Route> routes = new TreeMap<>();
 
     /** Handles a call. It may block for as long as the call's timeouts allow. */
@@ -21,10 +27,12 @@ final class Routes {
 
     private record Route(String method, Answering answering) {}
 
-    private Routes() {}
+    private Routes(ClusterControl control) {
+        this.control = control;
+    }
 
     static Routes of(ClusterControl control, InstantSource clock) {
-        var routes = new Routes();
+        var routes = new Routes(control);
         var submitting = new CommandSubmitter(control);
         var watch = new Watch(control);
         var queries = new QueryCalls(control, clock, watch);
@@ -62,6 +70,7 @@ final class Routes {
         routes.put("POST", "/v1/cluster/graces", nodes::graces);
         routes.put("POST", "/v1/cluster/voters", voters::change);
         routes.put("POST", "/v1/cluster/token", voters::token);
+        routes.put("POST", "/v1/cluster/keys", call -> KeysCall.answer(control, call));
         routes.put("GET", "/v1/cluster/machines", _ -> MachinesCall.answer(control));
         routes.put("POST", "/v1/secrets", secrets::values);
         routes.put("POST", "/v1/cluster/force-quorum", new ForceQuorumCall(control)::answer);
@@ -82,6 +91,11 @@ final class Routes {
         }
         if (!route.method().equals(call.request().method())) {
             return Reply.problem(Reply.WRONG_METHOD, path, "must be called with " + route.method());
+        }
+        if (route.method().equals("POST") && !OF_ARBITERS.contains(path)
+                && control.keys().restricted().contains(control.view().node())) {
+            return Reply.problem(Reply.FORBIDDEN, "node " + control.view().node(),
+                    "is a restricted arbiter, which changes nothing and reads no secret; use a data node");
         }
         try {
             return route.answering().answer(call);

@@ -43,6 +43,11 @@ final class VoterCalls {
     Reply change(Call call) throws InterruptedException {
         var body = call.body("v", "key", "client", "how", "node", "kind", "log", "heartbeats", "baseVersion");
         var name = body.field("node").as(NodeName::new);
+        boolean needsToken = control.keys().generation() > 0;
+        if (needsToken && body.text("how").equals("add")) {
+            throw new CallRefusal(Reply.CONFLICT, "voter " + name, "the keys of the set-up have been "
+                    + "changed, so a machine joins with a token: crm cluster token");
+        }
         var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
         var effect = submitting.submit(new Command.ChangeVoters(Call.key(body), clock.instant(), origin,
                 body.whole("baseVersion", -1), control.votersAtSetUp(), change(body, name)));
@@ -50,18 +55,23 @@ final class VoterCalls {
             watch.until(() -> control.state().position().index() >= index, APPLY_LIMIT);
         }
         return Reply.ok(CommandSubmitter.fields(effect)
+                .put("needsToken", needsToken || control.keys().restricted().contains(name))
                 .putUnlessEmpty("awaited", Json.list(awaited(name), VotersJson::json)));
     }
 
     /** Makes a token with which one machine can join. */
     Reply token(Call call) {
-        var life = call.body("v", "key", "client", "life").maybe("life").map(JsonAt::duration)
+        var body = call.body("v", "key", "client", "life", "elsewhere");
+        var life = body.maybe("life").map(JsonAt::duration)
                 .orElse(TOKEN_LIFE);
         if (life.compareTo(Duration.ofSeconds(1)) < 0 || life.compareTo(LONGEST_TOKEN_LIFE) > 0) {
             throw new CallRefusal(Reply.INVALID, "token", "lasts from 1 s to 7 days");
         }
         try {
-            var invitation = control.invitations().invite(life);
+            var invitation = control.invitations().invite(life,
+                    body.flag("elsewhere", false)
+                            ? Invitations.Host.ANOTHER_NODE
+                            : Invitations.Host.THIS_NODE);
             LoggerFactory.getLogger(VoterCalls.class).info("a token is made user={} "
                     + "until={}", call.caller().user(),
                     invitation.until());

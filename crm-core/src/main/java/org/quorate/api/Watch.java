@@ -7,7 +7,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /** Waits for changes of the status. */
-final class Watch {
+public final class Watch {
 
     private static final Duration SLACK = Duration.ofSeconds(2);
 
@@ -16,7 +16,7 @@ final class Watch {
 
     private final ClusterControl control;
 
-    Watch(ClusterControl control) {
+    public Watch(ClusterControl control) {
         this.control = control;
     }
 
@@ -34,7 +34,7 @@ final class Watch {
     /**
      * Waits for the condition and rechecks it after each change. Returns false if the limit expires first.
      */
-    boolean until(BooleanSupplier condition, Duration limit) throws InterruptedException {
+    public boolean until(BooleanSupplier condition, Duration limit) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (true) {
             long revision = control.view().revision();

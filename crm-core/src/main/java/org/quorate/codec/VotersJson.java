@@ -60,8 +60,10 @@ public final class VotersJson {
                         .put("log", log).put("heartbeats", texts(heartbeats)).done();
             case VoterChange.Remove(var voter) ->
                 object().put("how", "remove").put("node", voter.value()).done();
-            case VoterChange.Replace(var voter, var log, var heartbeats) ->
-                object().put("how", "replace").put("node", voter.value()).putUnlessEmpty("log", log)
+            case VoterChange.Replace(var voter, var successor, var log, var heartbeats) ->
+                object().put("how", "replace").put("node", voter.value())
+                        .putUnlessEmpty("successor", successor.equals(voter) ? "" : successor.value())
+                        .putUnlessEmpty("log", log)
                         .putUnlessEmpty("heartbeats", texts(heartbeats)).done();
         };
     }
@@ -115,7 +117,8 @@ public final class VotersJson {
                     in.list("heartbeats", JsonAt::text));
             case "remove" -> new VoterChange.Remove(node);
             case "replace" ->
-                new VoterChange.Replace(node, in.text("log", ""), in.list("heartbeats", JsonAt::text));
+                new VoterChange.Replace(node, in.has("successor") ? Values.node(in, "successor") : node,
+                        in.text("log", ""), in.list("heartbeats", JsonAt::text));
             default -> throw in.field("how").wrong("should be add, remove or replace");
         };
     }

@@ -6,10 +6,11 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.crypto.Cipher;
 import javax.crypto.KDF;
-import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 import org.quorate.agent.Vault;
@@ -29,25 +30,25 @@ final class ClusterVault implements Vault {
     private static final int TAG_BITS = 128;
     private static final int BLOCK = 32;
 
-    private final SecretKey key;
+    /** The newest first; none on a restricted arbiter. */
+    private final Supplier<List<byte[]>> secrets;
     private final SecureRandom random = new SecureRandom();
 
-    ClusterVault(byte[] clusterKey) {
-        try {
-            key = KDF.getInstance("HKDF-SHA256").deriveKey("AES", HKDFParameterSpec.ofExtract()
-                    .addIKM(clusterKey).thenExpand(PURPOSE, KEY_BYTES));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK 25 has HKDF-SHA256", e);
-        }
+    ClusterVault(Supplier<List<byte[]>> secrets) {
+        this.secrets = secrets;
     }
 
     @Override
     public String seal(String value) {
+        return seal(value, secrets.get().getFirst());
+    }
+
+    private String seal(String value, byte[] secret) {
         var text = value.getBytes(StandardCharsets.UTF_8);
         var nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         try {
-            var sealed = cipher(Cipher.ENCRYPT_MODE, nonce)
+            var sealed = cipher(Cipher.ENCRYPT_MODE, secret, nonce)
                     .doFinal(Arrays.copyOf(text, (text.length / BLOCK + 1) * BLOCK));
             return Secrets.SEALED + Base64.getUrlEncoder().withoutPadding().encodeToString(
                     ByteBuffer.allocate(nonce.length + sealed.length).put(nonce).put(sealed).array());
@@ -58,6 +59,16 @@ final class ClusterVault implements Vault {
 
     @Override
     public Optional<String> open(String sealed) {
+        return secrets.get().stream().flatMap(secret -> open(sealed, secret).stream()).findFirst();
+    }
+
+    /** The value under the newest key, if an older one has sealed it. */
+    Optional<String> sealedAgain(String sealed) {
+        return secrets.get().stream().findFirst().filter(newest -> open(sealed, newest).isEmpty())
+                .flatMap(newest -> open(sealed).map(value -> seal(value, newest)));
+    }
+
+    private static Optional<String> open(String sealed, byte[] secret) {
         if (!Secrets.isSealed(sealed)) {
             return Optional.empty();
         }
@@ -66,7 +77,7 @@ final class ClusterVault implements Vault {
             if (bytes.length <= NONCE_BYTES) {
                 return Optional.empty();
             }
-            var text = cipher(Cipher.DECRYPT_MODE, Arrays.copyOf(bytes, NONCE_BYTES)).doFinal(bytes,
+            var text = cipher(Cipher.DECRYPT_MODE, secret, Arrays.copyOf(bytes, NONCE_BYTES)).doFinal(bytes,
                     NONCE_BYTES, bytes.length - NONCE_BYTES);
             int length = text.length;
             while (length > 0 && text[length - 1] == 0) {
@@ -78,7 +89,9 @@ final class ClusterVault implements Vault {
         }
     }
 
-    private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {
+    private static Cipher cipher(int mode, byte[] secret, byte[] nonce) throws GeneralSecurityException {
+        var key = KDF.getInstance("HKDF-SHA256").deriveKey("AES",
+                HKDFParameterSpec.ofExtract().addIKM(secret).thenExpand(PURPOSE, KEY_BYTES));
         var cipher = Cipher.getInstance(CIPHER);
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
         return cipher;

@@ -27,12 +27,14 @@ import org.quorate.api.Punctuality;
 import org.quorate.codec.CommandCodec;
 import org.quorate.codec.OutcomeCodec;
 import org.quorate.daemon.enrolment.EnrolmentDesk;
+import org.quorate.dc.Deputy;
 import org.quorate.decision.Explain;
 import org.quorate.executor.Pauses;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
+import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.model.Printable;
 import org.quorate.model.Release;
 import org.quorate.model.ResourceId;
@@ -62,12 +64,13 @@ final class Control implements ClusterControl {
     private final Supplier<Punctuality> punctuality;
     private final Revisions revisions = new Revisions();
     private final EnrolmentDesk invitations;
+    private final KeyKeeper keys;
     private final DecisionCache decisions = new DecisionCache(System::nanoTime);
     private final Alone alone;
     private final AtomicReference<QuorumLossRecord> quorumLoss = new AtomicReference<>(QuorumLossRecord.NONE);
 
     /** The parts of the daemon that the control uses. */
-    record Parts(ReplicatedState replicated, Membership membership, Agents agents, Inbox inbox,
+    record Parts(ReplicatedState replicated, MembershipAssembly membership, Agents agents, Inbox inbox,
             CompletionStage<String> ended, VoterAddresses places, Supplier<Punctuality> punctuality,
             Alone alone) {}
 
@@ -76,7 +79,7 @@ final class Control implements ClusterControl {
             Supplier<SortedMap<ResourceId, ResourceOnNode>> served) {}
 
     /** This node's agents, the vault for their secrets, the way to ask other nodes' agents, and pausing. */
-    record Agents(AgentCatalog installed, Vault vault, InquiryDesk inquiries, Pauses pauses) {}
+    record Agents(AgentCatalog installed, ClusterVault vault, InquiryDesk inquiries, Pauses pauses) {}
 
     Control(DaemonSettings settings, Parts parts, ClusterHistory history) {
         this.history = history;
@@ -92,7 +95,10 @@ final class Control implements ClusterControl {
         places = parts.places();
         punctuality = parts.punctuality();
         alone = parts.alone();
-        invitations = new EnrolmentDesk(settings, this);
+        keys = new KeyKeeper(this, parts.membership(), parts.agents().vault());
+        invitations = new EnrolmentDesk(settings, this,
+                new KeptJoinKeys(keys, parts.membership().exchange()));
+        parts.membership().exchange().hostWith(invitations::host);
     }
 
     /** Signals that the status has changed. */
@@ -158,7 +164,8 @@ final class Control implements ClusterControl {
                 places.voters(replicated.current()));
         return new LocalView(settings.cluster(), settings.node(), Release.VERSION, revisions.current(),
                 quorum,
-                membership.log().leadership(), membership.view(), logFile());
+                Deputy.office(membership.log().leadership(), settings.node(), keys.restricted(), state()),
+                membership.view(), logFile());
     }
 
     private Path logFile() {
@@ -255,6 +262,11 @@ final class Control implements ClusterControl {
     @Override
     public CompletionStage<Long> changed(long known, Duration limit) {
         return revisions.changed(known, limit);
+    }
+
+    @Override
+    public KeyKeeper keys() {
+        return keys;
     }
 
     @Override

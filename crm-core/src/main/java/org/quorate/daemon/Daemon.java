@@ -10,22 +10,20 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.quorate.api.ApiServer;
 import org.quorate.api.Punctuality;
 import org.quorate.api.RoleServer;
 import org.quorate.daemon.journal.HistoryStore;
-import org.quorate.dc.DcEvent;
 import org.quorate.dc.DcState;
 import org.quorate.executor.GuardedWatchdog;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.LogStartFailed;
-import org.quorate.membership.Membership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
-import org.quorate.membership.setup.ClusterKey;
 import org.quorate.node.LocalState;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.MembershipFacts;
@@ -54,7 +52,7 @@ final class Daemon implements AutoCloseable {
     private final KeptDetection detection;
     private final VoterKeeper voterKeeper;
     private final AttributeKeeper attributes;
-    private final Membership membership;
+    private final MembershipAssembly membership;
     private final Effects effects;
     private final Loop loop;
     private final DcLoop dc;
@@ -85,7 +83,11 @@ final class Daemon implements AutoCloseable {
         lock = RunLock.ofDaemon(settings.folders().run());
         secure(settings);
         var sink = new AtomicReference<Effects>();
-        var vault = new ClusterVault(ClusterKey.read(settings.security(), settings.cluster()));
+        detection = new KeptDetection(settings.folders().data());
+        var voter = new MembershipSettings(settings.node(), settings.peers(), settings.folders().data(),
+                settings.security(), detection.atStart());
+        var keys = voter.keys(settings.cluster());
+        var vault = new ClusterVault(() -> keys.held().sealingSecrets());
         executor = LocalExecutor.open(ExecutorSetUp.of(settings), vault, new LocalExecutor.Reports(
                 result -> with(sink, wired -> wired.agentEnded(result)),
                 result -> with(sink, wired -> wired.monitorEnded(result)),
@@ -95,16 +97,12 @@ final class Daemon implements AutoCloseable {
         history = HistoryStore.open(settings.folders().data().resolve("history"), InstantSource.system());
         replicated = new ReplicatedState(() -> listener().changed(), new EntryReaders(settings.node(), life,
                 new Narrator(Instant.now()), inquiries, executor, history));
-        detection = new KeptDetection(settings.folders().data());
-        membership = MembershipAssembly.open(
-                new MembershipSettings(settings.node(), settings.peers(), settings.folders().data(),
-                        settings.security(), detection.atStart()),
-                replicated, event -> listener().onEvent(event));
+        membership = MembershipAssembly.open(voter, keys, replicated, event -> listener().onEvent(event));
         watchdog = GuardedWatchdog.open(settings.folders().run(), settings.watchdog());
         guardian = Guardian.start(ExecutorSetUp.of(settings),
                 settings.folders().program().resolve("lib/guardian/quorate-guardian"));
         watchdog.awaitNotice();
-        voterKeeper = new VoterKeeper(replicated, membership);
+        voterKeeper = new VoterKeeper(replicated, membership, () -> keys.held().isRestricted());
         attributes = new AttributeKeeper(settings.node(), replicated::current, membership.log()::submit);
         executor.tell(attributes);
         var inbox = new AtomicReference<Inbox>(_ -> {});
@@ -120,7 +118,8 @@ final class Daemon implements AutoCloseable {
         sink.set(effects);
         var self = self();
         loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
-        dc = new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock());
+        dc = new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock(),
+                () -> keys.held().keyring().restricted());
         guardian.keep(loop::mustEnd);
         var identity = new QuorumLossRecord.Self(self.name(), self.life(), self.traits().boot());
         pair = pairKeeper(identity, toLoop);
@@ -141,10 +140,12 @@ final class Daemon implements AutoCloseable {
     private void startThreads() {
         listener.set(new Wired());
         listener().changed();
-        dc.offer(new DcEvent.LeadershipChanged(membership.log().leadership()));
+        dc.follow(membership.log().leadership());
+        membership.exchange().tell(() -> listener().changed());
         loop.start();
         dc.start();
         pair.start();
+        control.keys().start();
     }
 
     private Optional<RoleServer> roleServer() throws IOException {
@@ -186,8 +187,10 @@ final class Daemon implements AutoCloseable {
 
     private List<String> findings() {
         var state = replicated.current();
-        return machine.findings(state, state.voters().or(places.atSetUp(), Instant.now()).all(),
-                Instant.now());
+        return Stream.concat(control.keys().findings().stream(), machine
+                .findings(state, state.voters().or(places.atSetUp(), Instant.now()).all(), Instant.now())
+                .stream())
+                .toList();
     }
 
     private JoinGate joinGate() {
@@ -240,6 +243,7 @@ final class Daemon implements AutoCloseable {
         roles.ifPresent(RoleServer::close);
         api.close();
         control.invitations().close();
+        control.keys().close();
         pair.close();
         voterKeeper.close();
         attributes.close();
@@ -282,6 +286,7 @@ final class Daemon implements AutoCloseable {
             executor.follow(newest.configuration());
             loop.stateChanged();
             dc.stateChanged();
+            control.keys().update();
             control.touch();
         }
 

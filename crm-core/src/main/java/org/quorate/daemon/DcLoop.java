@@ -2,12 +2,17 @@ package org.quorate.daemon;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.quorate.dc.Controller;
 import org.quorate.dc.DcEffect;
 import org.quorate.dc.DcEvent;
 import org.quorate.dc.DcState;
+import org.quorate.dc.Deputy;
 import org.quorate.membership.BootClock;
+import org.quorate.membership.Leadership;
+import org.quorate.membership.NodeName;
 import org.quorate.membership.heartbeat.RealTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +33,12 @@ final class DcLoop implements AutoCloseable {
     private final EventThread<Runnable> thread;
     private DcState dc;
 
-    DcLoop(DcState dc, ReplicatedState replicated, LogEffects effects, BootClock clock) {
+    private final Supplier<Set<NodeName>> restricted;
+    private Leadership ofLog = new Leadership.NoLeader();
+
+    DcLoop(DcState dc, ReplicatedState replicated, LogEffects effects, BootClock clock,
+            Supplier<Set<NodeName>> restricted) {
+        this.restricted = restricted;
         this.dc = dc;
         this.replicated = replicated;
         this.effects = effects;
@@ -46,11 +56,29 @@ final class DcLoop implements AutoCloseable {
         thread.offer(() -> step(event));
     }
 
+    /** Passes on who leads the log. Thread-safe. */
+    void follow(Leadership leadership) {
+        thread.offer(() -> {
+            ofLog = leadership;
+            reviewOffice();
+        });
+    }
+
+    private void reviewOffice() {
+        var arbiters = restricted.get();
+        var state = replicated.current();
+        step(new DcEvent.Barred(Deputy.barred(ofLog, arbiters, state)));
+        step(new DcEvent.LeadershipChanged(Deputy.office(ofLog, dc.self(), arbiters, state)));
+    }
+
     /** Makes the thread read the newest state. Thread-safe. */
     void stateChanged() {
         if (stateWaits.compareAndSet(false, true)) {
             thread.offer(() -> {
                 stateWaits.set(false);
+                if (!restricted.get().isEmpty() || !dc.transfers().barred().isEmpty()) {
+                    reviewOffice();
+                }
                 step(new DcEvent.Applied(replicated.current()));
             });
         }

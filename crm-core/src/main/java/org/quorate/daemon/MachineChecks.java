@@ -1,9 +1,6 @@
 package org.quorate.daemon;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,15 +11,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.quorate.daemon.enrolment.PortProbe;
 import org.quorate.membership.HostPort;
-import org.quorate.membership.setup.Pem;
-import org.quorate.membership.setup.Security;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Voter;
 
 /** What is wrong with this machine, each with its remedy: for {@code crm cluster health}. Thread-safe. */
 final class MachineChecks {
 
-    private static final Duration CERTIFICATE_WARNING = Duration.ofDays(180);
     /** The history and two of the largest snapshots. */
     private static final long LEAST_FREE_MIB = 200;
     /** A notice that still holds comes again every 30 s. */
@@ -51,7 +45,7 @@ final class MachineChecks {
         var found = new ArrayList<String>();
         notices.values().stream().filter(notice -> !isOver(notice.getKey(), now))
                 .forEach(notice -> found.add(notice.getValue()));
-        certificate(now).ifPresent(found::add);
+
         disk().ifPresent(found::add);
         for (var voter : voters) {
             var status = state.nodes().get(voter.name());
@@ -60,19 +54,6 @@ final class MachineChecks {
             }
         }
         return found;
-    }
-
-    private Optional<String> certificate(Instant now) {
-        if (!(settings.security() instanceof Security.Secured keys)) {
-            return Optional.empty();
-        }
-        try {
-            var end = Pem.certificate(Files.readString(keys.certificate())).getNotAfter().toInstant();
-            return Optional.of("its certificate ends at " + end + "; see docs/security.md")
-                    .filter(_ -> now.plus(CERTIFICATE_WARNING).isAfter(end));
-        } catch (IOException | CertificateException e) {
-            return Optional.of(keys.certificate() + " cannot be read, so the daemon would not start again");
-        }
     }
 
     private Optional<String> disk() {

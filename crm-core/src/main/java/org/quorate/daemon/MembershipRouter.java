@@ -74,7 +74,8 @@ final class MembershipRouter {
             case MembershipEvent.DeclaredLost(var mine) -> to.loop().offer(new NodeEvent.DeclaredLost(mine));
             case MembershipEvent.LeadershipChanged(var leadership) -> {
                 LOG.info("leadership {}", leadership);
-                to.dc().offer(new DcEvent.LeadershipChanged(leadership));
+                to.dc().follow(leadership);
+                to.control().keys().update();
                 to.voterKeeper().update();
                 to.pair().update();
                 to.control().touch();

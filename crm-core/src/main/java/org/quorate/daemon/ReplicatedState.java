@@ -1,8 +1,11 @@
 package org.quorate.daemon;
 
+import java.time.DateTimeException;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.quorate.codec.CodecException;
 import org.quorate.codec.CommandCodec;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -10,8 +13,10 @@ import org.quorate.codec.OutcomeCodec;
 import org.quorate.codec.StateCodec;
 import org.quorate.history.AppliedEntry;
 import org.quorate.membership.AgreedState;
+import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 import org.quorate.state.Apply;
+import org.quorate.state.ArbiterCommands;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
@@ -25,8 +30,9 @@ final class ReplicatedState implements AgreedState {
     private final Story story;
     private volatile StateCodec.Snapshot current = StateCodec.Snapshot.of(ClusterState.EMPTY);
     private StateLimit limit = new StateLimit();
-    /** An upper bound of the snapshot size: the last snapshot plus each command since. */
-    private final AtomicLong bytesAtMost = new AtomicLong();
+    private final AtomicLong commandBytes = new AtomicLong();
+    /** The size of the last snapshot, less the commands before it. With all commands, it bounds the next. */
+    private volatile long snapshotSurplus;
 
     /** Receives each applied entry on the log's thread. It must not block. */
     interface Story {
@@ -56,24 +62,35 @@ final class ReplicatedState implements AgreedState {
         var applied = Apply.apply(before, index, decoded);
         story.applied(new AppliedEntry(before, decoded, applied, CommandCodec.notes(json)), command.length);
         current = current.with(limit.within(applied.state()));
-        bytesAtMost.addAndGet(command.length);
+        commandBytes.addAndGet(command.length);
         changed.run();
         return OutcomeCodec.encode(applied.outcome());
     }
 
+    @Override
+    public boolean isOpenTo(Set<NodeName> arbiters, byte[] command) {
+        try {
+            var json = JsonAt.root(Json.read(command));
+            var _ = CommandCodec.notes(json);
+            return ArbiterCommands.areOpenTo(arbiters, CommandCodec.command(json));
+        } catch (CodecException | IllegalArgumentException | DateTimeException e) {
+            return false;
+        }
+    }
+
     /** Refuses a command that would make the state exceed its size limit. */
     Optional<Problem> refusal(Command command) {
-        return new StateLimit().refusal(current.state(), command, bytesAtMost.get());
+        return new StateLimit().refusal(current.state(), command, snapshotSurplus + commandBytes.get());
     }
 
     @Override
     public Image snapshot() {
         var value = current;
-        long before = bytesAtMost.get();
+        long before = commandBytes.get();
         return taker -> {
             var out = new Parts.Out(taker);
             StateCodec.write(value, out);
-            bytesAtMost.addAndGet(out.bytes() - before);
+            snapshotSurplus = out.bytes() - before;
         };
     }
 
@@ -83,7 +100,7 @@ final class ReplicatedState implements AgreedState {
         var read = StateCodec.read(in);
         limit = new StateLimit();
         current = read.with(limit.within(read.state()));
-        bytesAtMost.set(in.bytes());
+        snapshotSurplus = in.bytes() - commandBytes.get();
         changed.run();
         return current.state().position().index();
     }

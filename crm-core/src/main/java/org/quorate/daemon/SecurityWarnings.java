@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import org.quorate.membership.keys.KeyFile;
 import org.quorate.membership.setup.Security;
 
 /** Finds settings and file permissions that let others join the cluster or read its secrets. */
@@ -28,7 +29,8 @@ final class SecurityWarnings {
                 }
             }
             case Security.Secured keys -> {
-                for (var key : List.of(keys.clusterKey(), keys.privateKey())) {
+                for (var key : List.of(keys.clusterKey(), keys.privateKey(),
+                        KeyFile.beside(keys.clusterKey()))) {
                     if (isOpen(key)) {
                         unsafe.add("others on this machine can read " + key + ": chmod 600 " + key);
                     }

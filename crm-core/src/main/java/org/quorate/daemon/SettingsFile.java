@@ -20,6 +20,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.assembly.MemberRole;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.assembly.PeerSettings;
+import org.quorate.membership.keys.KeyFile;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.Security;
 import org.quorate.model.Problem;
@@ -235,7 +236,7 @@ public final class SettingsFile {
                 var secured = ClusterSetup.security(folder);
                 for (var path : List.of(secured.clusterKey(), secured.authority(), secured.certificate(),
                         secured.privateKey())) {
-                    if (!Files.isReadable(path)) {
+                    if (!Files.isReadable(path) && !Files.exists(KeyFile.beside(path))) {
                         problems.add(
                                 new Problem(path.toString(), "is missing or cannot be read; 'quorated setup'"
                                         + " makes it, together with those of the other nodes"));

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.quorate.codec.CommandCodec;
 import org.quorate.dc.VoterDuty;
 import org.quorate.membership.AgreedLog.PeerChange;
@@ -34,7 +35,10 @@ final class VoterKeeper implements AutoCloseable {
     private volatile boolean closing;
     private long nextSayAt = Long.MIN_VALUE;
 
-    VoterKeeper(ReplicatedState replicated, Membership membership) {
+    private final BooleanSupplier isRestricted;
+
+    VoterKeeper(ReplicatedState replicated, Membership membership, BooleanSupplier isRestricted) {
+        this.isRestricted = isRestricted;
         this.replicated = replicated;
         this.membership = membership;
     }
@@ -49,7 +53,7 @@ final class VoterKeeper implements AutoCloseable {
     private boolean isNeeded() {
         var voters = replicated.current().voters();
         return !closing && voters.areKnown() && membership.log().leadership() instanceof Leadership.Leads
-                && VoterDuty.isOpen(voters, membership.log().peers());
+                && !isRestricted.getAsBoolean() && VoterDuty.isOpen(voters, membership.log().peers());
     }
 
     private void work() {

@@ -29,6 +29,8 @@ public final class Controller {
     /** How long the cluster must be idle before leadership moves away from a busy node. */
     static final Duration QUIET = Duration.ofMillis(500);
 
+    /** A new DC stays this long: a cluster that has just found one needs no second election at once. */
+    static final Duration SETTLING = Duration.ofSeconds(2);
     /** The delay before a failed proposal is retried, if nothing else has happened. */
     static final Duration RETRY = Duration.ofMillis(100);
 
@@ -51,6 +53,7 @@ public final class Controller {
         return switch (event) {
             case DcEvent.Applied(var cluster) -> decided(applied(state, cluster, now), now);
             case DcEvent.LeadershipChanged(var leadership) -> leadershipChanged(state, leadership, now);
+            case DcEvent.Barred(var nodes) -> new Step(state.barring(nodes), List.of());
             case DcEvent.NodeSilent silent -> nodeSilent(state, silent, now);
             case DcEvent.ProposalEnded ended -> proposalEnded(state, ended, now);
             case DcEvent.Woken _ -> decided(state, now);
@@ -105,7 +108,10 @@ public final class Controller {
         if (office == Office.OUT) {
             return new Step(changed, List.of());
         }
-        var step = decided(changed, now);
+        var settled = now.plus(SETTLING);
+        var step = decided(
+                settled.isAfter(state.transfers().notBefore()) ? changed.stayingUntil(settled) : changed,
+                now);
         var effects = new ArrayList<DcEffect>(List.of(new DcEffect.Say("dc node=" + state.self())));
         effects.addAll(step.effects());
         return new Step(step.state(), effects);
@@ -206,7 +212,7 @@ public final class Controller {
 
     private static boolean isAwaitingTransfer(DcState state) {
         return Readiness.isComplete(state.cluster().progress())
-                && DcPlacement.better(state.cluster(), state.self()).isPresent();
+                && DcPlacement.better(state).isPresent();
     }
 
     /**
@@ -217,15 +223,15 @@ public final class Controller {
         var effects = new ArrayList<DcEffect>();
         var wake = state.nextLook();
         var better = Readiness.isComplete(state.cluster().progress())
-                ? DcPlacement.better(state.cluster(), state.self())
+                ? DcPlacement.better(state)
                 : java.util.Optional.<org.quorate.membership.NodeName>empty();
         var after = state;
         if (better.isPresent()) {
-            var due = DcPlacement.due(state, now);
+            var due = DcPlacement.due(state);
             if (now.isBefore(due)) {
                 wake = due.isBefore(wake) ? due : wake;
             } else {
-                after = state.movedAt(now);
+                after = state.stayingUntil(now.plus(TRANSFER_PAUSE));
                 effects.add(new DcEffect.TransferLeadership(better.get()));
                 effects.add(
                         new DcEffect.Say("dc moves to node=" + better.get() + ", away from the services"));

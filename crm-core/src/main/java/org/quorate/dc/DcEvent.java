@@ -1,6 +1,7 @@
 package org.quorate.dc;
 
 import java.time.Duration;
+import java.util.Set;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
@@ -13,6 +14,9 @@ public sealed interface DcEvent {
     record Applied(ClusterState state) implements DcEvent {}
 
     record LeadershipChanged(Leadership leadership) implements DcEvent {}
+
+    /** The nodes that must not get the leadership from now on. */
+    record Barred(Set<NodeName> nodes) implements DcEvent {}
 
     /** A majority of voters has not heard from this incarnation for failure-detection, or it is stuck. */
     record NodeSilent(NodeName node, Incarnation incarnation, Duration lasted,

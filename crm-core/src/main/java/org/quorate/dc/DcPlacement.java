@@ -22,13 +22,16 @@ final class DcPlacement {
      * A member without at-most-one resources, if {@code self} has one. A data node is preferred to the
      * arbiter.
      */
-    static Optional<NodeName> better(ClusterState cluster, NodeName self) {
+    static Optional<NodeName> better(DcState state) {
+        var cluster = state.cluster();
+        var self = state.self();
         if (isFree(cluster, self)) {
             return Optional.empty();
         }
         return cluster.nodes().entrySet().stream()
                 .filter(entry -> !entry.getKey().equals(self)
                         && entry.getValue().presence() == Presence.MEMBER)
+                .filter(entry -> !state.transfers().barred().contains(entry.getKey()))
                 .filter(entry -> isFree(cluster, entry.getKey()))
                 .min(Comparator.<Map.Entry<NodeName, NodeStatus>, Kind>comparing(
                         entry -> entry.getValue().traits().kind()).thenComparing(Map.Entry::getKey))
@@ -42,10 +45,9 @@ final class DcPlacement {
                         .anyMatch(owner -> owner.node().equals(node)));
     }
 
-    /** When leadership may move: after an idle time, and not too soon after the last move. */
-    static Instant due(DcState state, Instant now) {
+    /** When leadership may move: after an idle time, and not too soon after the last change of leader. */
+    static Instant due(DcState state) {
         var quiet = state.cluster().progress().transition().computedAt().plus(Controller.QUIET);
-        var pause = state.moved().equals(Instant.MIN) ? now : state.moved().plus(Controller.TRANSFER_PAUSE);
-        return quiet.isAfter(pause) ? quiet : pause;
+        return quiet.isAfter(state.transfers().notBefore()) ? quiet : state.transfers().notBefore();
     }
 }

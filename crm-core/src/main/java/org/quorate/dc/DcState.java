@@ -15,10 +15,9 @@ import org.quorate.state.ClusterState;
  * @param lastNumber the last number given to a proposal
  * @param considered the state of this DC's last decision
  * @param nextLook when time alone may change the decision
- * @param moved when a transfer of leadership was last made or requested
  */
 public record DcState(NodeName self, Office office, ClusterState cluster, Set<Long> open, long lastNumber,
-        Considered considered, Instant nextLook, Instant moved) {
+        Considered considered, Instant nextLook, Transfers transfers) {
 
     public DcState {
         open = Collections.unmodifiableSet(new TreeSet<>(open));
@@ -26,8 +25,16 @@ public record DcState(NodeName self, Office office, ClusterState cluster, Set<Lo
 
     public static DcState initial(NodeName self) {
         return new DcState(self, Office.OUT, ClusterState.EMPTY, Set.of(), 0, Considered.NOTHING, Instant.MAX,
-                Instant.MIN);
+                new Transfers(Instant.MIN, Set.of()));
     }
+
+    /**
+     * What limits transfers of the leadership.
+     *
+     * @param notBefore the earliest time for the next
+     * @param barred the nodes that must not get it
+     */
+    public record Transfers(Instant notBefore, Set<NodeName> barred) {}
 
     /** Whether this node is the DC. */
     public enum Office {
@@ -57,33 +64,39 @@ public record DcState(NodeName self, Office office, ClusterState cluster, Set<Lo
     }
 
     DcState withCluster(ClusterState changed) {
-        return new DcState(self, office, changed, open, lastNumber, considered, nextLook, moved);
+        return new DcState(self, office, changed, open, lastNumber, considered, nextLook, transfers);
     }
 
     DcState withOffice(Office changed) {
         return new DcState(self, changed, cluster, Set.of(), lastNumber, Considered.NOTHING, Instant.MIN,
-                moved);
+                transfers);
     }
 
     DcState proposed(long number) {
-        return new DcState(self, office, cluster, Set.of(number), number, considered, nextLook, moved);
+        return new DcState(self, office, cluster, Set.of(number), number, considered, nextLook, transfers);
     }
 
     DcState numbered(long number) {
-        return new DcState(self, office, cluster, open, number, considered, nextLook, moved);
+        return new DcState(self, office, cluster, open, number, considered, nextLook, transfers);
     }
 
     DcState answered(long number) {
         var left = new TreeSet<>(open);
         left.remove(number);
-        return new DcState(self, office, cluster, left, lastNumber, considered, nextLook, moved);
+        return new DcState(self, office, cluster, left, lastNumber, considered, nextLook, transfers);
     }
 
     DcState decided(Considered upTo, Instant next) {
-        return new DcState(self, office, cluster, open, lastNumber, upTo, next, moved);
+        return new DcState(self, office, cluster, open, lastNumber, upTo, next, transfers);
     }
 
-    DcState movedAt(Instant at) {
-        return new DcState(self, office, cluster, open, lastNumber, considered, nextLook, at);
+    DcState stayingUntil(Instant at) {
+        return new DcState(self, office, cluster, open, lastNumber, considered, nextLook,
+                new Transfers(at, transfers.barred()));
+    }
+
+    DcState barring(Set<NodeName> nodes) {
+        return new DcState(self, office, cluster, open, lastNumber, considered, nextLook,
+                new Transfers(transfers.notBefore(), nodes));
     }
 }

@@ -139,7 +139,8 @@ public final class EntryEvents {
         return switch (change) {
             case VoterChange.Add _ -> change.voter() + " is being added as a voter";
             case VoterChange.Remove _ -> change.voter() + " is being removed as a voter";
-            case VoterChange.Replace _ -> change.voter() + " is to return with an empty log";
+            case VoterChange.Replace replace -> change.voter() + " is to return with an empty log"
+                    + (replace.successor().equals(change.voter()) ? "" : ", as " + replace.successor());
         };
     }
 

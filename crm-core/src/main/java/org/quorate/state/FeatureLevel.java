@@ -35,8 +35,10 @@ public final class FeatureLevel {
     public static final int GRACES = 8;
     /** The rules of a pair, and going on alone. */
     public static final int PAIRS = 9;
+    /** Keys that change, signed entries and restricted arbiters. */
+    public static final int KEYRING = 10;
     /** The highest level that this version supports. */
-    public static final int NEWEST = PAIRS;
+    public static final int NEWEST = KEYRING;
 
     private FeatureLevel() {}
 

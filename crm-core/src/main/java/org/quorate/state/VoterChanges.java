@@ -105,32 +105,33 @@ final class VoterChanges {
     private static Applied replaced(ClusterState state, Voters voters, Command.ChangeVoters asked,
             VoterChange.Replace replace) {
         var name = replace.voter();
+        var successor = replace.successor();
         var again = voters.awaited(name);
-        if (again.isPresent()) {
-            var added = moved(again.get(), replace).numbered(voters.nextNumber(name));
-            var problems = addressProblems(voters, added);
-            return problems.isEmpty()
-                    ? Applied.noted(state.withVoters(voters.awaiting(added)))
-                    : Applied.refused(state, problems);
+        var problems = new ArrayList<Problem>();
+        if (again.isEmpty()) {
+            problems.addAll(removalProblems(state, voters, name));
+            problems.addAll(tooFew(voters, name));
+        } else if (!successor.equals(name)) {
+            problems.addAll(ownership(state, name));
         }
-        var problems = removalProblems(state, voters, name);
-        problems.addAll(tooFew(voters, name));
+        if (!successor.equals(name)
+                && voters.all().stream().anyMatch(other -> other.name().equals(successor))) {
+            problems.add(problem("voter " + successor, "is already a voter"));
+        }
         if (!problems.isEmpty()) {
             return Applied.refused(state, problems);
         }
-        var removed = voter(voters, name);
-        var next = voters.without(removed, asked.at());
-        var added = moved(removed, replace).numbered(next.nextNumber(name));
+        var before = again.orElseGet(() -> voter(voters, name));
+        var next = again.isEmpty()
+                ? voters.without(before, asked.at())
+                : successor.equals(name) ? voters : voters.notAwaiting(before);
+        var added = new Voter(successor, before.kind(), next.nextNumber(successor),
+                replace.log().isEmpty() ? before.log() : replace.log(),
+                replace.heartbeats().isEmpty() ? before.heartbeats() : replace.heartbeats());
         problems.addAll(addressProblems(next, added));
         return problems.isEmpty()
                 ? Applied.noted(state.withVoters(next.awaiting(added)))
                 : Applied.refused(state, problems);
-    }
-
-    private static Voter moved(Voter before, VoterChange.Replace replace) {
-        return new Voter(before.name(), before.kind(), before.number(),
-                replace.log().isEmpty() ? before.log() : replace.log(),
-                replace.heartbeats().isEmpty() ? before.heartbeats() : replace.heartbeats());
     }
 
     private static Voter voter(Voters voters, NodeName name) {

@@ -92,7 +92,7 @@ final class RandomValues {
         return switch (random.nextInt(3)) {
             case 0 -> new VoterChange.Add(node(), one(NodeStatus.Kind.values()), text(), some(this::text));
             case 1 -> new VoterChange.Remove(node());
-            default -> new VoterChange.Replace(node(), text(), some(this::text));
+            default -> new VoterChange.Replace(node(), node(), text(), some(this::text));
         };
     }
 

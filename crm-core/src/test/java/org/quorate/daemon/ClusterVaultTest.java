@@ -3,6 +3,7 @@ package org.quorate.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +14,7 @@ class ClusterVaultTest {
     private final ClusterVault vault = vault("the key of this cluster");
 
     private static ClusterVault vault(String key) {
-        return new ClusterVault(key.getBytes(StandardCharsets.UTF_8));
+        return new ClusterVault(() -> List.of(key.getBytes(StandardCharsets.UTF_8)));
     }
 
     @ParameterizedTest
@@ -43,5 +44,19 @@ class ClusterVaultTest {
         assertThat(vault.open("sealed:")).isEmpty();
         assertThat(vault.open("sealed:******")).isEmpty();
         assertThat(vault.open("geheim")).isEmpty();
+    }
+
+    @Test
+    void aValueUnderAFormerKeyOpensAndIsSealedAgainOnce() {
+        var former = vault.seal("geheim");
+        var rotated = new ClusterVault(() -> List.of("the next key".getBytes(StandardCharsets.UTF_8),
+                "the key of this cluster".getBytes(StandardCharsets.UTF_8)));
+
+        var again = rotated.sealedAgain(former).orElseThrow();
+
+        assertThat(rotated.open(former)).contains("geheim");
+        assertThat(rotated.open(again)).contains("geheim");
+        assertThat(vault.open(again)).isEmpty();
+        assertThat(rotated.sealedAgain(again)).isEmpty();
     }
 }

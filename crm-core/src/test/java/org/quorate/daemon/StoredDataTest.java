@@ -31,7 +31,6 @@ import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Timings;
 import org.quorate.membership.ratis.LogSettings;
 import org.quorate.membership.ratis.StoredLog;
-import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 import org.quorate.model.Configuration;
 import org.quorate.model.Resource;
@@ -94,7 +93,7 @@ class StoredDataTest {
         var marker = VoterMarker.read(data);
         var peers = new TreeMap<>(java.util.Map.of(marker.node(), new HostPort("127.0.0.1", 1)));
         long last = StoredLog.check(
-                new LogSettings(marker.node(), peers, data, new Security.Insecure(), Timings.DEFAULT)).last();
+                new LogSettings(marker.node(), peers, data, Timings.DEFAULT)).last();
         long applied = ByteBuffer.wrap(Files.readAllBytes(data.resolve("applied"))).getLong();
         assertThat(last).isGreaterThanOrEqualTo(applied);
         var group = data.resolve("raft").resolve(marker.cluster().toString());

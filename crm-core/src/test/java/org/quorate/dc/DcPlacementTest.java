@@ -8,6 +8,7 @@ import static org.quorate.state.Story.n;
 import static org.quorate.state.Story.start;
 
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
@@ -28,7 +29,11 @@ class DcPlacementTest extends ControllerFixture {
         settle();
         assertThat(transfers()).isEmpty();
 
-        now = NOON.plus(Controller.QUIET);
+        now = NOON.plus(Controller.SETTLING).minusMillis(1);
+        tell(new DcEvent.Woken());
+        assertThat(transfers()).isEmpty();
+
+        now = NOON.plus(Controller.SETTLING);
         tell(new DcEvent.Woken());
 
         assertThat(transfers()).hasSize(1);
@@ -65,10 +70,13 @@ class DcPlacementTest extends ControllerFixture {
                 new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE, 1), NOON));
         story.started("n1", 1, "db");
 
-        assertThat(DcPlacement.better(story.state(), n("n1"))).contains(n("n2"));
+        assertThat(DcPlacement.better(DcState.initial(n("n1")).withCluster(story.state()))).contains(n("n2"));
         story.apply(new Command.NodeLeaving(n("n2"), i(1), NOON));
         story.apply(Story.lost("n3", 1));
-        assertThat(DcPlacement.better(story.state(), n("n1"))).contains(n("a1"));
-        assertThat(DcPlacement.better(story.state(), n("a1"))).isEmpty();
+        assertThat(DcPlacement.better(DcState.initial(n("n1")).withCluster(story.state()))).contains(n("a1"));
+        assertThat(DcPlacement
+                .better(DcState.initial(n("n1")).withCluster(story.state()).barring(Set.of(n("a1")))))
+                .isEmpty();
+        assertThat(DcPlacement.better(DcState.initial(n("a1")).withCluster(story.state()))).isEmpty();
     }
 }

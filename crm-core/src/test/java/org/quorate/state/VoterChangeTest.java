@@ -261,6 +261,19 @@ class VoterChangeTest {
     }
 
     @Test
+    void aReplacedVoterCanGetANameThatIsFree() {
+        lose("n3");
+
+        var taken = ask(new VoterChange.Replace(N3, new NodeName("n1"), "", List.of()));
+        ask(new VoterChange.Replace(N3, N4, "", List.of()));
+
+        assertThat(why(taken)).contains("is already a voter");
+        assertThat(voters().awaited()).singleElement().extracting(Voter::name, Voter::number, Voter::log)
+                .containsExactly(N4, 1, voter("n3", 1).log());
+        assertThat(voters().retired()).containsOnlyKeys(N3);
+    }
+
+    @Test
     void allInvalidAddressesAreReportedTogether() {
         var outcome = ask(new VoterChange.Add(N4, Kind.NODE, "10.0.0.1:7480", List.of("somewhere", "x:1")));
 

@@ -1,6 +1,7 @@
 package org.quorate.membership;
 
 import java.util.Iterator;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +21,11 @@ public interface AgreedState {
      * commands are applied.
      */
     Image snapshot();
+
+    /** Whether these arbiters may submit a command without a data node's signature. It may be any bytes. */
+    default boolean isOpenTo(Set<NodeName> arbiters, byte[] command) {
+        return false;
+    }
 
     /** A serializable state of any size. */
     @FunctionalInterface

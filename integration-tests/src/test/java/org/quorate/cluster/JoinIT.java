@@ -1,9 +1,10 @@
 package org.quorate.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.cluster.BareMachines.CALM;
+import static org.quorate.cluster.BareMachines.joinLines;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -14,9 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.quorate.crmsh.lab.BundledScript;
-import org.quorate.crmsh.lab.Lab;
-import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.Output;
 
 /** Machines without any files become a cluster by tokens. Its backup is restored into another cluster. */
@@ -25,19 +23,14 @@ import org.quorate.crmsh.lab.Output;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class JoinIT {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final String CALM = "crm configure property failure-detection=3s";
     private static final String RESTORE = "echo 'correct horse' | crm cluster restore /run/shared/";
 
-    private Lab lab;
+    private BareMachines lab;
     private List<String> lines;
 
     @BeforeAll
     void init() throws IOException {
-        lab = Lab.open(LabPlan.of("n1", "n2", "arb", "other"));
-        for (var node : lab.nodes()) {
-            must(node.name(), BundledScript.of(JoinIT.class, "own-folders.sh"));
-        }
+        lab = new BareMachines("n1", "n2", "arb", "other");
         lines = joinLines(must("n1", "crm cluster init -y -n web && " + CALM));
     }
 
@@ -46,21 +39,12 @@ class JoinIT {
         lab.close();
     }
 
-    private static List<String> joinLines(String output) {
-        return output.lines().map(String::strip).filter(line -> line.startsWith("crm cluster "
-                + "join ")).toList();
-    }
-
     private Output type(String node, String line) throws IOException {
-        return lab.node(node).exec(List.of("env", "HOME=/run", "sh", "-c", "PATH=$1/bin:$PATH; "
-                + "shift; " + line, "sh",
-                ClusterUnderTest.HOME.toString()), LIMIT);
+        return lab.type(node, line);
     }
 
     private String must(String node, String line) throws IOException {
-        var output = type(node, line);
-        assertThat(output.exit()).as("%s: %s: %s", node, line, output.text()).isZero();
-        return output.text();
+        return lab.must(node, line);
     }
 
     private void isRefused(String node, String line, String cause) throws IOException {
@@ -114,11 +98,14 @@ class JoinIT {
         assertThat(must("n1", "crm cluster wait && crm status")).contains("3 of 3", "arbiter");
         assertThat(must("n1", "ls /etc/quorate/setup").lines()).containsExactly("ca", "n1");
         for (var node : List.of("n1", "n2", "arb")) {
-            assertThat(must(node, "ls /var/lib/quorate; stat -c %a /etc/quorate/node-key.pem").lines())
+            assertThat(must(node, "ls /var/lib/quorate; stat -c %a /etc/quorate/*key*").lines())
                     .contains("voter.json", "600");
         }
         assertThat(must("n2", "crm cluster status").lines()).filteredOn(line -> line.contains(", version "))
                 .hasSize(3);
+        assertThat(must("arb", "ls /etc/quorate")).doesNotContain("cluster.key");
+        assertThat(type("arb", "crm configure primitive evil "
+                + "ocf:quorate:Dummy").text()).contains("restricted arbiter");
         assertThat(type("n2", "crm cluster token").text()).contains("the CA is not on this node");
     }
 
@@ -168,5 +155,37 @@ class JoinIT {
         assertThat(type("n1", "echo 'correct horse' | crm cluster backup /run/shared/saved.crm").text())
                 .contains("is no backup");
         assertThat(must("n1", "crm configure show")).isEqualTo(before);
+    }
+
+    @Test
+    @Order(7)
+    void keysChangeBesideARunningSecretAndANodeThatIsOffCatchesUp() throws IOException {
+        var starts = "grep -c 'start db on' /var/log/quorate/quorated.log";
+        must("n2", "crm cluster stop");
+        var before = must("n1", "crm cluster wait && crm configure show db; " + starts);
+
+        var said = must("n1", "crm cluster rotate-keys");
+
+        assertThat(said).contains("generation 1", "sealed again: 1", "n2 has not taken the new keys");
+        assertThat(must("n1", "crm cluster wait && crm configure show db; " + starts)).isNotEqualTo(before)
+                .endsWith(before.lines().toList().getLast() + "\n");
+        must("n2", "crm cluster start");
+        assertThat(lab.eventually("n2", "crm resource secret db show fake").strip()).isEqualTo("a \"b\"");
+        lab.eventually("n1", "crm cluster health >/run/health && ! grep keys: /run/health");
+        assertThat(type("arb", "crm resource secret db show fake").text()).contains("restricted arbiter");
+    }
+
+    @Test
+    @Order(8)
+    void aNodeChangesItsNameAndAddressByOneCommand() throws IOException {
+        must("n2", "ip address add 10.77.0.22/24 dev eth0 && crm configure location only db inf: n2");
+
+        assertThat(must("n2", "crm cluster change-node --name db2 -i 10.77.0.22"))
+                .contains("db2 is online at 10.77.0.22:7480");
+
+        lab.eventually("n1", "crm resource locate db | grep db2");
+        assertThat(must("n1", "crm configure show")).contains("db inf: db2", "site=b")
+                .doesNotContain("n2", "standby");
+        lab.eventually("n1", "crm cluster health >/run/health && ! grep keys: /run/health");
     }
 }

@@ -20,47 +20,47 @@ import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.HostPort;
-import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.DurableFile;
 import org.quorate.membership.setup.Pem;
-import org.quorate.membership.setup.VoterMarker;
 import org.quorate.model.Printable;
 
 /**
- * {@code quorated enrol}, which {@code crm cluster join --token} runs: makes this machine's key, asks the
- * desk, and writes the node's files. The settings are written last. Until then it can be run again.
+ * {@code quorated enrol}, which {@code crm cluster join --token} and {@code change-node} run: makes this
+ * machine's key, asks the desk, and writes the node's files. The settings are written last. Until then it can
+ * be run again.
  */
 public final class Enrol {
 
-    private static final String USAGE = "expected SETTINGS DATA HOST NODE node|arbiter LOG HEARTBEAT..., and "
-            + "a token on standard input";
-    private static final int FIXED_WORDS = 6;
+    private static final String USAGE = "expected SETTINGS DATA HOST WATCHDOG FORMER-NAME NODE node|arbiter "
+            + "LOG HEARTBEAT..., and a token on standard input";
+    private static final int FIXED_WORDS = 8;
     private static final int CONNECT_MS = 5000;
     private static final int ANSWER_MS = 40_000;
     private static final int LONGEST_TOKEN = 200;
     private static final Duration PATIENCE = Duration.ofSeconds(45);
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    private final Path settings;
-    private final Path data;
+    private final JoiningFiles files;
     private final HostPort desk;
+    /** The value of that setting; may be empty. */
+    private final String watchdog;
+    /** Empty for a new machine. */
+    private final String formerly;
     private final List<String> place;
-    private final Path privateKey;
-    private final Path publicKey;
     /** Whether the cluster may know this machine's key. Only with it can a later run use the token again. */
     private boolean isKeyNeeded;
 
     private Enrol(List<String> args) {
-        settings = Path.of(args.get(0)).toAbsolutePath();
-        data = settings.resolveSibling(args.get(1));
+        var settings = Path.of(args.get(0)).toAbsolutePath();
         var host = args.get(2);
         desk = host.matches("(\\[.*]|[^:]*):\\d+")
                 ? HostPort.parse(host)
                 : new HostPort(host.replaceAll("[\\[\\]]", ""), JoinWire.USUAL_PORT);
-        place = args.subList(3, args.size());
-        privateKey = settings.resolveSibling("node-key.pem");
-        publicKey = settings.resolveSibling("joining.pem");
+        watchdog = args.get(3);
+        formerly = args.get(4);
+        place = args.subList(5, args.size());
+        files = new JoiningFiles(settings, settings.resolveSibling(args.get(1)), place);
     }
 
     /** Returns the exit code. */
@@ -82,39 +82,29 @@ public final class Enrol {
     }
 
     private void join(JoinToken token) throws IOException, GeneralSecurityException {
-        if (Files.exists(settings) || hasStartedBefore()) {
+        if (formerly.isEmpty() && (Files.exists(files.settings()) || files.hasData())) {
             throw new IOException("this machine has the files of a cluster already: "
-                    + (Files.exists(settings) ? settings : data));
+                    + (Files.exists(files.settings()) ? files.settings() : files.data()));
         }
-        isKeyNeeded = Files.exists(publicKey);
-        var folder = settings.resolveSibling("");
+        isKeyNeeded = Files.exists(files.newPublicKey());
+        var folder = files.settings().resolveSibling("");
         boolean isNew = !Files.exists(folder);
         try (var probe = new PortProbe()) {
             listen(probe);
             if (!isKeyNeeded) {
                 ClusterSetup.privateFolder(folder);
                 var keys = Pem.newKeys();
-                DurableFile.replaceSecret(privateKey, Pem.text(keys.getPrivate()));
-                DurableFile.replaceSecret(publicKey, Pem.text(keys.getPublic()));
+                DurableFile.replaceSecret(files.newPrivateKey(), Pem.text(keys.getPrivate()));
+                DurableFile.replaceSecret(files.newPublicKey(), Pem.text(keys.getPublic()));
             }
-            write(admitted(token));
+            files.write(admitted(token), watchdog);
         } finally {
-            if (!isKeyNeeded && Files.deleteIfExists(publicKey)) {
-                Files.delete(privateKey);
+            if (!isKeyNeeded) {
+                files.forgetNewKey();
                 if (isNew) {
-                    Files.delete(folder);
+                    Files.deleteIfExists(folder);
                 }
             }
-        }
-    }
-
-    private boolean hasStartedBefore() throws IOException {
-        if (!Files.exists(data)) {
-            return false;
-        }
-        try (var files = Files.list(data)) {
-            return files.anyMatch(
-                    file -> !String.valueOf(file.getFileName()).matches("voter\\.json.*|lost\\+found"));
         }
     }
 
@@ -162,8 +152,9 @@ public final class Enrol {
                 JoinWire.send(socket, Json.object().put("secret", token.secret()).put("node", place.get(0))
                         .put("kind", place.get(1)).put("log", place.get(2))
                         .put("heartbeats", Json.texts(links()))
-                        .put("key", Files.readString(publicKey)).put("clock", Instant.now().toString())
-                        .put("proof", JoinWire.proof(Pem.privateKey(Files.readString(privateKey)),
+                        .put("key", Files.readString(files.newPublicKey()))
+                        .putUnlessEmpty("formerly", formerly).put("clock", Instant.now().toString())
+                        .put("proof", JoinWire.proof(Pem.privateKey(Files.readString(files.newPrivateKey())),
                                 token.secret())));
                 return JoinWire.receive(socket);
             } catch (IOException e) {
@@ -191,21 +182,4 @@ public final class Enrol {
         }
     }
 
-    private void write(JsonAt answer) throws IOException {
-        DurableFile.replaceSecret(settings.resolveSibling("cluster.key"), answer.text("clusterKey"));
-        DurableFile.replaceSecret(settings.resolveSibling("ca.pem"), answer.text("authority"));
-        DurableFile.replaceSecret(settings.resolveSibling("node.pem"), answer.text("certificate"));
-        VoterMarker
-                .joining(ClusterSetup.clusterOf(settings.resolveSibling("")), new NodeName(place.getFirst()),
-                        answer.count("number"))
-                .write(ClusterSetup.privateFolder(data));
-        var text = new StringBuilder("# Settings of quorated on this node; see quorated.conf(5).\n");
-        text.append("cluster = ").append(answer.text("cluster")).append("\nnode = ").append(place.getFirst())
-                .append("\ndata = ").append(data).append("\n\n");
-        answer.texts("peers")
-                .forEach((name, peer) -> text.append("peer.").append(name).append(" = ").append(peer)
-                        .append('\n'));
-        DurableFile.replace(settings, text.toString().getBytes(StandardCharsets.UTF_8));
-        Files.delete(publicKey);
-    }
 }

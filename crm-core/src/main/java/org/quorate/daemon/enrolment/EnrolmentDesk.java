@@ -12,19 +12,21 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.quorate.api.ClusterControl;
 import org.quorate.api.Invitations;
 import org.quorate.codec.CodecException;
 import org.quorate.daemon.DaemonSettings;
 import org.quorate.membership.HostPort;
+import org.quorate.membership.keys.KeyEntry;
 import org.quorate.membership.setup.CertificateAuthority;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.Pem;
 import org.quorate.membership.setup.Security;
+import org.quorate.state.Voter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,13 +41,15 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
 
     private final DaemonSettings settings;
     private final JoinRequests requests;
+    private final JoinKeys admissions;
     private final Semaphore callers = new Semaphore(MOST_CALLERS);
     private @Nullable ServerSocket port;
 
     /** Opens the port again if an earlier daemon has made tokens. */
-    public EnrolmentDesk(DaemonSettings settings, ClusterControl control) {
+    public EnrolmentDesk(DaemonSettings settings, ClusterControl control, JoinKeys admissions) {
+        this.admissions = admissions;
         this.settings = settings;
-        requests = new JoinRequests(control, InstantSource.system(),
+        requests = new JoinRequests(control, admissions, InstantSource.system(),
                 new TokenBook(settings.folders().data().resolve("tokens")));
         if (requests.knowsTokens()) {
             Thread.startVirtualThread(this::reopen);
@@ -54,8 +58,8 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
 
     private synchronized void reopen() {
         try {
-            listen(authority());
-        } catch (IOException | GeneralSecurityException e) {
+            listen();
+        } catch (IOException e) {
             LOG.warn("no machine can join with a token: {}", e.getMessage());
         }
     }
@@ -67,43 +71,75 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
         throw new IOException("a cluster with security=insecure has no tokens; use crm cluster add");
     }
 
-    private CertificateAuthority authority() throws IOException {
+    private CertificateAuthority authority() throws IOException, GeneralSecurityException {
+        var rotated = admissions.held().authority();
+        if (rotated.isPresent()) {
+            return rotated.get();
+        }
         var folder = keys().authority().resolveSibling("setup").resolve(ClusterSetup.AUTHORITY);
         if (!Files.isDirectory(folder)) {
             throw new IOException("the CA is not on this node; ask the node that ran crm cluster init, or "
                     + "copy the folder ca of the set-up to " + folder);
         }
         var authority = CertificateAuthority.open(folder);
-        if (!authority.own().equals(Files.readString(keys().authority()))) {
+        if (!authority.own().equals(admissions.held().keyring().newest().authority())) {
             throw new IOException(folder + " has the CA of another cluster");
         }
         return authority;
     }
 
     private HostPort address() {
-        var log = Objects.requireNonNull(settings.peers().get(settings.node())).raft();
+        return above(Objects.requireNonNull(settings.peers().get(settings.node())).raft());
+    }
+
+    private static HostPort above(HostPort log) {
         return new HostPort(log.host(), log.port() + JoinWire.ABOVE_THE_LOG);
     }
 
     @Override
-    public synchronized Invitation invite(Duration life) throws IOException {
+    public Invitation invite(Duration life, Host where) throws IOException {
         try {
-            var authority = authority();
-            var token = JoinToken.make(Pem.certificate(authority.own()));
+            var other = where == Host.ANOTHER_NODE
+                    ? Optional.of(admissions.otherHost())
+                    : Optional.<Voter>empty();
+            var token = JoinToken.make(Pem.certificate(authority().own()));
             var until = Instant.now().plus(life).truncatedTo(ChronoUnit.SECONDS);
-            listen(authority);
-            requests.expect(token, until);
-            return new Invitation(
-                    address().port() == JoinWire.USUAL_PORT ? address().host() : address().toString(),
-                    token.text(), until);
+            if (other.isPresent()) {
+                admissions.invite(
+                        new KeyEntry.Invite(other.get().name(), TokenBook.digest(token.text()), until));
+            } else {
+                expect(TokenBook.digest(token.text()), until);
+            }
+            var desk = other.map(voter -> above(HostPort.parse(voter.log()))).orElseGet(this::address);
+            return new Invitation(desk.port() == JoinWire.USUAL_PORT ? desk.host() : desk.toString(),
+                    token.text(),
+                    until);
         } catch (GeneralSecurityException e) {
             throw new IOException("the CA cannot be used: " + e.getMessage(), e);
         }
     }
 
-    private void listen(CertificateAuthority authority) throws IOException, GeneralSecurityException {
+    private synchronized void expect(String digest, Instant until) throws IOException {
+        listen();
+        requests.expect(digest, until);
+    }
+
+    /** Expects a token that another node has made. Returns at once. */
+    public void host(KeyEntry.Invite invite) {
+        if (Instant.now().isBefore(invite.until())) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    expect(invite.digest(), invite.until());
+                } catch (IOException e) {
+                    LOG.warn("another node's token will not work: {}", e.getMessage());
+                }
+            });
+        }
+    }
+
+    private void listen() throws IOException {
         if (port == null || port.isClosed()) {
-            var tls = JoinWire.ofDesk(authority);
+
             var opened = new ServerSocket();
             try {
                 opened.bind(new InetSocketAddress(address().host(), address().port()));
@@ -113,16 +149,16 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
             }
             opened.setSoTimeout(LOOK_MS);
             port = opened;
-            Thread.ofPlatform().daemon().name("quorate-enrolment").start(() -> accept(opened, tls));
+            Thread.ofPlatform().daemon().name("quorate-enrolment").start(() -> accept(opened));
         }
     }
 
-    private void accept(ServerSocket opened, SSLContext tls) {
+    private void accept(ServerSocket opened) {
         while (!opened.isClosed()) {
             try {
                 var caller = opened.accept();
                 if (callers.tryAcquire()) {
-                    Thread.startVirtualThread(() -> serve(caller, tls));
+                    Thread.startVirtualThread(() -> serve(caller));
                 } else {
                     caller.close();
                 }
@@ -135,15 +171,19 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
         }
     }
 
-    private void serve(Socket plain, SSLContext tls) {
+    private void serve(Socket plain) {
         var watch = Thread.startVirtualThread(() -> hangUpLater(plain));
-        try (plain; var socket = tls.getSocketFactory().createSocket(plain, null, true)) {
+        try (plain;
+                var socket = JoinWire.ofDesk(authority()).getSocketFactory().createSocket(plain, null,
+                        true)) {
             var request = JoinWire.receive(socket);
             watch.interrupt();
             JoinWire.send(socket,
-                    requests.answer(request, authority(), Files.readString(keys().clusterKey())));
+                    requests.answer(request, authority()));
         } catch (IOException | GeneralSecurityException | CodecException | IllegalArgumentException e) {
             LOG.debug("a call from {} to join failed: {}", plain.getInetAddress(), e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } finally {
             watch.interrupt();
             callers.release();

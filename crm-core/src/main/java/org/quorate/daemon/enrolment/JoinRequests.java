@@ -1,21 +1,22 @@
 package org.quorate.daemon.enrolment;
 
-import java.util.UUID;
-import org.quorate.state.ConfigurationChange.Origin;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.quorate.api.ClusterControl;
+import org.quorate.api.Watch;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.HostPort;
-import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.CertificateAuthority;
 import org.quorate.membership.setup.Pem;
 import org.quorate.model.EnumWords;
@@ -24,6 +25,7 @@ import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
+import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
 import org.slf4j.Logger;
@@ -43,14 +45,20 @@ final class JoinRequests {
     private final InstantSource clock;
     private final TokenBook tokens;
 
-    JoinRequests(ClusterControl control, InstantSource clock, TokenBook tokens) {
+    private final JoinKeys admissions;
+
+    JoinRequests(ClusterControl control, JoinKeys admissions, InstantSource clock, TokenBook tokens) {
+        this.admissions = admissions;
         this.control = control;
         this.clock = clock;
         this.tokens = tokens;
     }
 
-    synchronized void expect(JoinToken token, Instant until) throws IOException {
-        tokens.put(new TokenBook.Entry(TokenBook.digest(token.secret()), until, "", ""), clock.instant());
+    /** A token that is known stays as it is: the log may tell of it again. */
+    synchronized void expect(String digest, Instant until) throws IOException {
+        if (tokens.entries(clock.instant()).stream().noneMatch(entry -> entry.digest().equals(digest))) {
+            tokens.put(new TokenBook.Entry(digest, until, "", ""), clock.instant());
+        }
     }
 
     synchronized boolean knowsTokens() {
@@ -71,46 +79,106 @@ final class JoinRequests {
     }
 
     /** A caller that got no answer asks again with the same key, and gets the same voter. */
-    synchronized Json.Fields answer(JsonAt request, CertificateAuthority authority, String clusterKey)
-            throws IOException, GeneralSecurityException {
-        var found = tokens.find(request.text("secret"), clock.instant());
+    synchronized Json.Fields answer(JsonAt request, CertificateAuthority authority)
+            throws IOException, GeneralSecurityException, InterruptedException {
+        // A token of an earlier CA is not found.
+        var found = tokens.find(JoinToken.of(request.text("secret"), Pem.certificate(authority.own())).text(),
+                clock.instant());
         var publicKey = Pem.publicKey(request.text("key"));
-        var add = new VoterChange.Add(request.field("node").as(NodeName::new),
-                request.field("kind").word(NodeStatus.Kind.class), request.text("log"),
-                request.list("heartbeats", JsonAt::text));
+        var applicant = Applicant.of(request);
         if (found.isEmpty()) {
             return refused("this node has not made that token; check it, or make one: crm cluster token");
         }
         if (!JoinWire.proves(request.text("proof"), publicKey, request.text("secret"))) {
             return refused("this machine's private key does not belong to its public key");
         }
-        var used = new TokenBook.Entry(found.get().digest(), found.get().until(), add.voter().value(),
+        var used = new TokenBook.Entry(found.get().digest(), found.get().until(), applicant.name().value(),
                 TokenBook.digest(request.text("key")));
-        var objection = objection(found.get(), used, request.field("clock").instant());
-        var refusal = objection.isPresent()
-                ? objection.map(JoinRequests::refused)
-                : add(add, found.get(), used);
-        if (refusal.isPresent()) {
-            return refusal.get();
+        boolean isRepeated = found.get().equals(used) && voters().awaited(applicant.name()).isPresent();
+        var objection = objection(found.get(), used, request.field("clock").instant())
+                .or(() -> isRepeated ? Optional.empty() : taken(applicant)).or(() -> unfit(applicant));
+        if (objection.isPresent()) {
+            return refused(objection.get());
+        }
+        var delay = isRepeated ? Optional.<Json.Fields>empty() : add(applicant, found.get(), used);
+        if (delay.isEmpty() && !applicant.holding().isEmpty()) {
+            delay = commit(
+                    new Command.EditConfiguration(UUID.randomUUID().toString(), clock.instant(), origin(),
+                            "standby until the new name is configured", -1, applicant.holding()));
+        }
+        if (delay.isPresent()) {
+            return delay.get();
+        }
+        LOG.info("a token admits node={}", applicant.name());
+        var voter = voters().awaited(applicant.name());
+        return voter.isEmpty() ? busy("the voters are changing") : welcome(voter.get(), publicKey, authority);
+    }
+
+    /** An arbiter is entered as restricted before it gets a key. */
+    private Json.Fields welcome(Voter added, PublicKey key, CertificateAuthority authority)
+            throws GeneralSecurityException {
+        var name = added.name();
+        boolean isArbiter = added.kind() == NodeStatus.Kind.ARBITER;
+        try {
+            if (isArbiter) {
+                admissions.restrict(name);
+            }
+        } catch (IOException e) {
+            return busy(String.valueOf(e.getMessage()));
+        }
+        var held = admissions.held();
+        if (!held.keyring().newest().authority().equals(authority.own())) {
+            return busy("the keys are being changed");
         }
         var peers = new TreeMap<String, String>();
         voters().all().forEach(voter -> peers.put(voter.name().value(),
                 EnumWords.word(voter.kind()) + " " + voter.log() + " "
                         + String.join(" ", voter.heartbeats())));
-        LOG.info("a token admits node={}", add.voter());
-        return voters().awaited(add.voter()).isEmpty()
-                ? busy("this node has not applied the new voter yet")
-                : Json.object().put("cluster", control.view().cluster()).put("peers", Json.texts(peers))
-                        .put("number", voters().awaited(add.voter()).orElseThrow().number())
-                        .put("authority", authority.own()).put("clusterKey", clusterKey)
-                        .put("certificate",
-                                authority.certify(add.voter().value(), publicKey, clock.instant()));
+        var certificate = isArbiter
+                ? authority.certifyRestricted(name.value(), key, clock.instant())
+                : authority.certify(name.value(), key, clock.instant());
+        var answer = Json.object().put("cluster", control.view().cluster()).put("peers", Json.texts(peers))
+                .put("number", added.number()).put("authority", authority.own())
+                .put("certificate", certificate);
+        return held.keyring().version() == 0
+                ? answer.put("clusterKey", HexFormat.of().formatHex(held.sealingSecrets().getFirst()) + "\n")
+                : answer.put("keyring", held.welcome(name, certificate));
+    }
+
+    private Optional<String> unfit(Applicant applicant) {
+        var before = applicant.predecessor(voters())
+                .filter(voter -> voter.kind() != applicant.place().kind());
+        if (before.isPresent()) {
+            return Optional.of(before.get().name() + " is known as " + EnumWords.word(before.get().kind())
+                    + "; join as that, or first: crm cluster remove " + before.get().name());
+        }
+        if (admissions.held().keyring().restricted().contains(applicant.name())
+                && applicant.place().kind() == NodeStatus.Kind.NODE) {
+            return Optional.of(applicant.name() + " was an arbiter; first: crm cluster rotate-keys");
+        }
+        return applicant.place().kind() == NodeStatus.Kind.ARBITER || applicant.formerly().isPresent()
+                ? admissions.obstacle()
+                : Optional.empty();
+    }
+
+    /** An awaited voter's name is free, unless another machine is just joining under it. */
+    private Optional<String> taken(Applicant applicant) {
+        var name = applicant.name();
+        var now = clock.instant();
+        boolean isTaken = voters().listed().containsKey(name)
+                ? !applicant.formerly().equals(Optional.of(name))
+                : voters().awaited(name).isPresent() && applicant.formerly().isEmpty()
+                        && !control.state().nodes().containsKey(name) && tokens.entries(now).stream()
+                                .anyMatch(other -> other.node().equals(name.value())
+                                        && now.isBefore(other.until()));
+        return Optional.of("the name " + name + " is taken; change this machine's host name, or first: crm "
+                + "cluster remove " + name).filter(_ -> isTaken);
     }
 
     private Optional<String> objection(TokenBook.Entry known, TokenBook.Entry used, Instant theirs) {
         var now = clock.instant();
         var apart = Duration.between(now, theirs);
-        var name = new NodeName(used.node());
+
         if (!known.node().isEmpty() && !known.equals(used)) {
             return Optional.of("node " + known.node() + " has used this token; make another: crm cluster "
                     + "token");
@@ -122,44 +190,38 @@ final class JoinRequests {
             return Optional.of("this machine's clock is " + apart.abs().toSeconds() + " s "
                     + (apart.isNegative() ? "behind" : "ahead of") + " the cluster's; set both with NTP");
         }
-        boolean isTaken = voters().listed().containsKey(name)
-                || (voters().awaited(name).isPresent() && !known.equals(used));
-        return isTaken
-                ? Optional.of("the name " + name + " is taken; change this machine's host name, or first: "
-                        + "crm cluster remove " + name)
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /** Empty if the voter is awaited now. The token is spent before that, and restored if it is refused. */
-    private Optional<Json.Fields> add(VoterChange.Add add, TokenBook.Entry known, TokenBook.Entry used)
-            throws IOException {
-        if (voters().awaited(add.voter()).isPresent()) {
-            return Optional.empty();
-        }
-        if (!voters().haveSettled() || !voters().awaited().isEmpty()) {
+    private Optional<Json.Fields> add(Applicant applicant, TokenBook.Entry known, TokenBook.Entry used)
+            throws IOException, InterruptedException {
+        if (applicant.mustWait(control.state(), voters())) {
             return Optional.of(busy("another change of the voters is under way; see crm cluster status"));
         }
-        var closed = closedPort(add);
+        var closed = closedPort(applicant.place());
         if (closed.isPresent()) {
             return closed.map(port -> refused("the cluster does not reach this machine at " + port
                     + "; open that port"));
         }
         tokens.put(used, clock.instant());
-        return switch (submit(add)) {
-            case ClusterControl.Answer.Said(Outcome.Refused(var problems)) -> {
-                tokens.put(known, clock.instant());
-                yield Optional.of(refused(problems.stream().map(Problem::toString)
-                        .collect(Collectors.joining("; "))));
-            }
-            case ClusterControl.Answer.Said _ -> {
-                var revision = control.view().revision();
-                if (voters().awaited(add.voter()).isEmpty()) {
-                    control.changed(revision, APPLY_LIMIT).toCompletableFuture().join();
-                }
-                yield Optional.empty();
-            }
-            case ClusterControl.Answer.NotAgreed _,ClusterControl.Answer.Unsure _ ->
-                Optional.of(busy("the cluster commits nothing; see crm status there"));
+        var delay = commit(asking(applicant.change(voters())));
+        if (delay.filter(answer -> JsonAt.root(answer.done()).has("refused")).isPresent()) {
+            tokens.put(known, clock.instant());
+        }
+        return delay;
+    }
+
+    /** Empty once this node has applied the command. */
+    private Optional<Json.Fields> commit(Command command) throws InterruptedException {
+        return switch (control.submit(command, COMMIT_LIMIT).toCompletableFuture().join()) {
+            case ClusterControl.Answer.Said(Outcome.Refused(var problems)) -> Optional
+                    .of(refused(problems.stream().map(Problem::toString).collect(Collectors.joining("; "))));
+            case ClusterControl.Answer.Said(Outcome.Accepted(var index)) -> new Watch(control)
+                    .until(() -> control.state().position().index() >= index, APPLY_LIMIT)
+                            ? Optional.empty()
+                            : Optional.of(busy("this node is behind the log"));
+            default -> Optional.of(busy("the cluster commits nothing; see crm status there"));
         };
     }
 
@@ -170,11 +232,13 @@ final class JoinRequests {
                 : Optional.of(add.log() + " (TCP)");
     }
 
-    private ClusterControl.Answer submit(VoterChange change) {
-        return control.submit(new Command.ChangeVoters(UUID.randomUUID().toString(), clock.instant(),
-                new Origin("token", control.view().node().value(), "join"), -1, control.votersAtSetUp(),
-                change),
-                COMMIT_LIMIT).toCompletableFuture().join();
+    private Origin origin() {
+        return new Origin("token", control.view().node().value(), "join");
+    }
+
+    private Command asking(VoterChange change) {
+        return new Command.ChangeVoters(UUID.randomUUID().toString(), clock.instant(), origin(), -1,
+                control.votersAtSetUp(), change);
     }
 
     /** Removes a voter whose token has expired before it ever joined. It would block every other. */
@@ -186,7 +250,8 @@ final class JoinRequests {
             if (!own.isEmpty() && own.stream().allMatch(entry -> now.isAfter(entry.until().plus(ARRIVAL)))
                     && !control.state().nodes().containsKey(voter.name()) && forget(own)) {
                 LOG.warn("node {} did not come before its token expired, and is removed", voter.name());
-                submit(new VoterChange.Remove(voter.name()));
+                control.submit(asking(new VoterChange.Remove(voter.name())), COMMIT_LIMIT)
+                        .toCompletableFuture().join();
             }
         }
     }

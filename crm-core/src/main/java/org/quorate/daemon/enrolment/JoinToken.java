@@ -21,7 +21,11 @@ record JoinToken(String secret, String pin) {
     static JoinToken make(X509Certificate authority) throws CertificateException {
         var secret = new byte[BYTES];
         new SecureRandom().nextBytes(secret);
-        return new JoinToken(HexFormat.of().formatHex(secret), digest(authority.getEncoded()));
+        return of(HexFormat.of().formatHex(secret), authority);
+    }
+
+    static JoinToken of(String secret, X509Certificate authority) throws CertificateException {
+        return new JoinToken(secret, digest(authority.getEncoded()));
     }
 
     static Optional<JoinToken> parse(String text) {

@@ -1,14 +1,12 @@
 package org.quorate.daemon.enrolment;
 
-import java.util.Base64;
-import java.security.PublicKey;
-import java.security.PrivateKey;
-import java.security.Signature;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -30,8 +28,9 @@ final class JoinWire {
 
     /** No node can have this name, so none can pose as the desk. */
     private static final String DESK = "quorate enrolment";
-    private static final String SIGNATURE = "SHA256withECDSA";
-    private static final int LONGEST = 16_384;
+
+    /** In bytes. An answer holds a keyring. */
+    private static final int LONGEST = 262_144;
 
     private JoinWire() {}
 
@@ -79,17 +78,11 @@ final class JoinWire {
 
     /** Proves that a caller has the key that it names. A used token thus serves nobody else. */
     static String proof(PrivateKey key, String secret) throws GeneralSecurityException {
-        var signature = Signature.getInstance(SIGNATURE);
-        signature.initSign(key);
-        signature.update((DESK + secret).getBytes(StandardCharsets.UTF_8));
-        return Base64.getEncoder().encodeToString(signature.sign());
+        return Pem.proof(key, DESK + secret);
     }
 
     static boolean proves(String proof, PublicKey key, String secret) throws GeneralSecurityException {
-        var signature = Signature.getInstance(SIGNATURE);
-        signature.initVerify(key);
-        signature.update((DESK + secret).getBytes(StandardCharsets.UTF_8));
-        return signature.verify(Base64.getDecoder().decode(proof));
+        return Pem.proves(proof, key, DESK + secret);
     }
 
     static void send(Socket socket, Json.Fields message) throws IOException {

@@ -55,8 +55,8 @@ final class TokenBook {
         return entries.stream().filter(entry -> now.isBefore(entry.until().plus(REMEMBERED))).toList();
     }
 
-    Optional<Entry> find(String secret, Instant now) {
-        return entries(now).stream().filter(entry -> entry.digest().equals(digest(secret))).findFirst();
+    Optional<Entry> find(String token, Instant now) {
+        return entries(now).stream().filter(entry -> entry.digest().equals(digest(token))).findFirst();
     }
 
     /** Adds or replaces an entry, and returns when that is on disk. */

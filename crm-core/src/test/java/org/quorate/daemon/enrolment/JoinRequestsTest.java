@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -22,9 +22,13 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.keys.HeldKeys;
+import org.quorate.membership.keys.KeyEntry;
+import org.quorate.membership.keys.NodeKeys;
 import org.quorate.membership.setup.CertificateAuthority;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.Pem;
+import org.quorate.state.Voter;
 
 class JoinRequestsTest {
 
@@ -38,12 +42,18 @@ class JoinRequestsTest {
     private Instant now = made;
     private CertificateAuthority authority;
     private JoinToken token;
+    private HeldKeys held;
     private KeyPair keys;
     private HostPort place;
 
     @BeforeEach
     void makeAToken() throws Exception {
-        new ClusterSetup(folder).make(new TreeSet<>(Set.of(new NodeName("n1"))));
+        var setup = new ClusterSetup(folder);
+        var first = new NodeName("n1");
+        setup.make(new TreeSet<>(Set.of(first)));
+        held = NodeKeys
+                .open(setup.security(first), new HeldKeys.Bearer(first, HeldKeys.Part.NODE), "", folder)
+                .held();
         authority = CertificateAuthority.open(folder.resolve("ca"));
         token = JoinToken.make(Pem.certificate(authority.own()));
         keys = Pem.newKeys();
@@ -51,7 +61,7 @@ class JoinRequestsTest {
             place = new HostPort("127.0.74.82", free.getLocalPort());
         }
         machine.listen(place, List.of(place));
-        desk().expect(token, made.plusSeconds(60));
+        desk().expect(TokenBook.digest(token.text()), made.plusSeconds(60));
     }
 
     @AfterEach
@@ -61,15 +71,15 @@ class JoinRequestsTest {
 
     /** A new one each time, as after a restart of the daemon. */
     private JoinRequests desk() {
-        return new JoinRequests(control, () -> now, new TokenBook(folder.resolve("tokens")));
+        return new JoinRequests(control, new Keys(), () -> now, new TokenBook(folder.resolve("tokens")));
     }
 
-    private JsonAt ask(KeyPair with, Duration ahead) throws IOException, GeneralSecurityException {
+    private JsonAt ask(KeyPair with, Duration ahead) throws Exception {
         var request = Json.object().put("secret", token.secret()).put("node", NEW.value()).put("kind", "node")
                 .put("log", place.toString()).put("heartbeats", Json.texts(List.of(place)))
                 .put("key", Pem.text(with.getPublic())).put("clock", now.plus(ahead).toString())
                 .put("proof", JoinWire.proof(with.getPrivate(), token.secret()));
-        return JsonAt.root(desk().answer(JsonAt.root(request.done()), authority, "the key").done());
+        return JsonAt.root(desk().answer(JsonAt.root(request.done()), authority).done());
     }
 
     @Test
@@ -105,5 +115,41 @@ class JoinRequestsTest {
         desk().giveUp();
 
         assertThat(control.state().voters().awaited()).isEmpty();
+    }
+
+    @Test
+    void aTokenOfAnEarlierAuthorityIsVoid() throws Exception {
+        authority = CertificateAuthority.successorOf(authority.own());
+
+        assertThat(ask(keys, Duration.ZERO).text("refused")).contains("has not made that token");
+    }
+
+    /** The keys of the set-up, in a cluster that admits only data nodes. */
+    private final class Keys implements JoinKeys {
+
+        @Override
+        public HeldKeys held() {
+            return held;
+        }
+
+        @Override
+        public Optional<String> obstacle() {
+            return Optional.of("n2 runs an earlier release");
+        }
+
+        @Override
+        public Voter otherHost() throws IOException {
+            throw new IOException("not expected");
+        }
+
+        @Override
+        public void invite(KeyEntry.Invite invite) throws IOException {
+            throw new IOException("not expected");
+        }
+
+        @Override
+        public void restrict(NodeName arbiter) throws IOException {
+            throw new IOException("not expected");
+        }
     }
 }

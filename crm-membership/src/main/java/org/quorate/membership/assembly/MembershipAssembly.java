@@ -32,6 +32,9 @@ import org.quorate.membership.heartbeat.BoottimeClock;
 import org.quorate.membership.heartbeat.HeartbeatSettings;
 import org.quorate.membership.heartbeat.Heartbeats;
 import org.quorate.membership.heartbeat.ReplicaProgress;
+import org.quorate.membership.keys.HeartbeatKeys;
+import org.quorate.membership.keys.KeyExchange;
+import org.quorate.membership.keys.NodeKeys;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.ratis.LogSettings;
 import org.quorate.membership.ratis.RatisAgreedLog;
@@ -69,13 +72,16 @@ public final class MembershipAssembly implements Membership {
      * returns. Other threads apply later entries and deliver events, possibly before this returns. The caller
      * must therefore call {@link #standings} once on the result.
      */
-    public static Membership open(MembershipSettings settings, AgreedState state,
+    public static MembershipAssembly open(MembershipSettings settings, NodeKeys keys, AgreedState state,
             Consumer<MembershipEvent> listener) throws LogStartFailed {
         var listening = Listening.of(settings, new AddressBook());
         var logSettings = logSettings(settings, listening);
         var stored = StoredLog.check(logSettings);
         var marker = stored.marker();
-        var key = ClusterKey.read(settings.security(), marker.cluster().toString());
+        keys.check(marker.cluster());
+        var key = keys.isSecure()
+                ? HeartbeatKeys.of(keys)
+                : HeartbeatKeys.shared(ClusterKey.read(settings.security(), marker.cluster().toString()));
         var progress = ReplicaProgress.open(settings.dataFolder(), marker.number(), stored.last());
         var clock = new BoottimeClock();
         var epochs = new Epochs(clock, atSetUp(settings), WarrantFile.read(settings.dataFolder()));
@@ -86,7 +92,7 @@ public final class MembershipAssembly implements Membership {
         bridge.connectHeartbeats(heartbeats);
         long until = System.nanoTime() + CONFIRMATION_LIMIT.toNanos();
         try {
-            var log = ReopeningLog.start(logSettings, stored, state, bridge);
+            var log = ReopeningLog.start(logSettings, stored, state, keys, bridge);
             epochs.connect(log);
             var rival = epochs.listenForRival();
             if (rival.isPresent()) {
@@ -115,9 +121,8 @@ public final class MembershipAssembly implements Membership {
 
     /** Checks what {@link #open} needs besides the log and the ports, which a running daemon holds. */
     public static void check(MembershipSettings settings) throws LogStartFailed {
-        var marker = StoredLog
-                .checkIdentity(logSettings(settings, Listening.of(settings, new AddressBook())));
-        var _ = ClusterKey.read(settings.security(), marker.cluster().toString());
+        var marker = StoredLog.ownMarker(logSettings(settings, Listening.of(settings, new AddressBook())));
+        settings.keys(marker.cluster().toString()).check(marker.cluster());
     }
 
     /**
@@ -158,12 +163,11 @@ public final class MembershipAssembly implements Membership {
         var peers = new TreeMap<NodeName, HostPort>();
         settings.peers().forEach((node, peer) -> peers.put(node, peer.raft()));
         return new LogSettings(settings.self(), peers, listening.log(), settings.dataFolder(),
-                settings.security(),
                 settings.timings());
     }
 
     private static HeartbeatSettings heartbeatSettings(MembershipSettings settings, Listening listening,
-            VoterMarker marker, byte[] key) {
+            VoterMarker marker, HeartbeatKeys key) {
         var peers = new TreeMap<NodeName, List<HostPort>>();
         settings.peers().forEach((node, peer) -> peers.put(node, peer.links()));
         return new HeartbeatSettings(settings.self(), marker.cluster(), peers, listening.links(), key,
@@ -183,6 +187,10 @@ public final class MembershipAssembly implements Membership {
     @Override
     public AgreedLog log() {
         return log;
+    }
+
+    public KeyExchange exchange() {
+        return log.exchange();
     }
 
     @Override

@@ -4,8 +4,11 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
+import org.quorate.membership.keys.HeldKeys;
+import org.quorate.membership.keys.NodeKeys;
 import org.quorate.membership.setup.Security;
 
 /**
@@ -47,5 +50,11 @@ public record MembershipSettings(NodeName self, SortedMap<NodeName, PeerSettings
             throw new IllegalStateException("this node is not among the peers");
         }
         return own;
+    }
+
+    /** Reads this node's keys. {@code cluster} distinguishes clusters that run without security. */
+    public NodeKeys keys(String cluster) throws LogStartFailed {
+        var part = own().role() == MemberRole.ARBITER ? HeldKeys.Part.ARBITER : HeldKeys.Part.NODE;
+        return NodeKeys.open(security, new HeldKeys.Bearer(self, part), cluster, dataFolder);
     }
 }

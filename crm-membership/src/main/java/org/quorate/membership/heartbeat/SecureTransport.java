@@ -53,7 +53,7 @@ final class SecureTransport {
         this.life = random.nextLong() | 1;
         this.peers = new Peers(settings.self(), links.count(),
                 () -> new ReplayGuard(life, links.count(), random::nextLong));
-        this.wire = new Wire(settings.clusterKey(), settings.cluster());
+        this.wire = new Wire(settings.keys(), settings.cluster());
         this.notices = new Notices(ports.listener());
         this.duplicateNames = new DuplicateNames(settings.self());
     }

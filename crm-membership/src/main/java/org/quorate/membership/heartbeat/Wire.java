@@ -8,12 +8,14 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.UUID;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import javax.crypto.SecretKey;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.keys.HeartbeatKeys;
 
 /**
  * Encodes frames: magic, version, cluster, addresses, life, sequence and content. 16 bytes of an HMAC-SHA256
- * over all of that follow, keyed with the cluster key. See docs/design/membership.md. Not thread-safe.
+ * over all of that follow, with the key of its sender and receiver. See docs/design/membership.md. Not
+ * thread-safe.
  */
 @SuppressWarnings("ByteBufferBackingArray") // both buffers are made with allocate, here and in Links
 final class Wire {
@@ -26,6 +28,7 @@ final class Wire {
     static final int MAC_BYTES = 16;
     private static final int PREFIX = 2 + 1 + 8;
 
+    private final HeartbeatKeys keys;
     private final Mac mac;
     private final long cluster;
 
@@ -40,11 +43,12 @@ final class Wire {
     /** The datagram names this cluster, but was not signed with our key. */
     record WrongKey() implements Read {}
 
-    Wire(byte[] clusterKey, UUID cluster) {
+    Wire(HeartbeatKeys keys, UUID cluster) {
+        this.keys = keys;
         this.cluster = cluster.getMostSignificantBits();
         try {
             mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(clusterKey, "HmacSHA256"));
+
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK lacks HmacSHA256", e);
         }
@@ -60,7 +64,7 @@ final class Wire {
         to.putLong(frame.life()).putLong(frame.toLife()).putLong(frame.sequence())
                 .putLong(frame.wallMillis());
         Contents.write(frame.content(), to);
-        to.put(code(to.array(), to.position()), 0, MAC_BYTES);
+        to.put(code(keys.signing(frame.to()), to.array(), to.position()));
         to.flip();
     }
 
@@ -75,14 +79,14 @@ final class Wire {
             return new Foreign();
         }
         int signed = length - MAC_BYTES;
-        var expected = Arrays.copyOf(code(from.array(), signed), MAC_BYTES);
         var actual = Arrays.copyOfRange(from.array(), signed, length);
-        if (!MessageDigest.isEqual(expected, actual)) {
-            return new WrongKey();
-        }
         from.limit(signed);
         try {
-            return new Authentic(frame(from));
+            var sender = getName(from.duplicate().position(PREFIX + 1));
+            return keys.verifies(sender,
+                    key -> MessageDigest.isEqual(code(key, from.array(), signed), actual))
+                            ? new Authentic(frame(from))
+                            : new WrongKey();
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             return new Foreign();
         }
@@ -99,9 +103,14 @@ final class Wire {
         return new Frame(link, sender, receiver, life, toLife, sequence, wallMillis, Contents.read(from));
     }
 
-    private byte[] code(byte[] bytes, int length) {
+    private byte[] code(SecretKey key, byte[] bytes, int length) {
+        try {
+            mac.init(key);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("HmacSHA256 takes any key", e);
+        }
         mac.update(bytes, 0, length);
-        return mac.doFinal();
+        return Arrays.copyOf(mac.doFinal(), MAC_BYTES);
     }
 
     static void putName(ByteBuffer to, NodeName name) {

@@ -125,16 +125,15 @@ final class LogFiles {
                 LONGEST_ENTRY, CorruptionPolicy.EXCEPTION, null, taker);
     }
 
-    /** The commands after that index. */
-    SortedMap<Long, byte[]> commandsAfter(long index) throws IOException {
-        var commands = new TreeMap<Long, byte[]>();
+    /** The submitted entries after that index. */
+    SortedMap<Long, byte[]> entriesAfter(long index) throws IOException {
+        var later = new TreeMap<Long, byte[]>();
         for (var segment : segments) {
             if (segment.isOpen() || segment.last() > index) {
                 entries(segment, entry -> {
-                    if (entry.getIndex() > index && entry.hasStateMachineLogEntry()
-                            && Envelope.read(entry.getStateMachineLogEntry().getLogData()
-                                    .toByteArray()) instanceof Envelope.Command(var command)) {
-                        commands.put(entry.getIndex(), command);
+                    if (entry.getIndex() > index && entry.hasStateMachineLogEntry()) {
+                        later.put(entry.getIndex(),
+                                entry.getStateMachineLogEntry().getLogData().toByteArray());
                     }
                 });
             }
@@ -142,7 +141,7 @@ final class LogFiles {
         if (snapshotIndex() > index) {
             throw new IOException("a snapshot up to " + snapshotIndex() + " has not been applied");
         }
-        return commands;
+        return later;
     }
 
     /** Term of the last entry that is in the log or in a snapshot; 0 when there is none. */

@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
-import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
@@ -19,7 +18,7 @@ import org.quorate.membership.setup.VoterMarker;
  * @param timings provides Raft's own, longer timeouts
  */
 public record LogSettings(NodeName self, SortedMap<NodeName, HostPort> peers, HostPort listen,
-        Path dataFolder, Security security, Timings timings) {
+        Path dataFolder, Timings timings) {
 
     public LogSettings {
         peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
@@ -29,10 +28,8 @@ public record LogSettings(NodeName self, SortedMap<NodeName, HostPort> peers, Ho
     }
 
     /** Binds to this node's address in {@code peers}. */
-    public LogSettings(NodeName self, SortedMap<NodeName, HostPort> peers, Path dataFolder, Security security,
-            Timings timings) {
-        this(self, peers, peers.getOrDefault(self, new HostPort("localhost", 0)), dataFolder, security,
-                timings);
+    public LogSettings(NodeName self, SortedMap<NodeName, HostPort> peers, Path dataFolder, Timings timings) {
+        this(self, peers, peers.getOrDefault(self, new HostPort("localhost", 0)), dataFolder, timings);
     }
 
     HostPort own() {

@@ -19,21 +19,20 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.quorate.membership.AgreedLog;
-import org.quorate.membership.AgreedState;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.LogPeer;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 import org.quorate.membership.heartbeat.LogControl;
+import org.quorate.membership.keys.NodeKeys;
 import org.quorate.membership.lease.LogEnd;
-import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The agreed log on Apache Ratis. docs/design/log.md explains which parts of Ratis are avoided. */
-public final class RatisAgreedLog implements AgreedLog, LogControl {
+public final class RatisAgreedLog implements LogControl {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisAgreedLog.class);
     static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
@@ -74,17 +73,19 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
     private record Started(RatisStateMachine machine, LogListener listener, long lifeToken) {}
 
     /** Starts this node's replica from its data folder. It never replaces a missing log with an empty one. */
-    static RatisAgreedLog start(LogSettings settings, StoredLog stored, AgreedState state,
+    static RatisAgreedLog start(LogSettings settings, StoredLog stored, SignedState state,
             LogListener listener, Resumption from) throws LogStartFailed {
         var marker = stored.marker();
         StoredLog.checkPort(settings);
         var peerAddresses = new PeerAddresses(settings.peers());
-        var parameters = parameters(settings, marker, new PeerTls.Calls(peerAddresses, listener::notice));
+        var parameters = parameters(state.keys(), new PeerTls.Calls(peerAddresses, listener::notice));
+        var limits = new PeerLimits(state);
         var warrant = WarrantFile.read(settings.dataFolder());
         var isAlone = new AtomicReference<BooleanSupplier>(warrant::isPresent);
         var filter = new RequestFilter(marker.peerId(), new VoteGuard(listener, settings.timings()),
                 peer -> isAlone.get().getAsBoolean()
-                        || listener.isEstranged(VoterMarker.nodeOf(peer), VoterMarker.numberOf(peer)));
+                        || listener.isEstranged(VoterMarker.nodeOf(peer), VoterMarker.numberOf(peer)),
+                state.keys(), limits);
         var replies = new DurableReplies();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters,
                 (builder, _) -> builder.intercept(filter).intercept(replies));
@@ -105,7 +106,9 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
                     .setProperties(properties).setParameters(parameters)
                     .setStateMachineRegistry(_ -> machine).setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
-            replies.follow(server.getDivision(RaftGroupId.valueOf(marker.cluster())));
+            var division = server.getDivision(RaftGroupId.valueOf(marker.cluster()));
+            replies.follow(division);
+            limits.follow(division);
             startOrClose(server, machine);
             PauseWatch.end(server);
             if (marker.log() != VoterMarker.Log.FORMATTED) {
@@ -136,12 +139,10 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         }
     }
 
-    private static Parameters parameters(LogSettings settings, VoterMarker marker, PeerTls.Calls calls)
-            throws LogStartFailed {
+    private static Parameters parameters(NodeKeys keys, PeerTls.Calls calls) {
         var parameters = new Parameters();
-        if (settings.security() instanceof Security.Secured secured) {
-            GrpcConfigKeys.TLS.setConf(parameters,
-                    PeerTls.of(secured, marker.cluster(), settings.self(), calls));
+        if (keys.isSecure()) {
+            GrpcConfigKeys.TLS.setConf(parameters, PeerTls.of(keys, calls));
         }
         return parameters;
     }
@@ -175,9 +176,8 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
                 });
     }
 
-    @Override
-    public CompletionStage<Submission> submit(byte[] command, Duration limit) {
-        return submitter.submit(Envelope.write(new Envelope.Command(command)), limit);
+    CompletionStage<Submission> submit(byte[] entry, Duration limit) {
+        return submitter.submit(entry, limit);
     }
 
     /** How long the oldest pending submission of this node has waited. */
@@ -198,18 +198,15 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
                 : new Leadership.Follows(VoterMarker.nodeOf(leader.toString()), term);
     }
 
-    @Override
-    public long appliedIndex() {
+    long appliedIndex() {
         return division.getInfo().getLastAppliedIndex();
     }
 
-    @Override
-    public SortedSet<LogPeer> peers() {
+    SortedSet<LogPeer> peers() {
         return peers.stable();
     }
 
-    @Override
-    public CompletionStage<PeerChange> changePeers(SortedSet<LogPeer> from, SortedSet<LogPeer> to,
+    CompletionStage<AgreedLog.PeerChange> changePeers(SortedSet<LogPeer> from, SortedSet<LogPeer> to,
             Duration limit) {
         return peers.change(from, to, limit);
     }
@@ -267,8 +264,7 @@ public final class RatisAgreedLog implements AgreedLog, LogControl {
         return machine.reached();
     }
 
-    @Override
-    public void close() {
+    void close() {
         if (!closeInTime()) {
             LOG.warn("the log was not closed within {} s", CLOSE_LIMIT.toSeconds());
         }

@@ -22,6 +22,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -31,15 +32,14 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
-import org.quorate.membership.AgreedState;
 
 /**
- * Passes log entries to the {@link AgreedState}. Ratis calls apply and takeSnapshot on one thread, and the
+ * Passes log entries to the {@link SignedState}. Ratis calls apply and takeSnapshot on one thread, and the
  * other methods on other threads.
  */
 final class RatisStateMachine extends BaseStateMachine {
 
-    private final AgreedState state;
+    private final SignedState state;
     private final LogListener listener;
     private final Life life;
     private final Snapshots storage = new Snapshots();
@@ -61,7 +61,7 @@ final class RatisStateMachine extends BaseStateMachine {
     record Life(ClientId client, long token, AppliedMark mark, Resumption from,
             Optional<WarrantFile> warrant) {}
 
-    RatisStateMachine(AgreedState state, LogListener listener, Life life) {
+    RatisStateMachine(SignedState state, LogListener listener, Life life) {
         this.state = state;
         this.listener = listener;
         this.life = life;
@@ -97,16 +97,18 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Called before a received snapshot replaces the state. The snapshot must be synced to disk before it is
-     * renamed. This waits while the previous snapshot is still being read. Otherwise Ratis would treat the
+     * Called before a received snapshot replaces the state. It must be checked, and synced to disk, before it
+     * is renamed. This waits while the previous snapshot is still being read. Otherwise Ratis would treat the
      * two as one, and apply the entries after the second to the state of the first.
      */
     @Override
     public void pause() {
         synchronized (reload) {
             try {
+                storage.keepReceived(state::accepts);
                 storage.syncReceived();
             } catch (IOException e) {
+                listener.notice("a snapshot from the leader is refused: " + e.getMessage());
                 throw new UncheckedIOException("the snapshot received cannot be kept", e);
             }
             if (getLifeCycleState() == LifeCycle.State.RUNNING) {
@@ -138,9 +140,7 @@ final class RatisStateMachine extends BaseStateMachine {
         var last = SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile());
         setLastAppliedTermIndex(last);
         if (last.getIndex() > life.from().logIndex()) {
-            try (var blocks = new Snapshots.Blocks(file)) {
-                commandIndex = state.restore(last.getIndex(), blocks);
-            }
+            commandIndex = state.restore(last.getIndex(), file);
         }
         tellApplied(last.getIndex());
     }
@@ -175,25 +175,22 @@ final class RatisStateMachine extends BaseStateMachine {
         var entry = transaction.getLogEntry();
         var reply = entry.getIndex() <= life.from().logIndex()
                 ? Message.EMPTY
-                : apply(entry.getIndex(), entry.getStateMachineLogEntry().getLogData().toByteArray());
+                : apply(TermIndex.valueOf(entry), entry.getStateMachineLogEntry().getLogData().toByteArray());
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         tellApplied(entry.getIndex());
         return CompletableFuture.completedFuture(reply);
     }
 
-    private Message apply(long index, byte[] bytes) {
-        return switch (Envelope.read(bytes)) {
-            case Envelope.Command(var command) -> {
-                commandIndex = index;
-                yield Message.valueOf(ByteString.copyFrom(state.apply(index, command)));
+    private Message apply(TermIndex at, byte[] bytes) {
+        var applied = state.apply(at, bytes);
+        applied.content().ifPresent(content -> {
+            if (content instanceof Envelope.Command) {
+                commandIndex = at.getIndex();
+            } else if (content.equals(new Envelope.LifeToken(life.token()))) {
+                listener.tokenAgreed(at.getIndex());
             }
-            case Envelope.LifeToken(var token) -> {
-                if (token == life.token()) {
-                    listener.tokenAgreed(index);
-                }
-                yield Message.EMPTY;
-            }
-        };
+        });
+        return Message.valueOf(ByteString.copyFrom(applied.reply()));
     }
 
     @Override

@@ -1,15 +1,16 @@
 package org.quorate.membership.ratis;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.AgreedLog.PeerChange;
 import org.quorate.membership.AgreedState;
@@ -20,32 +21,49 @@ import org.quorate.membership.LogPeer;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
+import org.quorate.membership.keys.KeyEntry;
+import org.quorate.membership.keys.KeyExchange;
+import org.quorate.membership.keys.KeyLog;
+import org.quorate.membership.keys.Keyring;
+import org.quorate.membership.keys.NodeKeys;
 
 /** The agreed log of a daemon: one {@link RatisAgreedLog} after the other, over the same state. */
 public final class ReopeningLog implements AgreedLog {
 
+    private static final Duration CHECKPOINT_LIMIT = Duration.ofSeconds(10);
+    /** The pause before an entry is signed again, in which this node applies what it has missed. */
+    private static final Executor A_MOMENT_LATER = CompletableFuture.delayedExecutor(50,
+            TimeUnit.MILLISECONDS,
+            Thread::startVirtualThread);
+
     private final LogSettings settings;
-    private final AgreedState state;
+    private final SignedState state;
     private final LogListener listener;
+    private final KeyExchange exchange;
     /** Incomplete while the replica is closed. */
     private volatile CompletableFuture<RatisAgreedLog> opened = new CompletableFuture<>();
     private volatile RatisAgreedLog last;
     private boolean hasEnded;
 
-    private ReopeningLog(LogSettings settings, AgreedState state, LogListener listener,
-            RatisAgreedLog first) {
+    private ReopeningLog(LogSettings settings, StoredLog stored, AgreedState agreed, NodeKeys keys,
+            LogListener listener) throws LogStartFailed {
         this.settings = settings;
-        this.state = state;
         this.listener = listener;
-        last = first;
-        opened.complete(first);
+        var ofKeys = new KeyEntries();
+        exchange = new KeyExchange(keys, ofKeys);
+        state = new SignedState(agreed, keys, ofKeys);
+        last = RatisAgreedLog.start(settings, stored, state, listener, Resumption.NONE);
+        opened.complete(last);
     }
 
     /** Starts this node's replica from its data folder. */
-    public static ReopeningLog start(LogSettings settings, StoredLog stored, AgreedState state,
+    public static ReopeningLog start(LogSettings settings, StoredLog stored, AgreedState state, NodeKeys keys,
             LogListener listener) throws LogStartFailed {
-        return new ReopeningLog(settings, state, listener,
-                RatisAgreedLog.start(settings, stored, state, listener, Resumption.NONE));
+        return new ReopeningLog(settings, stored, state, keys, listener);
+    }
+
+    public KeyExchange exchange() {
+        return exchange;
     }
 
     /** The replica, unless it is closed. */
@@ -69,13 +87,16 @@ public final class ReopeningLog implements AgreedLog {
             if (!last.closeInTime()) {
                 throw new IOException("its disk does not answer");
             }
-            return Optional.of(new LocalReplica.Closed(last.replicas(),
-                    LogFiles.in(settings.groupFolder(last.marker()))
-                            .commandsAfter(last.reached().logIndex())));
+            return Optional.of(new LocalReplica.Closed(last.replicas(), forecast().commands()));
         } catch (IOException | IllegalStateException e) {
             listener.failed("the log could not be closed and read: " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private SignedState.Forecast forecast() throws IOException {
+        return state.forecast(
+                LogFiles.in(settings.groupFolder(last.marker())).entriesAfter(last.reached().logIndex()));
     }
 
     /** See {@link LocalReplica#resume}. */
@@ -102,8 +123,8 @@ public final class ReopeningLog implements AgreedLog {
             return;
         }
         try {
-            var warrant = new WarrantFile(StoredLog.check(settings).last(), lineage.epochs(),
-                    new String(command, StandardCharsets.UTF_8));
+            var warrant = WarrantFile.of(StoredLog.check(settings).last(), lineage.epochs(),
+                    forecast().signing().apply(command));
             warrant.write(settings.dataFolder());
             recorded.accept(warrant);
             resume();
@@ -112,16 +133,44 @@ public final class ReopeningLog implements AgreedLog {
         }
     }
 
-    /** While the replica is closed, a submission waits for it within its limit. */
     @Override
     public CompletionStage<Submission> submit(byte[] command, Duration limit) {
+        return submit(new Envelope.Command(command), limit);
+    }
+
+    /** An entry that was passed over because the keys had changed is signed again, within the limit. */
+    private CompletionStage<Submission> submit(Envelope content, Duration limit) {
+        long until = System.nanoTime() + limit.toNanos();
+        var entry = state.entry(content);
+        if (entry.isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    new Submission.Refused("a restricted arbiter changes nothing; use a data node"));
+        }
+        return submitEntry(entry.get(), limit).thenCompose(submission -> {
+            var flaw = submission instanceof Submission.Agreed(_, var reply)
+                    ? SignedState.flawIn(reply)
+                    : Optional.<Ledger.Flaw>empty();
+            if (flaw.isEmpty() || flaw.get() == Ledger.Flaw.REPEATED) {
+                return CompletableFuture.completedFuture(
+                        flaw.isEmpty() ? submission : new Submission.Unknown("the log has the entry twice"));
+            }
+            return CompletableFuture.supplyAsync(() -> until - System.nanoTime(), A_MOMENT_LATER)
+                    .thenCompose(left -> left > 0
+                            ? submit(content, Duration.ofNanos(left))
+                            : CompletableFuture.completedFuture(
+                                    new Submission.Refused("this node has not caught up with the keys")));
+        });
+    }
+
+    /** While the replica is closed, a submission waits for it within its limit. */
+    CompletionStage<Submission> submitEntry(byte[] entry, Duration limit) {
         var now = opened;
         if (now.isDone()) {
-            return now.join().submit(command, limit);
+            return now.join().submit(entry, limit);
         }
         long until = System.nanoTime() + limit.toNanos();
         return now.copy().orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS)
-                .thenCompose(log -> log.submit(command, Duration.ofNanos(until - System.nanoTime())))
+                .thenCompose(log -> log.submit(entry, Duration.ofNanos(until - System.nanoTime())))
                 .exceptionally(_ -> new Submission.Refused("this node's replica is closed"));
     }
 
@@ -149,6 +198,54 @@ public final class ReopeningLog implements AgreedLog {
     @Override
     public synchronized void close() {
         hasEnded = true;
+        exchange.close();
         open().ifPresent(RatisAgreedLog::close);
+    }
+
+    /** Connects the exchange of keys with the log, both ways. */
+    private final class KeyEntries implements KeyLog, SignedState.Ears {
+
+        @Override
+        public CompletionStage<Submission> submit(KeyEntry entry, Duration limit) {
+            return ReopeningLog.this.submit(new Envelope.OfKeys(entry), limit);
+        }
+
+        @Override
+        public Optional<Keyring> agreed() {
+            return state.keyring();
+        }
+
+        @Override
+        public void reconnectAll() {
+            open().ifPresent(log -> log.replicas().stream().filter(node -> !node.equals(settings.self()))
+                    .forEach(log::reconnect));
+        }
+
+        @Override
+        public void heard(KeyEntry entry) {
+            exchange.heard(entry);
+        }
+
+        @Override
+        public void restored() {
+            exchange.changed();
+        }
+
+        @Override
+        public void marked(Supplier<KeyEntry.Checkpoint> checkpoint) {
+            if (leadership() instanceof Leadership.Leads) {
+                Thread.ofVirtual().name("checkpoint").start(() -> submit(checkpoint.get(), CHECKPOINT_LIMIT));
+            }
+        }
+
+        @Override
+        public void notice(String text) {
+            listener.notice(text);
+        }
+
+        @Override
+        public void failed(String why) {
+            listener.failed(why);
+        }
     }
 }

@@ -1,6 +1,9 @@
 package org.quorate.membership.ratis;
 
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -16,6 +19,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+import org.quorate.membership.keys.Credentials;
+import org.quorate.membership.keys.NodeKeys;
+import org.quorate.membership.setup.CertificateAuthority;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
@@ -30,7 +37,13 @@ final class RequestFilter implements ServerInterceptor {
     /** Says of a peer id whether all its requests are refused. */
     private final Predicate<String> isShutOut;
 
-    RequestFilter(String peerId, VoteGuard voteGuard, Predicate<String> isShutOut) {
+    private final NodeKeys keys;
+    private final PeerLimits limits;
+
+    RequestFilter(String peerId, VoteGuard voteGuard, Predicate<String> isShutOut, NodeKeys keys,
+            PeerLimits limits) {
+        this.keys = keys;
+        this.limits = limits;
         this.isShutOut = isShutOut;
         own = ByteString.copyFromUtf8(peerId);
         this.voteGuard = voteGuard;
@@ -39,9 +52,13 @@ final class RequestFilter implements ServerInterceptor {
     @Override
     public <A, B> ServerCall.Listener<A> interceptCall(ServerCall<A, B> call, Metadata headers,
             ServerCallHandler<A, B> next) {
+        if (PeerLimits.isAdministration(call.getMethodDescriptor().getFullMethodName())) {
+            call.close(Status.PERMISSION_DENIED, new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
         return new SimpleForwardingServerCallListener<A>(next.startCall(call, headers)) {
 
-            private final Optional<String> sender = sender(call);
+            private final Caller caller = new Caller(certificates(call));
             private boolean refused;
 
             @Override
@@ -51,7 +68,8 @@ final class RequestFilter implements ServerInterceptor {
                 }
                 var why = isForAnother(message)
                         ? Optional.of("another voter is at this address: " + own.toStringUtf8())
-                        : forged(message, sender).or(() -> shutOut(message))
+                        : caller.refusal(message).or(() -> PeerLimits.strayFile(message))
+                                .or(() -> shutOut(message))
                                 .or(() -> voteGuard.refusal(message));
                 if (why.isPresent()) {
                     refused = true;
@@ -90,15 +108,43 @@ final class RequestFilter implements ServerInterceptor {
         };
     }
 
-    /** The node named in the connection's certificate; empty without TLS. */
-    private static Optional<String> sender(ServerCall<?, ?> call) {
+    /** What the connection's other side has shown; nothing without TLS. */
+    private static List<X509Certificate> certificates(ServerCall<?, ?> call) {
         var session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         try {
-            return session != null && session.getPeerCertificates()[0] instanceof X509Certificate certificate
-                    ? Optional.of(PeerTls.nameOf(certificate))
-                    : Optional.empty();
+            return session == null
+                    ? List.of()
+                    : Arrays.stream(session.getPeerCertificates()).map(X509Certificate.class::cast).toList();
         } catch (SSLPeerUnverifiedException e) {
-            return Optional.empty();
+            return List.of();
+        }
+    }
+
+    /** The other side of one call. A connection can outlast the keys that it was made with. */
+    private final class Caller {
+
+        private final List<X509Certificate> shown;
+        private @Nullable Credentials passedBy;
+
+        Caller(List<X509Certificate> shown) {
+            this.shown = shown;
+        }
+
+        Optional<String> refusal(Object message) {
+            if (shown.isEmpty()) {
+                return Optional.empty();
+            }
+            try {
+                if (!keys.credentials().equals(passedBy)) {
+                    passedBy = keys.check(shown);
+                }
+            } catch (CertificateException e) {
+                return Optional.of("the caller's certificate is refused: " + e.getMessage());
+            }
+            return forged(message, Optional.of(CertificateAuthority.nameOf(shown.getFirst())))
+                    .or(() -> keys.credentials().isRestricted(shown.getFirst())
+                            ? limits.ofRestrictedArbiter(message)
+                            : Optional.empty());
         }
     }
 

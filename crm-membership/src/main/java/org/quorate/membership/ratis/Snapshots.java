@@ -12,11 +12,12 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
@@ -66,14 +67,16 @@ final class Snapshots extends SimpleStateMachineStorage {
      *
      * @return the index of the completed snapshot, or -1; Ratis then asks again after each entry
      */
-    long take(TermIndex at, Supplier<Image> state) throws IOException {
+    long take(TermIndex at, Function<TermIndex, Optional<SignedState.Earlier>> state) throws IOException {
         if (writing == null) {
-            if (at.getIndex() < notBefore) {
+            var last = getLatestSnapshot();
+            var due = Optional.of(at).filter(_ -> at.getIndex() >= notBefore).flatMap(state)
+                    .filter(one -> last == null || one.at().equals(at)
+                            || one.at().getIndex() > last.getIndex());
+            if (due.isEmpty()) {
                 return NONE;
             }
-            var image = state.get();
-            writing = new FutureTask<>(() -> write(at, image));
-            var last = getLatestSnapshot();
+            writing = new FutureTask<>(() -> write(due.get().at(), due.get().image()));
             boolean isLarge = last != null && last.getFile().getFileSize() > LARGE;
             waitUntil = System.nanoTime() + (isLarge ? 0 : MAX_APPLY_DELAY.toNanos());
             Thread.ofPlatform().name("snapshot").daemon().start(writing);
@@ -101,6 +104,38 @@ final class Snapshots extends SimpleStateMachineStorage {
     void syncReceived() throws IOException {
         for (var file : below(received)) {
             DurableFile.force(file);
+        }
+    }
+
+    /** Judges a file. */
+    interface Check {
+
+        boolean passes(Path file) throws IOException;
+    }
+
+    /** Deletes each received snapshot that fails, as those of broken transfers do. Throws if none is left. */
+    void keepReceived(Check check) throws IOException {
+        boolean isAnyLeft = false;
+        for (var file : below(received)) {
+            if (Files.isRegularFile(file) && !file.toString().endsWith(MD5FileUtil.MD5_SUFFIX)) {
+                if (passes(check, file)) {
+                    isAnyLeft = true;
+                } else {
+                    Files.delete(file);
+                }
+            }
+        }
+        if (!isAnyLeft) {
+            clear(received);
+            throw new IOException("no data node has signed it, or it is older than this node's state");
+        }
+    }
+
+    private static boolean passes(Check check, Path file) {
+        try {
+            return check.passes(file);
+        } catch (IOException | UncheckedIOException e) {
+            return false;
         }
     }
 
@@ -217,9 +252,10 @@ final class Snapshots extends SimpleStateMachineStorage {
         private final FileChannel channel;
         private long left;
 
-        Blocks(Path file) throws IOException {
+        /** Leaves out so many bytes at the start and at the end. */
+        Blocks(Path file, long head, long tail) throws IOException {
             channel = FileChannel.open(file, StandardOpenOption.READ);
-            left = channel.size();
+            left = channel.position(head).size() - head - tail;
         }
 
         @Override

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.setup.Advice;
-import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
@@ -45,22 +44,13 @@ public record StoredLog(VoterMarker marker, long last) {
         }
     }
 
-    private static VoterMarker ownMarker(LogSettings settings) throws LogStartFailed {
+    /** Checks that the folder belongs to this node. It does not touch the log. */
+    public static VoterMarker ownMarker(LogSettings settings) throws LogStartFailed {
         var marker = VoterMarker.read(settings.dataFolder());
         if (!marker.node().equals(settings.self())) {
             throw new LogStartFailed("this data folder belongs to node " + marker.node() + ", not to "
                     + settings.self(), settings.dataFolder().resolve(VoterMarker.FILE).toString(),
                     "Start the node with its own folder and name");
-        }
-        return marker;
-    }
-
-    /** Checks that the folder and the certificates belong to this voter. It does not touch the log. */
-    public static VoterMarker checkIdentity(LogSettings settings) throws LogStartFailed {
-        var marker = ownMarker(settings);
-        if (settings.security() instanceof Security.Secured secured) {
-            var _ = PeerTls.of(secured, marker.cluster(), settings.self(),
-                    new PeerTls.Calls(new PeerAddresses(settings.peers()), _ -> {}));
         }
         return marker;
     }

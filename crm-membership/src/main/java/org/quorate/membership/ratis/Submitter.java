@@ -87,7 +87,7 @@ final class Submitter implements AutoCloseable {
     }
 
     CompletionStage<Submission> submit(byte[] entry, Duration limit) {
-        if (entry.length > LONGEST_ENTRY) {
+        if (Envelope.unsignedLength(entry) > LONGEST_ENTRY) {
             return refused("the command is longer than " + (LONGEST_ENTRY - 1) + " bytes; split it into "
                     + "several commits");
         }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,6 +25,7 @@ import org.quorate.membership.setup.DurableFile;
 public record WarrantFile(long index, List<Long> epochs, String command) {
 
     private static final String NAME = "warrant";
+    private static final String SIGNED = "signed ";
     private static final long LONGEST = 1 << 20;
 
     public WarrantFile {
@@ -64,7 +66,16 @@ public record WarrantFile(long index, List<Long> epochs, String command) {
         return commandIndex <= index;
     }
 
+    /** A command stands in the file as it is, and a signed one in base64. */
+    static WarrantFile of(long index, List<Long> epochs, byte[] entry) {
+        return new WarrantFile(index, epochs, Envelope.read(entry) instanceof Envelope.Command(var plain)
+                ? new String(plain, StandardCharsets.UTF_8)
+                : SIGNED + Base64.getEncoder().encodeToString(entry));
+    }
+
     byte[] entry() {
-        return Envelope.write(new Envelope.Command(command.getBytes(StandardCharsets.UTF_8)));
+        return command.startsWith(SIGNED)
+                ? Base64.getDecoder().decode(command.substring(SIGNED.length()))
+                : Envelope.write(new Envelope.Command(command.getBytes(StandardCharsets.UTF_8)));
     }
 }

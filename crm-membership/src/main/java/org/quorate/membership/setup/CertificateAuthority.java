@@ -9,9 +9,11 @@ import java.security.KeyPair;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.UUID;
 import org.quorate.membership.NodeName;
 
@@ -28,6 +30,7 @@ public final class CertificateAuthority {
      */
     static final String TLS_NAME = "quorate-peer";
 
+    private static final String RESTRICTED = "quorate-restricted";
     private static final String NAME = "quorate ";
     private static final int DAYS = 7300;
     /** Certificates are backdated, so that a node whose clock is behind accepts them. */
@@ -51,11 +54,53 @@ public final class CertificateAuthority {
     private CertificateAuthority(String name) throws GeneralSecurityException {
         this.name = name;
         keys = Pem.newKeys();
+        certificate = certifyAuthority(name, keys.getPublic(), Instant.now());
+    }
+
+    private String certifyAuthority(String subject, PublicKey key, Instant at)
+            throws GeneralSecurityException {
         // keyUsage: keyCertSign and cRLSign are bits 5 and 6.
-        certificate = Pem.text("CERTIFICATE", signed(name, keys.getPublic(), Instant.now(),
+        return Pem.text("CERTIFICATE", signed(subject, key, at,
                 extension(BASIC_CONSTRAINTS, Critical.YES,
                         Der.sequence(Der.yes(), Der.integer(BigInteger.ZERO))),
                 extension(KEY_USAGE, Critical.YES, Der.bits(1, (byte) 0b0000_0110))));
+    }
+
+    /** The issuer with that certificate and private key, both as PEM text. */
+    public static CertificateAuthority of(String certificate, String key) throws GeneralSecurityException {
+        var own = Pem.certificate(certificate);
+        return new CertificateAuthority(nameOf(own), new KeyPair(own.getPublicKey(), Pem.privateKey(key)),
+                certificate);
+    }
+
+    /** A new CA for the cluster of that one. */
+    public static CertificateAuthority successorOf(String certificate) throws GeneralSecurityException {
+        return new CertificateAuthority(nameOf(Pem.certificate(certificate)));
+    }
+
+    /** A certificate by which those who trust this CA can trust the next. */
+    public String vouchFor(CertificateAuthority next, Instant at) throws GeneralSecurityException {
+        return certifyAuthority(next.name, next.keys.getPublic(), at);
+    }
+
+    /** The private key, as PEM text. */
+    public String key() {
+        return Pem.text(keys.getPrivate());
+    }
+
+    /** The common name. In a node's certificate it is the node name. */
+    public static String nameOf(X509Certificate certificate) {
+        return certificate.getSubjectX500Principal().getName().replaceFirst("^CN=", "");
+    }
+
+    /** Whether it is the certificate of an arbiter that has joined as a restricted one. */
+    public static boolean isRestricted(X509Certificate certificate) {
+        try {
+            var names = certificate.getSubjectAlternativeNames();
+            return names != null && names.contains(List.<Object>of(DNS_NAME, RESTRICTED));
+        } catch (CertificateException e) {
+            return true;
+        }
     }
 
     private CertificateAuthority(String name, KeyPair keys, String certificate) {
@@ -68,10 +113,9 @@ public final class CertificateAuthority {
     public static CertificateAuthority open(Path folder) throws IOException {
         var file = folder.resolve("ca.pem");
         var key = Files.readString(folder.resolve("ca-key.pem"));
+        var _ = clusterOf(file);
         try {
-            var own = Pem.privateKey(key);
-            return new CertificateAuthority(NAME + clusterOf(file),
-                    new KeyPair(certificate(file).getPublicKey(), own), Files.readString(file));
+            return of(Files.readString(file), key);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(folder + " is not the CA folder of a cluster: " + e.getMessage(), e);
         }
@@ -102,7 +146,7 @@ public final class CertificateAuthority {
     static CertificateAuthority make(Path folder, UUID cluster) throws IOException {
         try {
             var authority = new CertificateAuthority(NAME + cluster);
-            ClusterSetup.writePrivate(folder.resolve("ca-key.pem"), Pem.text(authority.keys.getPrivate()));
+            ClusterSetup.writePrivate(folder.resolve("ca-key.pem"), authority.key());
             Files.writeString(folder.resolve("ca.pem"), authority.certificate);
             return authority;
         } catch (GeneralSecurityException e) {
@@ -133,10 +177,22 @@ public final class CertificateAuthority {
 
     /** A certificate for a key that its holder has made, as PEM text. */
     public String certify(String subject, PublicKey key, Instant at) throws GeneralSecurityException {
-        return Pem.text("CERTIFICATE", signed(subject, key, at,
-                extension(ALTERNATIVE_NAME, Critical.NO, Der.sequence(Der.choice(DNS_NAME, TLS_NAME))),
-                extension(EXTENDED_KEY_USAGE, Critical.NO,
-                        Der.sequence(Der.identifier(SERVER), Der.identifier(CLIENT)))));
+        return certify(subject, key, at, Der.sequence(Der.choice(DNS_NAME, TLS_NAME)));
+    }
+
+    /** Like {@link #certify}, with a mark that even a node without the keyring sees. */
+    public String certifyRestricted(String subject, PublicKey key, Instant at)
+            throws GeneralSecurityException {
+        return certify(subject, key, at,
+                Der.sequence(Der.choice(DNS_NAME, TLS_NAME), Der.choice(DNS_NAME, RESTRICTED)));
+    }
+
+    private String certify(String subject, PublicKey key, Instant at, byte[] names)
+            throws GeneralSecurityException {
+        return Pem.text("CERTIFICATE",
+                signed(subject, key, at, extension(ALTERNATIVE_NAME, Critical.NO, names),
+                        extension(EXTENDED_KEY_USAGE, Critical.NO,
+                                Der.sequence(Der.identifier(SERVER), Der.identifier(CLIENT)))));
     }
 
     private byte[] signed(String subject, PublicKey key, Instant at, byte[]... extensions)
@@ -148,7 +204,7 @@ public final class CertificateAuthority {
         var serial = Der.integer(new BigInteger(SERIAL_BITS, random).setBit(0));
         var content = Der.sequence(Der.tagged(0, Der.integer(BigInteger.TWO)), serial, algorithm, named(name),
                 validity, named(subject), key.getEncoded(), Der.tagged(3, Der.sequence(extensions)));
-        var signature = Signature.getInstance("SHA256withECDSA");
+        var signature = Signature.getInstance(Pem.SIGNATURE);
         signature.initSign(keys.getPrivate());
         signature.update(content);
         return Der.sequence(content, algorithm, Der.bits(0, signature.sign()));

@@ -11,6 +11,7 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -18,12 +19,16 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 
 /** Reads and writes EC keys and certificates as PEM text. */
 public final class Pem {
+
+    static final String SIGNATURE = "SHA256withECDSA";
 
     private Pem() {}
 
@@ -36,6 +41,34 @@ public final class Pem {
     public static X509Certificate certificate(String text) throws CertificateException {
         return (X509Certificate) CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** All certificates of a text, in order. */
+    public static List<X509Certificate> certificates(String text) throws CertificateException {
+        var all = new ArrayList<X509Certificate>();
+        for (var one : text.strip().split("(?<=-----END CERTIFICATE-----)", 0)) {
+            all.add(certificate(one.strip()));
+        }
+        return all;
+    }
+
+    public static String text(X509Certificate certificate) throws CertificateException {
+        return text("CERTIFICATE", certificate.getEncoded());
+    }
+
+    /** Signs a text. The result is base64. */
+    public static String proof(PrivateKey key, String claim) throws GeneralSecurityException {
+        var signature = Signature.getInstance(SIGNATURE);
+        signature.initSign(key);
+        signature.update(claim.getBytes(StandardCharsets.UTF_8));
+        return Base64.getEncoder().encodeToString(signature.sign());
+    }
+
+    public static boolean proves(String proof, PublicKey key, String claim) throws GeneralSecurityException {
+        var signature = Signature.getInstance(SIGNATURE);
+        signature.initVerify(key);
+        signature.update(claim.getBytes(StandardCharsets.UTF_8));
+        return signature.verify(Base64.getDecoder().decode(proof));
     }
 
     public static PrivateKey privateKey(String text) throws GeneralSecurityException {

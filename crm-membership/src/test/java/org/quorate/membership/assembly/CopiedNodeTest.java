@@ -49,11 +49,9 @@ class CopiedNodeTest {
         var peers = new TreeMap<>(cluster.peers);
         peers.put(name, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), MemberRole.NODE));
         var state = new Roster(new TreeSet<>(peers.keySet()));
-        return MembershipAssembly.open(
-                new MembershipSettings(name, peers, folder.resolve("copy"), new Security.Insecure(),
-                        cluster.timings),
-                state,
-                events::add);
+        var settings = new MembershipSettings(name, peers, folder.resolve("copy"), new Security.Insecure(),
+                cluster.timings);
+        return MembershipAssembly.open(settings, settings.keys("test"), state, events::add);
     }
 
     /** Starts the copy once, as a supervisor would. Returns whether it is rejected as a copy. */

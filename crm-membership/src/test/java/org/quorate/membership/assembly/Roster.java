@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -41,6 +42,8 @@ final class Roster implements AgreedState {
     private final SortedSet<NodeName> voters;
     private final List<String> lines = new ArrayList<>();
     private long index = -1;
+    /** Set on an arbiter that runs altered code. */
+    volatile boolean takesAnything;
     private @Nullable Membership membership;
 
     Roster(SortedSet<NodeName> voters) {
@@ -99,6 +102,11 @@ final class Roster implements AgreedState {
         }
         tell();
         return index;
+    }
+
+    @Override
+    public boolean isOpenTo(Set<NodeName> arbiters, byte[] command) {
+        return takesAnything;
     }
 
     /** The extra MiB in each snapshot, from the newest "ballast" line. */

@@ -98,7 +98,7 @@ final class TestCluster implements AutoCloseable {
         SortedSet<NodeName> voters = new TreeSet<>(peers.keySet());
         var state = new Roster(voters);
         var events = new CopyOnWriteArrayList<MembershipEvent>();
-        var membership = (MembershipAssembly) MembershipAssembly.open(settings, state, events::add);
+        var membership = MembershipAssembly.open(settings, settings.keys("test"), state, events::add);
         state.feed(membership);
         var node = new Node(settings.self(), membership, state, events);
         running.put(settings.self(), node);

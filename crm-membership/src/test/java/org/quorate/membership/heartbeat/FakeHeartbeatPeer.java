@@ -17,6 +17,7 @@ import java.util.UUID;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.keys.HeartbeatKeys;
 import org.quorate.membership.lease.Message;
 
 /** Plays node n2 towards the real heartbeat thread of n1, through a loopback socket. */
@@ -29,7 +30,7 @@ final class FakeHeartbeatPeer {
     static final Duration LIMIT = Duration.ofSeconds(10);
     private static final long LIFE = 77;
 
-    final Wire wire = new Wire(KEY, CLUSTER);
+    final Wire wire = new Wire(HeartbeatKeys.shared(KEY), CLUSTER);
     final List<Frame> received = new ArrayList<>();
     final DatagramChannel channel = open();
     /** The address of the heartbeat thread under test. */

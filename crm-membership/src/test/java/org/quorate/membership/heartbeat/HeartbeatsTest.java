@@ -39,6 +39,7 @@ import org.quorate.membership.Owner;
 import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
 import org.quorate.membership.VoterList;
+import org.quorate.membership.keys.HeartbeatKeys;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.lease.Message;
@@ -102,7 +103,8 @@ class HeartbeatsTest {
         peers.put(N1, List.of(address));
         peers.put(N2, List.of(FakeHeartbeatPeer.address(peer.channel)));
         var known = new Standings(-1, new TreeMap<>(), 0, new TreeSet<>(peers.keySet()));
-        return Heartbeats.start(new HeartbeatSettings(N1, CLUSTER, peers, KEY, atSetUp), known,
+        return Heartbeats.start(new HeartbeatSettings(N1, CLUSTER, peers, HeartbeatKeys.shared(KEY), atSetUp),
+                known,
                 new Heartbeats.Ports(new BoottimeClock(), InstantSource.system(),
                         new NoLog(leadership), progress(), new Kinships(() -> Lineage.NONE), events::add));
     }
@@ -234,7 +236,7 @@ class HeartbeatsTest {
 
     @Test
     void aWrongKeyIsReportedWithTheNodeItComesFrom() {
-        var other = new Wire("fedcba9876543210".getBytes(US_ASCII), CLUSTER);
+        var other = new Wire(HeartbeatKeys.shared("fedcba9876543210".getBytes(US_ASCII)), CLUSTER);
 
         peer.send(peer.seal(other, new Frame.Echo(1), Instant.now()));
 
@@ -245,7 +247,7 @@ class HeartbeatsTest {
     @Test
     void anotherClusterIsIgnoredQuietly() {
         peer.introduce();
-        var other = new Wire("fedcba9876543210".getBytes(US_ASCII), new UUID(5, 5));
+        var other = new Wire(HeartbeatKeys.shared("fedcba9876543210".getBytes(US_ASCII)), new UUID(5, 5));
         peer.send(peer.seal(other, new Frame.Echo(1), Instant.now()));
 
         long before = peer.answers();
@@ -303,7 +305,7 @@ class HeartbeatsTest {
         var peers = new TreeMap<NodeName, List<HostPort>>();
         peers.put(N1, List.of(peer.target));
         running = Optional.of(Heartbeats.start(
-                new HeartbeatSettings(N1, CLUSTER, peers, KEY, Timings.DEFAULT), known,
+                new HeartbeatSettings(N1, CLUSTER, peers, HeartbeatKeys.shared(KEY), Timings.DEFAULT), known,
                 new Heartbeats.Ports(new BoottimeClock(), InstantSource.system(), broken, progress(),
                         new Kinships(() -> Lineage.NONE), events::add)));
 

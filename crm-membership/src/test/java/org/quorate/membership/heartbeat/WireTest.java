@@ -23,6 +23,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
 import org.quorate.membership.Standing;
 import org.quorate.membership.TakeoverQuestion;
+import org.quorate.membership.keys.HeartbeatKeys;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.lease.Message;
 
@@ -33,7 +34,7 @@ class WireTest {
     private static final NodeName N2 = new NodeName("n2");
     private static final Owner OWNER = new Owner(N1, new Incarnation(5));
 
-    private final Wire wire = new Wire("0123456789abcdef".getBytes(US_ASCII), CLUSTER);
+    private final Wire wire = new Wire(HeartbeatKeys.shared("0123456789abcdef".getBytes(US_ASCII)), CLUSTER);
 
     private static byte[] bytes(Wire wire, Frame.Content content) {
         var buffer = ByteBuffer.allocate(Wire.LONGEST);
@@ -124,7 +125,7 @@ class WireTest {
 
     @Test
     void anotherKeyIsAWrongKey() {
-        var other = new Wire("another-key-16-b".getBytes(US_ASCII), CLUSTER);
+        var other = new Wire(HeartbeatKeys.shared("another-key-16-b".getBytes(US_ASCII)), CLUSTER);
 
         assertThat(wire.read(ByteBuffer.wrap(bytes(other, new Frame.Echo(1)))))
                 .isInstanceOf(Wire.WrongKey.class);
@@ -132,7 +133,7 @@ class WireTest {
 
     @Test
     void aFrameOfAnotherClusterIsForeign() {
-        var other = new Wire("another-key-16-b".getBytes(US_ASCII), new UUID(9, 2));
+        var other = new Wire(HeartbeatKeys.shared("another-key-16-b".getBytes(US_ASCII)), new UUID(9, 2));
 
         assertThat(wire.read(ByteBuffer.wrap(bytes(other, new Frame.Echo(1)))))
                 .isInstanceOf(Wire.Foreign.class);

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
-import org.quorate.membership.setup.Security;
 
 class RaftOptionsTest {
 
@@ -20,7 +19,7 @@ class RaftOptionsTest {
     void ratisTimeoutsDoNotDependOnFailureDetection() {
         var n1 = new NodeName("n1");
         var settings = new LogSettings(n1, new TreeMap<>(Map.of(n1, new HostPort("127.0.0.1", 1))),
-                Path.of("data"), new Security.Insecure(), Timings.from(Duration.ofSeconds(2)));
+                Path.of("data"), Timings.from(Duration.ofSeconds(2)));
 
         var properties = RaftOptions.of(settings, Duration.ofSeconds(1));
 

@@ -37,7 +37,6 @@ import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
-import org.quorate.membership.setup.Security;
 
 /** A leader repeats entries that a slow follower is still writing. */
 class RepeatedAppendTest {
@@ -97,7 +96,7 @@ class RepeatedAppendTest {
     private RaftServer follower(Path data) throws IOException {
         var self = new NodeName("follower");
         var settings = new LogSettings(self, new TreeMap<>(Map.of(self, address)), data,
-                new Security.Insecure(), Timings.DEFAULT);
+                Timings.DEFAULT);
         var replies = new DurableReplies();
         var parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> builder.intercept(replies));

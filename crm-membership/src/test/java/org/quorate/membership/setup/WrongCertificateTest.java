@@ -63,7 +63,7 @@ class WrongCertificateTest {
         var settings = new MembershipSettings(N1, peers, ours.dataFolder(N1), ours.security(N1),
                 Timings.DEFAULT);
 
-        assertThatThrownBy(() -> MembershipAssembly.open(settings, new Nothing(), _ -> {}))
+        assertThatThrownBy(() -> MembershipAssembly.open(settings, settings.keys(""), new Nothing(), _ -> {}))
                 .isInstanceOf(LogStartFailed.class).hasMessageContaining(why)
                 .hasMessageContaining("Copy ca.pem");
     }

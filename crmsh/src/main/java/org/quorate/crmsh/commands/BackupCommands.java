@@ -5,8 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,7 @@ record BackupCommands(Session session) {
             var configuration = session.api().onCluster(() -> Workspace.read(session)).configuration();
             var secrets = new SealedTexts(session).opened(configuration);
             var everything = new ReportOptions(Instant.EPOCH, Instant.now(), Map.of("-S", List.of()), "");
-            write(target,
+            ReportArchive.replace(target,
                     new BackupFile(status.source().cluster(), everything.until(), configuration, secrets,
                             new ReportContents(session, everything).collect()).encrypted(passphrase));
             session.say("saved in " + target + ": " + summary(configuration, secrets) + ", and the history");
@@ -56,23 +54,13 @@ record BackupCommands(Session session) {
                 BackupFile.check(read(target));
             }
         } catch (BackupFile.Unusable e) {
-            throw Refusal.because(target + " exists and is no backup; name another file");
+            throw Refusal.because(target + " exists, and is no backup or a damaged one; name another file");
         }
     }
 
     private static byte[] read(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
             return in.readNBytes(BackupFile.MOST_BYTES);
-        }
-    }
-
-    private static void write(Path target, byte[] bytes) throws IOException {
-        var unfinished = Files.createTempFile(target.resolveSibling(""), ".backup", "");
-        try {
-            Files.write(unfinished, bytes, StandardOpenOption.SYNC);
-            Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(unfinished);
         }
     }
 

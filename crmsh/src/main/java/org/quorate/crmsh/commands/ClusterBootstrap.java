@@ -135,8 +135,9 @@ final class ClusterBootstrap {
         var here = NewNode.probe(hosts, Hosts.HERE, options.values("--interface"), settings);
         var enrolled = hosts.run(Hosts.HERE,
                 Hosts.program("quorated", "enrol", settings.toString(), isUsualPlace() ? DATA : "data",
-                        host.getFirst(), here.name(), options.has("--arbiter") ? "arbiter" : "node")
-                        + " " + places(here) + watchdogLine(options),
+                        host.getFirst(), watchdog(options).orElse(""), "", here.name(),
+                        options.has("--arbiter") ? "arbiter" : "node")
+                        + " " + places(here),
                 options.value("--token").orElse("").getBytes(StandardCharsets.UTF_8));
         if (enrolled.exit() != 0) {
             throw Refusal.because("not joined: " + enrolled.error());
@@ -148,10 +149,14 @@ final class ClusterBootstrap {
         return settings.equals(DaemonPlace.SETTINGS);
     }
 
+    private static Optional<String> watchdog(CommandOptions options) {
+        return options.value("--watchdog")
+                .or(() -> Optional.of("auto").filter(_ -> options.has("--enable-sbd")));
+    }
+
     /** Continues a command line, and adds the watchdog to the settings. */
     private String watchdogLine(CommandOptions options) {
-        return options.value("--watchdog")
-                .or(() -> Optional.of("auto").filter(_ -> options.has("--enable-sbd")))
+        return watchdog(options)
                 .map(device -> " && " + Hosts.line("echo", "watchdog = " + device) + " >>"
                         + Hosts.line(settings.toString()))
                 .orElse("");

@@ -45,8 +45,8 @@ final class ClusterHealth {
         verified.maybe("warnings").map(ConfigurationJson::readProblems).orElse(List.of())
                 .forEach(each -> warnings.add(each.toString()));
         // An older daemon lacks this call.
-        if (session.api().tryGet("/v1/cluster/machines",
-                MACHINES_LIMIT) instanceof CallResult.Done(var machines)) {
+        var asked = session.api().tryGet("/v1/cluster/machines", MACHINES_LIMIT);
+        if (asked instanceof CallResult.Done(var machines)) {
             ConfigurationJson.readProblems(machines.field("warnings"))
                     .forEach(each -> warnings.add(each.toString()));
         }
@@ -57,7 +57,8 @@ final class ClusterHealth {
             problems.forEach(text -> session.say("problem: " + text));
             warnings.forEach(text -> session.say("warning: " + text));
             session.say((problems.isEmpty() ? "healthy" : "NOT healthy")
-                    + " (checked: quorum, nodes, links, resources, configuration, machines)");
+                    + " (checked: quorum, nodes, links, resources, configuration"
+                    + (asked instanceof CallResult.Done ? ", machines)" : "; NOT the machines)"));
         }
         if (!problems.isEmpty()) {
             throw Refusal.alreadyPrinted(ExitStatus.REFUSED);

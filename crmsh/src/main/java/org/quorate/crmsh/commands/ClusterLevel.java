@@ -60,6 +60,11 @@ final class ClusterLevel implements Level {
                 ShellCommand
                         .of("token", "[<time>]", Arity.of(0, 1), words -> TokenCommand.run(session, words))
                         .withJson(),
+                ShellCommand.of("change-node", "[--name <name>] [-i <interface>|<address>] [<host> --token "
+                        + "<token>] [-y]",
+                        Arity.ANY,
+                        words -> new ChangeNodeCommand(session, () -> leave(session, Optional.empty()))
+                                .run(words)),
                 ShellCommand.of("backup", "<file>", Arity.of(1, 1), new BackupCommands(session)::backUp),
                 ShellCommand.of("restore", "<file>", Arity.of(1, 1), new BackupCommands(session)::restore),
                 ShellCommand.replaced("rename",
@@ -75,6 +80,7 @@ final class ClusterLevel implements Level {
         }
         all.addAll(new RemoteCommands(session).commands());
         all.addAll(new VoterCommands(session).commands());
+        all.addAll(new KeyCommands(session).commands());
         commands = List.copyOf(all);
     }
 
@@ -107,12 +113,14 @@ final class ClusterLevel implements Level {
                     .stop(options.words(), timeout));
             return;
         }
-        at(options, there -> {
-            QuorumForecast.tell(there, forecast(there));
-            end(there, "/v1/cluster/stop", () -> Json.object().put("message", session.message()),
-                    given.orElseGet(() -> ShutdownLimit.of(there)));
-            session.say("this node has left the cluster; quorated has ended");
-        });
+        at(options, there -> leave(there, given));
+    }
+
+    private void leave(Session there, Optional<Duration> limit) {
+        QuorumForecast.tell(there, forecast(there));
+        end(there, "/v1/cluster/stop", () -> Json.object().put("message", session.message()),
+                limit.orElseGet(() -> ShutdownLimit.of(there)));
+        session.say("this node has left the cluster; quorated has ended");
     }
 
     private static Optional<String> forecast(Session session) {

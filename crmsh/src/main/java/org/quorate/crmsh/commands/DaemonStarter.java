@@ -67,7 +67,7 @@ final class DaemonStarter {
         }
     }
 
-    private static boolean answers(DaemonPlace place) {
+    static boolean answers(DaemonPlace place) {
         if (!Files.exists(place.socket())) {
             return false;
         }

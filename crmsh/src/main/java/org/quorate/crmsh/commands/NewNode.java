@@ -26,12 +26,20 @@ record NewNode(String host, String name, List<String> interfaces, List<String> a
      * @param wanted interfaces or addresses; none for the interface of the default route
      */
     static NewNode probe(Hosts hosts, String host, List<String> wanted, Path settings) {
-        var text = hosts.run(host, refuseIfThere(settings.toString(), "; if its daemon is off: crm cluster "
-                + "start")
-                + (settings.equals(DaemonPlace.SETTINGS)
-                        ? refuseIfThere(ClusterBootstrap.DATA + "/applied", "")
-                        : "")
-                + Hosts.program("quorated", "--version")
+        return look(hosts, host, wanted,
+                refuseIfThere(settings.toString(), "; if its daemon is off: crm cluster start")
+                        + (settings.equals(DaemonPlace.SETTINGS)
+                                ? refuseIfThere(ClusterBootstrap.DATA + "/applied", "")
+                                : ""));
+    }
+
+    /** This machine's addresses on those interfaces. */
+    static List<String> addresses(Hosts hosts, List<String> wanted) {
+        return look(hosts, Hosts.HERE, wanted, "").addresses();
+    }
+
+    private static NewNode look(Hosts hosts, String host, List<String> wanted, String checks) {
+        var text = hosts.run(host, checks + Hosts.program("quorated", "--version")
                 + " >/dev/null && uname -n && PATH=$PATH:/usr/sbin:/sbin"
                 + " && ip -o route show && ip -o addr show").orRefuse().text();
         var name = text.lines().findFirst().orElse("");

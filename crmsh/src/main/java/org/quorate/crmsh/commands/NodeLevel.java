@@ -126,11 +126,8 @@ final class NodeLevel implements Level {
     }
 
     private static void rename(Arguments arguments) {
-        throw Refusal.because("a node's name is in its certificate, so it leaves and joins anew: crm cluster "
-                + "stop on "
-                + arguments.text(0) + "; then here crm cluster remove " + arguments.text(0) + " and crm "
-                + "cluster add "
-                + arguments.text(1) + " ADDRESSES, which prints the remaining steps");
+        throw Refusal.because("type this on " + arguments.text(0) + ": "
+                + Hosts.line("crm", "cluster", "change-node", "--name", arguments.text(1)));
     }
 
     private void server(Arguments arguments) {

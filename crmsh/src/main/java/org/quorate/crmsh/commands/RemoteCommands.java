@@ -44,7 +44,7 @@ final class RemoteCommands {
         var path = absolute(arguments.text(0));
         var own = absolute(session.place().settings().toString());
         var data = NodeSettings.read(own).values().getOrDefault("data", "data");
-        if (Stream.of(own.toString(), data, "node.pem", "node-key.pem").map(own::resolveSibling)
+        if (Stream.of(own.toString(), data, "node.pem", "node-key.pem", "keyring").map(own::resolveSibling)
                 .anyMatch(each -> each.startsWith(path) || path.startsWith(each))) {
             throw Refusal.because(path + " holds this node's identity or log, which no other node may have");
         }

@@ -130,7 +130,8 @@ final class VoterCommands {
             request.put("log", places.getFirst())
                     .put("heartbeats", Json.texts(places.subList(1, places.size())));
         }
-        awaited(session.api().post(PATH, request)).ifPresent(voter -> {
+        var said = session.api().post(PATH, request);
+        awaited(said).ifPresent(voter -> {
             session.say("node " + name + " is to return as voter " + voter.number() + ". On " + name + ":");
             if (arguments.size() > 1) {
                 session.say("  in /etc/quorate/quorated.conf: "
@@ -138,6 +139,10 @@ final class VoterCommands {
             }
             session.say("  quorated rejoin --number " + voter.number());
             session.say("  crm cluster start");
+            if (said.flag("needsToken", false)) {
+                session.say("If /etc/quorate is lost too, paste there instead a line of: crm cluster token");
+                return;
+            }
             session.say(
                     "If its keys in /etc/quorate are lost too, instead of rejoin, where the cluster was set"
                             + " up, in DIR with its folder ca:");

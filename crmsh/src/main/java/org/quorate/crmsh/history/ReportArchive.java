@@ -1,5 +1,6 @@
 package org.quorate.crmsh.history;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Locale;
@@ -39,18 +41,25 @@ public final class ReportArchive {
     /** Writes the archive atomically with mode 0600, with all files under {@code top}. */
     public static void pack(Path archive, String top, SortedMap<String, String> files, Instant at)
             throws IOException {
-        var unfinished = Files.createTempFile(archive.toAbsolutePath().resolveSibling(""), ".report", "");
-        try {
-            try (var out = new GZIPOutputStream(Files.newOutputStream(unfinished))) {
-                for (var file : files.entrySet()) {
-                    var bytes = file.getValue().getBytes(StandardCharsets.UTF_8);
-                    out.write(header(top + "/" + file.getKey(), bytes.length, at));
-                    out.write(bytes);
-                    out.write(new byte[Math.floorMod(-bytes.length, BLOCK)]);
-                }
-                out.write(new byte[2 * BLOCK]);
+        var packed = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(packed)) {
+            for (var file : files.entrySet()) {
+                var bytes = file.getValue().getBytes(StandardCharsets.UTF_8);
+                out.write(header(top + "/" + file.getKey(), bytes.length, at));
+                out.write(bytes);
+                out.write(new byte[Math.floorMod(-bytes.length, BLOCK)]);
             }
-            Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
+            out.write(new byte[2 * BLOCK]);
+        }
+        replace(archive, packed.toByteArray());
+    }
+
+    /** Writes a file atomically and durably, with mode 0600. */
+    public static void replace(Path file, byte[] bytes) throws IOException {
+        var unfinished = Files.createTempFile(file.toAbsolutePath().resolveSibling(""), ".unfinished", "");
+        try {
+            Files.write(unfinished, bytes, StandardOpenOption.SYNC);
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(unfinished);
         }

@@ -1,0 +1,36 @@
+package org.quorate.api;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.SortedSet;
+import org.quorate.membership.NodeName;
+
+/** The keys of the cluster, for the API. */
+public interface ClusterKeys {
+
+    /** Which arbiters a rotation restricts. */
+    enum Arbiters {
+        AS_THEY_ARE, ALL
+    }
+
+    /**
+     * The result of a rotation.
+     *
+     * @param generation counts the rotations
+     * @param sealed how many values were sealed again
+     * @param open what is not done yet, each with its remedy
+     */
+    record Rotated(int generation, int sealed, List<String> open) {}
+
+    /** Changes all keys, which blocks for up to half a minute. The message of a failure says what to do. */
+    Rotated rotate(Arbiters restricting) throws IOException;
+
+    /** 0 while the keys are those of the set-up. */
+    int generation();
+
+    /** The restricted arbiters. */
+    SortedSet<NodeName> restricted();
+
+    /** What weakens the keys of the whole cluster, each with its remedy. */
+    List<String> advice();
+}
