@@ -81,7 +81,7 @@ final class Daemon implements AutoCloseable {
         places = new VoterAddresses(settings.peers());
         Files.createDirectories(settings.folders().run());
         lock = RunLock.ofDaemon(settings.folders().run());
-        secure(settings);
+        SecurityWarnings.atStart(settings);
         var sink = new AtomicReference<Effects>();
         detection = new KeptDetection(settings.folders().data());
         var voter = new MembershipSettings(settings.node(), settings.peers(), settings.folders().data(),
@@ -151,11 +151,6 @@ final class Daemon implements AutoCloseable {
     private Optional<RoleServer> roleServer() throws IOException {
         var asked = settings.access().roles();
         return asked.isPresent() ? Optional.of(RoleServer.start(asked.get(), control)) : Optional.empty();
-    }
-
-    private static void secure(DaemonSettings settings) throws IOException {
-        SecurityWarnings.close(settings.folders().data());
-        SecurityWarnings.of(settings).forEach(unsafe -> LOG.warn("UNSAFE: {}", unsafe));
     }
 
     private AgreedLog log() {

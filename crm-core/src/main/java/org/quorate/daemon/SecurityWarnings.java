@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import org.quorate.membership.keys.KeyFile;
 import org.quorate.membership.setup.Security;
+import org.slf4j.LoggerFactory;
 
 /** Finds settings and file permissions that let others join the cluster or read its secrets. */
 final class SecurityWarnings {
@@ -50,6 +51,12 @@ final class SecurityWarnings {
         } catch (IOException | UnsupportedOperationException e) {
             return false;
         }
+    }
+
+    /** Closes the data folder, and logs what else is unsafe. */
+    static void atStart(DaemonSettings settings) throws IOException {
+        close(settings.folders().data());
+        of(settings).forEach(unsafe -> LoggerFactory.getLogger(Daemon.class).warn("UNSAFE: {}", unsafe));
     }
 
     /** Makes the data folder private, because the log holds the resources' passwords. */

@@ -285,34 +285,10 @@ public final class FakeControl implements ClusterControl {
         return (life, _) -> new Invitations.Invitation("10.0.0.1", "secret.pin", Instant.EPOCH.plus(life));
     }
 
-    /** The restricted arbiters. */
-    public final SortedSet<NodeName> restricted = new TreeSet<>();
-    private int generation;
+    private final FakeKeys keys = new FakeKeys();
 
     @Override
-    public ClusterKeys keys() {
-        return new ClusterKeys() {
-
-            @Override
-            public Rotated rotate(Arbiters restricting) {
-                generation++;
-                return new Rotated(generation, 0, List.of());
-            }
-
-            @Override
-            public int generation() {
-                return generation;
-            }
-
-            @Override
-            public SortedSet<NodeName> restricted() {
-                return restricted;
-            }
-
-            @Override
-            public List<String> advice() {
-                return List.of();
-            }
-        };
+    public FakeKeys keys() {
+        return keys;
     }
 }

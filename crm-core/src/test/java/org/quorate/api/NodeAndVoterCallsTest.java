@@ -37,6 +37,25 @@ class NodeAndVoterCallsTest extends RoutesFixture {
     }
 
     @Test
+    void afterARotationAVoterIsAddedOnlyByToken() {
+        assertThat(json(post("/v1/cluster/keys", "{}")).whole("generation")).isEqualTo(1);
+
+        var reply = post("/v1/cluster/voters", """
+                {"how": "add", "node": "n4", "log": "10.0.0.4:7480", "heartbeats": ["10.0.0.4:7481"]}""");
+
+        assertThat(reply.status()).isEqualTo(409);
+        assertThat(reply.body().toString()).contains("crm cluster token");
+    }
+
+    @Test
+    void aRestrictedArbiterAnswersQuestionsAndChangesNothing() {
+        control.keys().restricted().add(control.view().node());
+
+        assertThat(post("/v1/cluster/keys", "{}").status()).isEqualTo(403);
+        assertThat(get("/v1/status").status()).isEqualTo(200);
+    }
+
+    @Test
     void anInvalidVoterChangeIsRefused() {
         assertThat(post("/v1/cluster/voters", """
                 {"how": "ad", "node": "n2"}""").status()).isEqualTo(400);

@@ -59,6 +59,38 @@ class PlanRulesTest {
     }
 
     @Test
+    void anOperationWithoutAnExpectedResultHasFailed() {
+        var started = record("web", "start", 0, "0", "");
+
+        assertThat(steps("", dummy("web", ""), "", started)).doesNotContain("stop web n1");
+        assertThat(steps("", dummy("web", ""), "", started.replace("1:1:0:u", "1:u"))).contains("stop web "
+                + "n1");
+    }
+
+    @Test
+    void aSerializingOrderDoesNotHideAMandatoryOne() {
+        var steps = steps("", dummy("disk", "") + dummy("web", ""), """
+                <rsc_order id='a' first='disk' then='web' kind='Serialize'/>
+                <rsc_order id='b' first='disk' then='web'/>""", record("web", "start", 0, "0", ""));
+
+        assertThat(steps).contains("stop web n1");
+    }
+
+    @Test
+    void aColocationOfTwoTemplatesIsIgnoredInPacemakersFile() {
+        var steps = steps("", """
+                <template id='t1' %s/>
+                <primitive id='web' template='t1'/>
+                <template id='t2' class='ocf' provider='x' type='y'/>
+                <primitive id='disk' template='t2'/>""".formatted(TwoNodeCibs.DUMMY), """
+                <rsc_location id='l' rsc='disk' node='n1' score='-INFINITY'/>
+                <rsc_colocation id='c' rsc='t1' with-rsc='t2' score='INFINITY'/>""",
+                record("web", "start", 0, "0", ""));
+
+        assertThat(steps).contains("start disk n2").doesNotContain("stop web n1");
+    }
+
+    @Test
     void onlyOcfAgentsCanBePromoted() {
         var plan = Policy.decide(cib("", """
                 <clone id='dbs'>%s<primitive id='db' class='systemd' type='db'/></clone>

@@ -59,8 +59,8 @@ final class BareMachines implements AutoCloseable {
 
     /** Repeats a line until it succeeds. */
     String eventually(String node, String line) throws IOException {
-        return must(node, "for _ in $(seq 150); do (" + line + ") >/dev/null 2>&1 && break; sleep 0.2; "
-                + "done; " + line);
+        return must(node, "for _ in $(seq 150); do said=$(exec 2>&1; " + line
+                + ") && echo \"$said\" && exit; sleep 0.2; done; echo \"$said\"; exit 1");
     }
 
     @Override

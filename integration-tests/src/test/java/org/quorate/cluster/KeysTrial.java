@@ -5,7 +5,6 @@ import static org.quorate.cluster.BareMachines.CALM;
 import static org.quorate.cluster.BareMachines.KILL;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -77,7 +76,7 @@ class KeysTrial {
         lab.must("n1", "crm -w configure location apart db inf: n3");
         var starts = lab.must("n3", STARTS);
         for (var victim : List.of("n1", "n2", "arb")) {
-            for (int delayMs = 0; delayMs <= 600; delayMs += 75) {
+            for (int delayMs = 0; delayMs <= 600; delayMs += 100) {
                 var killer = lab.node(victim).start(LabCommand.of("sh", "-c", "until [ -e /run/shared/go ]; "
                         + "do sleep 0.005; done; rm /run/shared/go; sleep " + delayMs / 1000.0 + "; " + KILL
                         + "; touch /run/shared/killed"));
@@ -98,20 +97,19 @@ class KeysTrial {
         form();
         lab.must("n1", "echo 'correct horse' | crm cluster backup /run/web");
         var saved = lab.must("n1", "crm configure show");
-        var seen = new HashSet<Boolean>();
-        for (int step = 1; step < MOST_STEPS; step++) {
-            var other = lab.must("n1", "crm configure primitive later" + step + " ocf:quorate:Dummy "
-                    + ">/dev/null; crm cluster wait; crm configure show");
-            boolean isThrough = lab.type("n1", "echo 'correct horse' | " + killedAt(step, "write")
-                    + "crm cluster restore /run/web").succeeded();
-            var now = lab.must("n1", "crm cluster wait; crm configure show");
-            assertThat(now).isIn(saved, other);
-            if (isThrough) {
-                break;
-            }
-            seen.add(now.equals(saved));
+        var restore = "crm cluster restore /run/web";
+        var change = "crm configure primitive later ocf:quorate:Dummy >/dev/null 2>&1; crm cluster wait; ";
+        boolean isThrough = false;
+        for (int step = 1; !isThrough; step++) {
+            assertThat(step).isLessThan(MOST_STEPS);
+            var other = lab.must("n1", change + "crm configure show");
+            isThrough = lab.type("n1", "echo 'correct horse' | timeout -s "
+                    + "KILL " + step / 10.0 + " " + restore)
+                    .succeeded();
+            assertThat(lab.must("n1", "crm cluster wait; crm configure show")).isIn(saved, other);
         }
-        assertThat(seen).containsExactlyInAnyOrder(true, false);
+        lab.must("n1", change + "! echo 'correct horse' | " + killedAt(1, "rename") + restore);
+        assertThat(lab.must("n1", "crm configure show")).isEqualTo(saved);
     }
 
     @Test

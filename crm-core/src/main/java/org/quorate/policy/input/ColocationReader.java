@@ -2,6 +2,7 @@ package org.quorate.policy.input;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
 import org.quorate.model.Role;
@@ -26,6 +27,12 @@ record ColocationReader(Cluster cluster, ResourceNames names, ConstraintSets set
                 new End("with-rsc", "with-rsc-role", "role"));
         if (found.isEmpty()) {
             addPair(constraint);
+            return;
+        }
+        if (!cluster.cib().isOfQuorate() && Stream.of("rsc", "with-rsc")
+                .allMatch(end -> names.members(constraint.attribute(end, "")).isPresent())) {
+            cluster.warnings().add("colocation " + constraint.id() + " has a template or tag at both ends; "
+                    + "Pacemaker ignores it");
             return;
         }
         var score = score(constraint).orElse(Score.ZERO);

@@ -1,5 +1,7 @@
 package org.quorate.policy.input;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import org.quorate.policy.cluster.Cluster;
 
 /** Reads the constraints. Rules also see the node attributes from the status section. */
@@ -15,7 +17,11 @@ public final class Constraints {
         var colocations = new ColocationReader(cluster, names, sets);
         var orders = new OrderReader(cluster, names, sets);
         var tickets = new TicketReader(cluster, references, names);
-        for (var constraint : cluster.cib().section("constraints").children()) {
+        var constraints = new ArrayList<>(cluster.cib().section("constraints").children());
+        // Of two orders between the same actions only the first counts, and Serialize must hide none.
+        constraints
+                .sort(Comparator.comparing(each -> each.attribute("kind", "").equalsIgnoreCase("Serialize")));
+        for (var constraint : constraints) {
             switch (constraint.name()) {
                 case "rsc_location" -> locations.read(constraint);
                 case "rsc_colocation" -> colocations.read(constraint);

@@ -32,7 +32,7 @@ record Result(int exit, int status) {
             case ExecutionStatus.NO_FENCE_DEVICE, ExecutionStatus.NO_SECRETS -> new Result(exit,
                     ExecutionStatus.ERROR_HARD);
             case ExecutionStatus.DONE, ExecutionStatus.ERROR -> new Judge(cluster, findings, entry, age, exit)
-                    .judge(status);
+                    .judge();
             default -> new Result(exit, status);
         };
     }
@@ -47,16 +47,15 @@ record Result(int exit, int status) {
     /** For operations that the agent finished: the exit code decides. */
     private record Judge(Cluster cluster, Findings findings, HistoryEntry entry, Age age, int exit) {
 
-        Result judge(int recorded) {
+        /** An operation whose transition key names no expected result has failed. */
+        Result judge() {
             var isProbe = ResourceHistory.isProbe(entry);
             if (isProbe && exit == Exit.NOT_RUNNING) {
                 return new Result(exit, notRunning());
             }
             var expected = entry.expectedExit();
             var isExpected = exit == expected;
-            var status = expected < 0
-                    ? recorded
-                    : isExpected ? ExecutionStatus.DONE : ExecutionStatus.ERROR;
+            var status = isExpected ? ExecutionStatus.DONE : ExecutionStatus.ERROR;
             return new Result(exit, switch (exit) {
                 case Exit.OK ->
                     isProbe && expected == Exit.NOT_RUNNING ? ExecutionStatus.DONE : status;
