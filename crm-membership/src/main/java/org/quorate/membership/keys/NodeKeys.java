@@ -169,7 +169,10 @@ public final class NodeKeys {
         return stored.equals(held());
     }
 
-    /** Writes the present keys. After a rotation, the secrets of the set-up are deleted. */
+    /**
+     * Writes the present keys. After a rotation, the secrets of the set-up go, and its certificates are kept
+     * up to date for operators.
+     */
     void store() throws IOException {
         synchronized (storing) {
             var keys = held();
@@ -178,6 +181,8 @@ public final class NodeKeys {
                 if (keys.keyring().newest().number() > 0) {
                     Files.deleteIfExists(files.clusterKey());
                     Files.deleteIfExists(files.privateKey());
+                    DurableFile.replaceSecret(files.authority(), keys.keyring().newest().authority());
+                    DurableFile.replaceSecret(files.certificate(), keys.own().shown());
                 }
             }
             stored = keys;
