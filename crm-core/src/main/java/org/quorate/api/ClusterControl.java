@@ -57,6 +57,13 @@ public interface ClusterControl extends ClusterView {
 
     ClusterKeys keys();
 
+    /**
+     * Whether this node is a restricted arbiter. It can commit nothing, not even a question to the others.
+     */
+    default boolean isRestricted() {
+        return keys().restricted().contains(view().node());
+    }
+
     /** Seals values so that only this cluster's nodes can read them. */
     Vault vault();
 

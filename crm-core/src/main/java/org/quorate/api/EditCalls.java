@@ -214,7 +214,7 @@ final class EditCalls {
     private EditValidation.Findings verified(JsonAt body, Configuration before, Configuration after,
             Risks risks) {
         var judged = examination.of(before, after, risks);
-        return body.flag("everywhere", false) && judged.problems().isEmpty()
+        return body.flag("everywhere", false) && !control.isRestricted() && judged.problems().isEmpty()
                 ? NodeAgentValidation.of(control, before, after, judged, clock.instant())
                 : judged;
     }

@@ -19,7 +19,7 @@ final class MachinesCall {
 
     static Reply answer(ClusterControl control) {
         var state = control.state();
-        boolean canAskOthers = control.view().quorum().isQuorate()
+        boolean canAskOthers = control.view().quorum().isQuorate() && !control.isRestricted()
                 && FeatureLevel.of(state) >= FeatureLevel.LOCKS_AND_INQUIRIES;
         var asked = new TreeMap<NodeName, CompletionStage<Optional<List<Objection>>>>();
         state.nodes().forEach((name, status) -> {
@@ -29,6 +29,10 @@ final class MachinesCall {
         });
         var problems = new ArrayList<Problem>();
         control.keys().advice().forEach(advice -> problems.add(new Problem("keys", advice)));
+        if (control.isRestricted()) {
+            problems.add(new Problem("node " + control.view().node(),
+                    "is a restricted arbiter, and cannot check the other machines; ask a data node"));
+        }
         asked.forEach((name, answer) -> answer.toCompletableFuture().join()
                 .map(found -> found.stream().map(Objection::why).toList())
                 .orElse(List.of("did not answer, and is not checked"))

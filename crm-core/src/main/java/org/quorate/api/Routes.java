@@ -93,7 +93,7 @@ final class Routes {
             return Reply.problem(Reply.WRONG_METHOD, path, "must be called with " + route.method());
         }
         if (route.method().equals("POST") && !OF_ARBITERS.contains(path)
-                && control.keys().restricted().contains(control.view().node())) {
+                && control.isRestricted()) {
             return Reply.problem(Reply.FORBIDDEN, "node " + control.view().node(),
                     "is a restricted arbiter, which changes nothing and reads no secret; use a data node");
         }

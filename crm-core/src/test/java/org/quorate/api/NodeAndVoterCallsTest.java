@@ -53,6 +53,8 @@ class NodeAndVoterCallsTest extends RoutesFixture {
 
         assertThat(post("/v1/cluster/keys", "{}").status()).isEqualTo(403);
         assertThat(get("/v1/status").status()).isEqualTo(200);
+        assertThat(get("/v1/cluster/machines").body().toString()).contains("ask a data node")
+                .doesNotContain("node n2");
     }
 
     @Test
