@@ -237,6 +237,8 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
         var found = new ArrayList<String>();
         exchange.trouble().ifPresent(why -> found.add("it cannot store new keys beside its "
                 + "settings: " + why));
+        keys.obstacleToRestart().ifPresent(why -> found.add("its daemon would not start again, "
+                + "because " + why));
         if (keys.isSecure()) {
             var end = keys.credentials().chain().getFirst().getNotAfter().toInstant();
             if (Instant.now().plus(WARNING).isAfter(end)) {

@@ -53,6 +53,14 @@ class DcPlacementTest extends ControllerFixture {
     }
 
     @Test
+    void aDcThatHasSettledWaitsOnlyUntilTheClusterIsQuiet() {
+        story.started("n1", 1, "db");
+
+        assertThat(DcPlacement.due(DcState.initial(n("n1")).withCluster(story.state())))
+                .isEqualTo(NOON.plus(Controller.QUIET));
+    }
+
+    @Test
     void staysWhileAnActionIsInFlight() {
         story.adopt(fresh(start("n1", 1, "db")));
         applied();

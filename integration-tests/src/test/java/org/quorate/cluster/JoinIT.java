@@ -98,8 +98,8 @@ class JoinIT {
         assertThat(must("n1", "crm cluster wait && crm status")).contains("3 of 3", "arbiter");
         assertThat(must("n1", "ls /etc/quorate/setup").lines()).containsExactly("ca", "n1");
         for (var node : List.of("n1", "n2", "arb")) {
-            assertThat(must(node, "ls /var/lib/quorate; stat -c %a /etc/quorate/*key*").lines())
-                    .contains("voter.json", "600");
+            assertThat(must(node, "ls /var/lib/quorate").lines()).contains("voter.json");
+            assertThat(must(node, "stat -c %a /etc/quorate/*key*").lines()).containsOnly("600");
         }
         assertThat(must("n2", "crm cluster status").lines()).filteredOn(line -> line.contains(", version "))
                 .hasSize(3);

@@ -156,7 +156,7 @@ public final class Enrol {
                         .putUnlessEmpty("formerly", formerly).put("clock", Instant.now().toString())
                         .put("proof", JoinWire.proof(Pem.privateKey(Files.readString(files.newPrivateKey())),
                                 token.secret())));
-                return JoinWire.receive(socket);
+                return JoinWire.receive(socket, JoinWire.LONGEST_ANSWER);
             } catch (IOException e) {
                 throw new IOException(desk + " gave no answer (" + e.getMessage() + "); type this line "
                         + "again", e);

@@ -176,7 +176,7 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
         try (plain;
                 var socket = JoinWire.ofDesk(authority()).getSocketFactory().createSocket(plain, null,
                         true)) {
-            var request = JoinWire.receive(socket);
+            var request = JoinWire.receive(socket, JoinWire.LONGEST_REQUEST);
             watch.interrupt();
             JoinWire.send(socket,
                     requests.answer(request, authority()));

@@ -29,8 +29,9 @@ final class JoinWire {
     /** No node can have this name, so none can pose as the desk. */
     private static final String DESK = "quorate enrolment";
 
-    /** In bytes. An answer holds a keyring. */
-    private static final int LONGEST = 262_144;
+    /** In bytes. Anyone can send a request; only an answer holds a keyring. */
+    static final int LONGEST_REQUEST = 16_384;
+    static final int LONGEST_ANSWER = 262_144;
 
     private JoinWire() {}
 
@@ -90,11 +91,11 @@ final class JoinWire {
         socket.getOutputStream().flush();
     }
 
-    static JsonAt receive(Socket socket) throws IOException {
+    static JsonAt receive(Socket socket, int longest) throws IOException {
         var line = new ByteArrayOutputStream();
         var in = socket.getInputStream();
         for (int next = in.read(); next != '\n'; next = in.read()) {
-            if (next < 0 || line.size() == LONGEST) {
+            if (next < 0 || line.size() == longest) {
                 throw new IOException(next < 0 ? "the connection was closed" : "the message is too long");
             }
             line.write(next);

@@ -57,6 +57,10 @@ public final class HeldKeys {
         return keyring.restricted().contains(self());
     }
 
+    Bearer bearer() {
+        return bearer;
+    }
+
     Identity own() {
         return own;
     }

@@ -59,6 +59,18 @@ public final class NodeKeys {
         }
     }
 
+    /** Why the files, as they are now, would not give this voter its keys again. */
+    public Optional<String> obstacleToRestart() {
+        try {
+            if (security instanceof Security.Secured files) {
+                var _ = OwnFiles.read(files, held().bearer());
+            }
+            return Optional.empty();
+        } catch (LogStartFailed e) {
+            return Optional.of(e.what() + ": " + e.file());
+        }
+    }
+
     private InForce inForce(HeldKeys keys) {
         try {
             return new InForce(keys, isSecure() ? Optional.of(new Credentials(keys)) : Optional.empty(),

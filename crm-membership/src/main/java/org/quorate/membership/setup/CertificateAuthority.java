@@ -50,11 +50,21 @@ public final class CertificateAuthority {
     private final String name;
     private final KeyPair keys;
     private final String certificate;
+    /** A successor's certificates are valid since the first CA was, whatever its maker's clock says. */
+    private final Instant validSince;
 
-    private CertificateAuthority(String name) throws GeneralSecurityException {
+    private CertificateAuthority(String name, Instant validSince) throws GeneralSecurityException {
         this.name = name;
+        this.validSince = validSince;
         keys = Pem.newKeys();
         certificate = certifyAuthority(name, keys.getPublic(), Instant.now());
+    }
+
+    private CertificateAuthority(String name, KeyPair keys, String certificate, Instant validSince) {
+        this.name = name;
+        this.keys = keys;
+        this.certificate = certificate;
+        this.validSince = validSince;
     }
 
     private String certifyAuthority(String subject, PublicKey key, Instant at)
@@ -70,12 +80,13 @@ public final class CertificateAuthority {
     public static CertificateAuthority of(String certificate, String key) throws GeneralSecurityException {
         var own = Pem.certificate(certificate);
         return new CertificateAuthority(nameOf(own), new KeyPair(own.getPublicKey(), Pem.privateKey(key)),
-                certificate);
+                certificate, Instant.MAX);
     }
 
     /** A new CA for the cluster of that one. */
     public static CertificateAuthority successorOf(String certificate) throws GeneralSecurityException {
-        return new CertificateAuthority(nameOf(Pem.certificate(certificate)));
+        var former = Pem.certificate(certificate);
+        return new CertificateAuthority(nameOf(former), former.getNotBefore().toInstant());
     }
 
     /** A certificate by which those who trust this CA can trust the next. */
@@ -101,12 +112,6 @@ public final class CertificateAuthority {
         } catch (CertificateException e) {
             return true;
         }
-    }
-
-    private CertificateAuthority(String name, KeyPair keys, String certificate) {
-        this.name = name;
-        this.keys = keys;
-        this.certificate = certificate;
     }
 
     /** Loads the CA of an existing cluster from its folder. */
@@ -145,7 +150,7 @@ public final class CertificateAuthority {
 
     static CertificateAuthority make(Path folder, UUID cluster) throws IOException {
         try {
-            var authority = new CertificateAuthority(NAME + cluster);
+            var authority = new CertificateAuthority(NAME + cluster, Instant.MAX);
             ClusterSetup.writePrivate(folder.resolve("ca-key.pem"), authority.key());
             Files.writeString(folder.resolve("ca.pem"), authority.certificate);
             return authority;
@@ -199,7 +204,8 @@ public final class CertificateAuthority {
             throws GeneralSecurityException {
         var now = at.truncatedTo(ChronoUnit.SECONDS);
         var algorithm = Der.sequence(Der.identifier(ECDSA_WITH_SHA256));
-        var validity = Der.sequence(Der.time(now.minus(DAYS_BACK, ChronoUnit.DAYS)),
+        var backdated = now.minus(DAYS_BACK, ChronoUnit.DAYS);
+        var validity = Der.sequence(Der.time(validSince.isBefore(backdated) ? validSince : backdated),
                 Der.time(now.plus(DAYS, ChronoUnit.DAYS)));
         var serial = Der.integer(new BigInteger(SERIAL_BITS, random).setBit(0));
         var content = Der.sequence(Der.tagged(0, Der.integer(BigInteger.TWO)), serial, algorithm, named(name),

@@ -1,6 +1,7 @@
 package org.quorate.membership.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.quorate.membership.keys.RotatedKeys.ARBITER;
 import static org.quorate.membership.keys.RotatedKeys.N1;
@@ -9,6 +10,7 @@ import static org.quorate.membership.keys.RotatedKeys.N2;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -78,6 +80,24 @@ class HeldKeysTest {
         new Credentials(keys.before(N2)).check(new Credentials(keys.after(N1)).chain());
 
         assertThatThrownBy(() -> new Credentials(settled(N1)).check(old)).hasMessageContaining("not issued");
+    }
+
+    @Test
+    void aRotationByANodeWhoseClockIsFarAheadGivesCertificatesThatAreValidNow() throws Exception {
+        var next = keys.rotatedBy(keys.before(N1), ARBITER, Instant.now().plus(Duration.ofDays(30)));
+        var shown = new Credentials(keys.before(N1).under(next).orElseThrow()).chain();
+
+        assertThatCode(() -> new Credentials(keys.before(N2).under(next).orElseThrow()).check(shown))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void filesThatWouldNotStartTheDaemonAgainAreNoticed() throws IOException {
+        assertThat(keys.of(N1).obstacleToRestart()).isEmpty();
+
+        Files.delete(folder.resolve("n1/node.pem"));
+
+        assertThat(keys.of(N1).obstacleToRestart()).get().asString().contains("node.pem");
     }
 
     @Test

@@ -36,13 +36,16 @@ public final class RotatedKeys {
 
     /** The keyring that a holder of these keys can make. */
     public Keyring rotatedBy(HeldKeys keys, NodeName restricting) throws Exception {
+        return rotatedBy(keys, restricting, Instant.now());
+    }
+
+    Keyring rotatedBy(HeldKeys keys, NodeName restricting, Instant now) throws Exception {
         var applicants = new TreeMap<NodeName, Rotation.Applicant>();
         opened.forEach((voter, own) -> applicants.put(voter, new Rotation.Applicant(
                 own.credentials().chain().getFirst(), own.credentials().chain().getFirst().getPublicKey())));
         var voters = new TreeSet<>(opened.keySet());
         return new Rotation(voters, voters, new TreeSet<>(Set.of(restricting)), new TreeSet<>()).next(keys,
-                applicants,
-                Instant.now());
+                applicants, now);
     }
 
     public NodeKeys of(NodeName voter) {
