@@ -144,24 +144,23 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
     }
 
     /** Waits for an idle cluster: a start that is under way would report the old text, and be repeated. */
-    private int sealAgain() throws IOException {
+    private void sealAgain() throws IOException {
         var state = control.state();
         var now = List.of(state.cib().version(), (long) generation());
         if (generation() == 0 || now.equals(sealedIn) || !Readiness.isComplete(state.progress())) {
-            return 0;
+            return;
         }
         var edit = Resealing.of(state, vault::sealedAgain,
                 new Origin("quorated", keys.held().self().value(), "rotate-keys"), Instant.now());
         if (edit.isEmpty()) {
             sealedIn = now;
-            return 0;
+            return;
         }
-        var answer = control.submit(edit.get().command(), STEP_LIMIT).toCompletableFuture().join();
+        var answer = control.submit(edit.get(), STEP_LIMIT).toCompletableFuture().join();
         await(() -> control.state().cib().version() != state.cib().version());
         if (control.state().cib().version() == state.cib().version()) {
             throw new IOException("values are not sealed again: " + answer);
         }
-        return edit.get().values();
     }
 
     private void await(BooleanSupplier condition) {

@@ -22,19 +22,16 @@ final class Resealing {
 
     private Resealing() {}
 
-    /** The edit, and how many values it seals again. */
-    record Edit(Command.EditConfiguration command, int values) {}
-
     /**
      * Empty if no parameter needs it.
      *
      * @param again gives a value's new text, if it needs one
      */
-    static Optional<Edit> of(ClusterState state, Function<String, Optional<String>> again, Origin origin,
+    static Optional<Command> of(ClusterState state, Function<String, Optional<String>> again, Origin origin,
             Instant now) {
         var before = state.configuration();
         var changed = new LinkedHashMap<ResourceId, Resource>();
-        int values = 0;
+
         for (var place : SealedValues.of(before)) {
             var parameter = before.resource(place.resource())
                     .flatMap(resource -> Parameter.of(changed.getOrDefault(resource.id(), resource),
@@ -44,16 +41,18 @@ final class Resealing {
             if (text.isPresent()) {
                 changed.put(place.resource(), parameter.orElseThrow()
                         .rewritten(value -> value.equals(place.value()) ? text.get() : value));
-                values++;
+
             }
         }
         var edits = changed.values().stream().<ConfigurationEdit>map(ConfigurationEdit.PutResource::new)
                 .toList();
-        return values > 0 && ConfigurationEdits.apply(before, edits) instanceof EditResult.Edited(var after)
-                ? Optional.of(
-                        new Edit(new Command.EditConfiguration("seal-again-" + UUID.randomUUID(), now, origin,
-                                "seal again under the new key", state.cib().version(), edits,
-                                Rewriting.of(state, after, now)), values))
-                : Optional.empty();
+        return !edits.isEmpty()
+                && ConfigurationEdits.apply(before, edits) instanceof EditResult.Edited(var after)
+                        ? Optional.of(
+                                new Command.EditConfiguration("seal-again-" + UUID.randomUUID(), now, origin,
+                                        "seal again under the new "
+                                                + "key",
+                                        state.cib().version(), edits, Rewriting.of(state, after, now)))
+                        : Optional.empty();
     }
 }

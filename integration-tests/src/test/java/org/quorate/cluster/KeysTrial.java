@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Timeout;
 import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.faults.ProgressPrinter;
 
-/** {@code ./verify --keys}: kills joins, rotations and restores at every step, and uses the rarer ways. */
+/**
+ * {@code ./verify --keys}: kills joins at each sync, and rotations and restores at timed moments, and uses
+ * the rarer ways.
+ */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class KeysTrial {
 
@@ -70,7 +73,7 @@ class KeysTrial {
 
     /** A rotation has four entries for each voter, in half a second, on several threads. */
     @Test
-    void aRotationSurvivesTheKillOfAnyDaemonAtAnyMoment() throws IOException {
+    void aRotationSurvivesTheKillOfAnyDaemon() throws IOException {
         form();
         lab.must("n3", lab.joinLine("n1"));
         lab.must("n1", "crm -w configure location apart db inf: n3");

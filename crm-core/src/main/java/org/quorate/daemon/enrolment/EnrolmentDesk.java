@@ -41,15 +41,15 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
 
     private final DaemonSettings settings;
     private final JoinRequests requests;
-    private final JoinKeys admissions;
+    private final JoinKeys joinKeys;
     private final Semaphore callers = new Semaphore(MOST_CALLERS);
     private @Nullable ServerSocket port;
 
     /** Opens the port again if an earlier daemon has made tokens. */
-    public EnrolmentDesk(DaemonSettings settings, ClusterControl control, JoinKeys admissions) {
-        this.admissions = admissions;
+    public EnrolmentDesk(DaemonSettings settings, ClusterControl control, JoinKeys joinKeys) {
+        this.joinKeys = joinKeys;
         this.settings = settings;
-        requests = new JoinRequests(control, admissions, InstantSource.system(),
+        requests = new JoinRequests(control, joinKeys, InstantSource.system(),
                 new TokenBook(settings.folders().data().resolve("tokens")));
         if (requests.knowsTokens()) {
             Thread.startVirtualThread(this::reopen);
@@ -72,7 +72,7 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
     }
 
     private CertificateAuthority authority() throws IOException, GeneralSecurityException {
-        var rotated = admissions.held().authority();
+        var rotated = joinKeys.held().authority();
         if (rotated.isPresent()) {
             return rotated.get();
         }
@@ -82,7 +82,7 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
                     + "copy the folder ca of the set-up to " + folder);
         }
         var authority = CertificateAuthority.open(folder);
-        if (!authority.own().equals(admissions.held().keyring().newest().authority())) {
+        if (!authority.own().equals(joinKeys.held().keyring().newest().authority())) {
             throw new IOException(folder + " has the CA of another cluster");
         }
         return authority;
@@ -100,12 +100,12 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
     public Invitation invite(Duration life, Host where) throws IOException {
         try {
             var other = where == Host.ANOTHER_NODE
-                    ? Optional.of(admissions.otherHost())
+                    ? Optional.of(joinKeys.otherHost())
                     : Optional.<Voter>empty();
             var token = JoinToken.make(Pem.certificate(authority().own()));
             var until = Instant.now().plus(life).truncatedTo(ChronoUnit.SECONDS);
             if (other.isPresent()) {
-                admissions.invite(
+                joinKeys.invite(
                         new KeyEntry.Invite(other.get().name(), TokenBook.digest(token.text()), until));
             } else {
                 expect(TokenBook.digest(token.text()), until);
@@ -173,13 +173,13 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
 
     private void serve(Socket plain) {
         var watch = Thread.startVirtualThread(() -> hangUpLater(plain));
-        try (plain;
-                var socket = JoinWire.ofDesk(authority()).getSocketFactory().createSocket(plain, null,
-                        true)) {
-            var request = JoinWire.receive(socket, JoinWire.LONGEST_REQUEST);
-            watch.interrupt();
-            JoinWire.send(socket,
-                    requests.answer(request, authority()));
+        try (plain) {
+            var authority = authority();
+            try (var socket = JoinWire.ofDesk(authority).getSocketFactory().createSocket(plain, null, true)) {
+                var request = JoinWire.receive(socket, JoinWire.LONGEST_REQUEST);
+                watch.interrupt();
+                JoinWire.send(socket, requests.answer(request, authority));
+            }
         } catch (IOException | GeneralSecurityException | CodecException | IllegalArgumentException e) {
             LOG.debug("a call from {} to join failed: {}", plain.getInetAddress(), e.toString());
         } catch (InterruptedException e) {

@@ -45,10 +45,10 @@ final class JoinRequests {
     private final InstantSource clock;
     private final TokenBook tokens;
 
-    private final JoinKeys admissions;
+    private final JoinKeys joinKeys;
 
-    JoinRequests(ClusterControl control, JoinKeys admissions, InstantSource clock, TokenBook tokens) {
-        this.admissions = admissions;
+    JoinRequests(ClusterControl control, JoinKeys joinKeys, InstantSource clock, TokenBook tokens) {
+        this.joinKeys = joinKeys;
         this.control = control;
         this.clock = clock;
         this.tokens = tokens;
@@ -121,12 +121,12 @@ final class JoinRequests {
         boolean isArbiter = added.kind() == NodeStatus.Kind.ARBITER;
         try {
             if (isArbiter) {
-                admissions.restrict(name);
+                joinKeys.restrict(name);
             }
         } catch (IOException e) {
             return busy(String.valueOf(e.getMessage()));
         }
-        var held = admissions.held();
+        var held = joinKeys.held();
         if (!held.keyring().newest().authority().equals(authority.own())) {
             return busy("the keys are being changed");
         }
@@ -152,12 +152,12 @@ final class JoinRequests {
             return Optional.of(before.get().name() + " is known as " + EnumWords.word(before.get().kind())
                     + "; join as that, or first: crm cluster remove " + before.get().name());
         }
-        if (admissions.held().keyring().restricted().contains(applicant.name())
+        if (joinKeys.held().keyring().restricted().contains(applicant.name())
                 && applicant.place().kind() == NodeStatus.Kind.NODE) {
             return Optional.of(applicant.name() + " was an arbiter; first: crm cluster rotate-keys");
         }
         return applicant.place().kind() == NodeStatus.Kind.ARBITER || applicant.formerly().isPresent()
-                ? admissions.obstacle()
+                ? joinKeys.obstacle()
                 : Optional.empty();
     }
 

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
+import org.jspecify.annotations.Nullable;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.keys.HeartbeatKeys;
 
@@ -31,6 +32,7 @@ final class Wire {
     private final HeartbeatKeys keys;
     private final Mac mac;
     private final long cluster;
+    private @Nullable SecretKey inUse;
 
     /** The result of decoding a datagram. */
     sealed interface Read {}
@@ -105,7 +107,10 @@ final class Wire {
 
     private byte[] code(SecretKey key, byte[] bytes, int length) {
         try {
-            mac.init(key);
+            if (!key.equals(inUse)) {
+                mac.init(key);
+                inUse = key;
+            }
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("HmacSHA256 takes any key", e);
         }

@@ -95,7 +95,10 @@ public final class NodeKeys {
 
     List<InForce> accepted() {
         var all = inForce;
-        return all.size() == 1 || isRecent(all.get(1))
+        if (all.size() == 1) {
+            return all;
+        }
+        return isRecent(all.get(1))
                 ? all.stream().filter(each -> each.equals(all.getFirst()) || isRecent(each)).toList()
                 : all.subList(0, 1);
     }

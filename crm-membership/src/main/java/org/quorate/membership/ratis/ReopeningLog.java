@@ -163,7 +163,7 @@ public final class ReopeningLog implements AgreedLog {
     }
 
     /** While the replica is closed, a submission waits for it within its limit. */
-    CompletionStage<Submission> submitEntry(byte[] entry, Duration limit) {
+    private CompletionStage<Submission> submitEntry(byte[] entry, Duration limit) {
         var now = opened;
         if (now.isDone()) {
             return now.join().submit(entry, limit);

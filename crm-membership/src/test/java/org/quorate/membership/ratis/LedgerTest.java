@@ -7,7 +7,6 @@ import static org.quorate.membership.keys.RotatedKeys.N2;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -16,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.membership.AgreedState;
-import org.quorate.membership.AgreedState.Image;
+import org.quorate.membership.EmptyState;
 import org.quorate.membership.keys.HeldKeys;
 import org.quorate.membership.keys.KeyBytes;
 import org.quorate.membership.keys.KeyEntry;
@@ -40,7 +38,7 @@ class LedgerTest {
     }
 
     private Optional<Ledger.Flaw> flaw(byte[] entry) {
-        return switch (ledger.read(entry, reader, new Closed())) {
+        return switch (ledger.read(entry, reader, new EmptyState())) {
             case Ledger.PassedOver(var flaw) -> Optional.of(flaw);
             case Ledger.Counts(var next, _) -> {
                 ledger = next;
@@ -97,24 +95,5 @@ class LedgerTest {
                 .build();
 
         assertThat(PeerLimits.strayFile(request).isPresent()).isEqualTo(isRefused);
-    }
-
-    /** Opens no command to arbiters. */
-    private static final class Closed implements AgreedState {
-
-        @Override
-        public byte[] apply(long index, byte[] command) {
-            return command;
-        }
-
-        @Override
-        public Image snapshot() {
-            return _ -> {};
-        }
-
-        @Override
-        public long restore(long index, Iterator<byte[]> parts) {
-            return index;
-        }
     }
 }

@@ -8,22 +8,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.membership.AgreedState;
+import org.quorate.membership.EmptyState;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
+import org.quorate.membership.assembly.MemberRole;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.assembly.PeerSettings;
-import org.quorate.membership.assembly.MemberRole;
 
 /** A node whose certificate the others would refuse does not start, and says why. */
 class WrongCertificateTest {
@@ -63,27 +62,10 @@ class WrongCertificateTest {
         var settings = new MembershipSettings(N1, peers, ours.dataFolder(N1), ours.security(N1),
                 Timings.DEFAULT);
 
-        assertThatThrownBy(() -> MembershipAssembly.open(settings, settings.keys(""), new Nothing(), _ -> {}))
+        assertThatThrownBy(
+                () -> MembershipAssembly.open(settings, settings.keys(""), new EmptyState(), _ -> {}))
                 .isInstanceOf(LogStartFailed.class).hasMessageContaining(why)
                 .hasMessageContaining("Copy ca.pem");
-    }
-
-    private static final class Nothing implements AgreedState {
-
-        @Override
-        public byte[] apply(long index, byte[] command) {
-            return new byte[0];
-        }
-
-        @Override
-        public Image snapshot() {
-            return _ -> {};
-        }
-
-        @Override
-        public long restore(long index, Iterator<byte[]> parts) {
-            return index;
-        }
     }
 
     private void issue(Instant at) throws IOException {
