@@ -82,8 +82,10 @@ final class ExecutorFixture implements AutoCloseable {
     void startNextLife() throws IOException {
         var folders = settings.folders();
         var run = folders.run().resolveSibling(folders.run().getFileName() + "-next");
-        var copying = new ProcessBuilder("cp", "-a", folders.run().toString(), run.toString()).inheritIO();
-        assertThat(copying.start().onExit().join().exitValue()).isZero();
+        // The old life deletes an ended agent's output in the background, and cp fails if it meets that.
+        var copying = new ProcessBuilder("cp", "-aT", folders.run().toString(), run.toString()).inheritIO();
+        await().atMost(Duration.ofSeconds(10)).pollDelay(Duration.ZERO)
+                .untilAsserted(() -> assertThat(copying.start().onExit().join().exitValue()).isZero());
         settings = new ExecutorSettings(
                 new Folders(folders.ocfRoot(), folders.ourAgents(), folders.helpers(), folders.fenceAgents(),
                         folders.agentState(), run, folders.etc()),
