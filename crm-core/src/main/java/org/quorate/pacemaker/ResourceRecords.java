@@ -60,9 +60,10 @@ final class ResourceRecords {
                 Map.entry(key, failures.last())));
         known.operations().forEach((key, record) -> results.put(record.action(), Map.entry(key, record)));
         addImplied(known);
-        results.values().forEach(result -> add(result.getKey(), result.getValue(),
-                expected(result.getKey(), result.getValue(), known.activity()),
-                !result.getValue().equals(known.operations().get(result.getKey()))));
+        results.values()
+                .forEach(result -> add(entry(result.getKey(), result.getValue(), known.activity()),
+                        result.getValue(),
+                        !result.getValue().equals(known.operations().get(result.getKey()))));
         if (known.activity() instanceof Activity.Inactive) {
             var isStopped = !records.isEmpty();
             records.add(record(isStopped ? "stop_0" : "monitor_0", isStopped ? OK : NOT_RUNNING, 0,
@@ -93,6 +94,13 @@ final class ResourceRecords {
         return probe != null && (probe.exit() == RUNNING_PROMOTED || probe.exit() == DEGRADED_PROMOTED);
     }
 
+    private static StatusCib.Entry entry(String key, OpRecord record, Activity activity) {
+        var entry = new StatusCib.Entry(key, record.exit(), expected(key, record, activity),
+                StatusCib.number(record.status()));
+        return activity instanceof Activity.Failing(_, var failed) && failed.equals(key)
+                && key.equals("monitor_0") ? entry.withoutRulingOut() : entry;
+    }
+
     private static int expected(String key, OpRecord record, Activity activity) {
         if (key.equals("monitor_0")) {
             return NOT_RUNNING;
@@ -103,13 +111,13 @@ final class ResourceRecords {
                         : OK;
     }
 
-    private void add(String key, OpRecord record, int expected, boolean isPast) {
-        var element = record(key, record.exit(), StatusCib.number(record.status()), expected,
+    private void add(StatusCib.Entry entry, OpRecord record, boolean isPast) {
+        var element = record(entry.key(), entry.exit(), entry.status(), entry.expected(),
                 record.action().number() + ":" + record.action().transition());
         element = element.with("last-rc-change", Long.toString(record.at().getEpochSecond()))
                 .with("exec-time", Long.toString(record.took().toMillis())).with("queue-time", "0");
         if (isPast) {
-            element = element.with("id", primitive.id() + "_" + key + "_last_failure_0");
+            element = element.with("id", primitive.id() + "_" + entry.key() + "_last_failure_0");
         }
         records.add(record.exitReason().isEmpty()
                 ? element

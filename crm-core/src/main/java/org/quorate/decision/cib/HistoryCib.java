@@ -32,8 +32,6 @@ final class HistoryCib {
     private static final int ERROR = 1;
     private static final int NOT_RUNNING = 7;
     private static final int LAST_ORDINARY = 7;
-    /** The exit codes for invalid arguments, not installed and not running. */
-    private static final Set<Integer> FOUND_NOTHING = Set.of(2, 5, NOT_RUNNING);
 
     private final ResourceId resource;
     /** The operations that ran with an outdated definition. */
@@ -118,16 +116,12 @@ final class HistoryCib {
             add("monitor_0", ERROR, NOT_RUNNING, 0);
             return;
         }
-        var isProbe = key.equals("monitor_0");
-        var exit = record == null || isNoError(record.exit())
-                || (isProbe && FOUND_NOTHING.contains(record.exit()))
-                        ? ERROR
-                        : record.exit();
+        var exit = record == null || isNoError(record.exit()) ? ERROR : record.exit();
         var ended = record == null ? OpRecord.Status.DONE : record.status();
-        var isPlainError = ended == OpRecord.Status.COULD_NOT_RUN
-                || (isProbe && ended == OpRecord.Status.NOT_INSTALLED);
-        var status = isPlainError ? 0 : StatusCib.number(ended);
-        add(key, exit, isProbe ? NOT_RUNNING : OK, status);
+        var status = ended == OpRecord.Status.COULD_NOT_RUN ? 0 : StatusCib.number(ended);
+        var isProbe = key.equals("monitor_0");
+        var entry = new StatusCib.Entry(key, exit, isProbe ? NOT_RUNNING : OK, status);
+        add(isProbe ? entry.withoutRulingOut() : entry);
     }
 
     private static boolean isNoError(int exit) {
@@ -135,11 +129,14 @@ final class HistoryCib {
     }
 
     private void add(String key, int exit, int expected, int status) {
+        add(new StatusCib.Entry(key, exit, expected, status));
+    }
+
+    private void add(StatusCib.Entry entry) {
         var call = operations.size() + 1;
-        operations.add(StatusCib
-                .operation(resource + "-" + call + (exit == expected ? "" : "_last_failure_0"),
-                        resource, call, call + ":0", new StatusCib.Entry(key, exit, expected, status))
-                .with(Digests.DEFINITION, definition(key)));
+        var id = resource + "-" + call + (entry.exit() == entry.expected() ? "" : "_last_failure_0");
+        operations.add(StatusCib.operation(id, resource, call, call + ":0", entry).with(Digests.DEFINITION,
+                definition(entry.key())));
     }
 
     private String definition(String key) {

@@ -1,5 +1,6 @@
 package org.quorate.decision.cib;
 
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,20 @@ public final class StatusCib {
      * @param key such as {@code monitor_10000}
      * @param status the execution status; see {@link #number}
      */
-    public record Entry(String key, int exit, int expected, int status) {}
+    public record Entry(String key, int exit, int expected, int status) {
+
+        /** The exit codes for invalid arguments, not installed and not running. */
+        private static final Set<Integer> FOUND_NOTHING = Set.of(2, 5, 7);
+
+        /**
+         * This failed probe of a resource that may still run. A result that Pacemaker's rules read as "not
+         * running" becomes a plain error.
+         */
+        public Entry withoutRulingOut() {
+            return new Entry(key, FOUND_NOTHING.contains(exit) ? 1 : exit, expected,
+                    status == number(OpRecord.Status.NOT_INSTALLED) ? 0 : status);
+        }
+    }
 
     private static final String NO_TRANSITION = "00000000-0000-0000-0000-000000000000";
     private static final Pattern NOT_IN_ID = Pattern.compile("[^A-Za-z0-9_.-]");
