@@ -144,7 +144,7 @@ final class ActionStarter {
      * <ul>
      * <li>With graces every action waits for a lease, and none disturbs a pause or a release.
      * <li>A stop or demote waits for a running promote.
-     * <li>A claim of an at-most-one resource waits for the lease rules.
+     * <li>A claim of an at-most-one resource waits for the lease rules, and a promotion for its terms.
      * <li>A probe waits for a lease. This incarnation will own what it finds, and must release that when the
      * lease ends.
      * </ul>
@@ -174,7 +174,8 @@ final class ActionStarter {
         if (!isGated(step, run)) {
             return true;
         }
-        return step.holdsLease() && isFree(step, action, run);
+        return step.holdsLease() && isFree(step, action, run)
+                && (run.task() != Task.PROMOTE || TermsConfirmation.allowsPromotion(step, run.resource()));
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.quorate.node;
 
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.model.ResourceId;
@@ -8,6 +9,7 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.Guard;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.TermsChanges;
 
 /**
@@ -31,13 +33,40 @@ final class TermsConfirmation {
         if (holds.stream().anyMatch(hold -> !hold.isHeldOver() && hold.stage() != Hold.Stage.RUNNING)) {
             return;
         }
-        if (open.isEmpty()) {
+        var promoting = step.holds().all().entrySet().stream()
+                .filter(held -> isPromotionUnproved(step, held.getKey(), held.getValue()))
+                .map(Map.Entry::getKey).toList();
+        if (open.isEmpty() && promoting.isEmpty()) {
             step.hold(step.holds().examining(index));
             return;
         }
         open.removeIf(id -> !needsProof(step, id));
+        open.addAll(promoting);
         step.hold(step.holds().examining(-index));
         step.add(new NodeEffect.Examine(index, open));
+    }
+
+    /**
+     * Whether a promotion may run on the terms that it was adopted with. Unlike a start, it claims a process
+     * that is there already, and that somebody may have started by hand.
+     */
+    static boolean allowsPromotion(NodeStep step, ResourceId id) {
+        return step.holds().of(id).filter(hold -> isPromotionUnproved(step, id, hold)).isEmpty()
+                && step.state.outbox().open().values().stream()
+                        .noneMatch(submit -> submit.command() instanceof Command.TermsTaken taken
+                                && taken.unguarded().contains(id));
+    }
+
+    /** A watchdog needs no proof here, because the executor arms it for the promote. */
+    private static boolean isPromotionUnproved(NodeStep step, ResourceId id, Hold hold) {
+        boolean isOfPromotion = hold.holding() == Hold.Holding.PROMOTION
+                || hold.holding() == Hold.Holding.PROMOTED_INSTANCE;
+        return isOfPromotion && hold.guard() == Guard.STOP && !hold.isHeldOver() && step.cluster().hasGraces()
+                && step.cluster().resource(id).on(step.self()).activity().mayRun()
+                && step.cluster().resource(id).owners().stream()
+                        .filter(owner -> owner.is(step.self(), step.mine()))
+                        .anyMatch(owner -> owner.promotion().map(PossibleOwner.Promotion::at)
+                                .orElse(owner.grantedAt()) > step.holds().examined());
     }
 
     /**
@@ -66,7 +95,10 @@ final class TermsConfirmation {
             submit(step, 0, examined.unguarded());
         } else if (step.holds().examined() == -examined.basedOn()) {
             step.hold(step.holds().examining(examined.basedOn()));
-            submit(step, examined.basedOn(), with(examined.unguarded(), heldOver(step)));
+            if (!examined.unguarded().isEmpty()
+                    || !TermsChanges.unconfirmed(step.cluster(), step.self()).isEmpty()) {
+                submit(step, examined.basedOn(), with(examined.unguarded(), heldOver(step)));
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.node;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.fresh;
 import static org.quorate.state.Story.i;
@@ -122,5 +123,35 @@ class PromotedInstancesOnNodeTest {
         restarted.commit();
 
         assertThat(restarted.local.holds().of(Story.r("db:0")).orElseThrow().cap()).isEqualTo(MINUTE);
+    }
+
+    @Test
+    void aPromotionOfAnEscapedInstanceWaitsUntilTheLogKnowsThatItNeedsFencing() {
+        var node = with(OneNode.withGraces()).running("db:0");
+        node.story.adopt(fresh(promote("n1", "db:0")));
+        long index = node.story.state().position().index();
+
+        node.observeState();
+        assertThat(node.begun()).isEmpty();
+        assertThat(node.all(NodeEffect.Examine.class))
+                .containsExactly(new NodeEffect.Examine(index, Set.of(Story.r("db:0"))));
+        node.tell(new NodeEvent.Examined(index, Set.of(Story.r("db:0"))));
+        assertThat(node.begun()).isEmpty();
+        node.commit();
+
+        assertThat(node.story.resource("db:0").owners().getFirst().requiresFencing()).isTrue();
+        assertThat(node.local.actions().begun()).containsExactly(node.story.action(1).id());
+    }
+
+    @Test
+    void aPromotionOfATrackedInstanceCostsNoEntry() {
+        var node = with(OneNode.withGraces()).running("db:0");
+        node.story.adopt(fresh(promote("n1", "db:0")));
+        node.observeState();
+
+        node.tell(new NodeEvent.Examined(node.story.state().position().index(), Set.of()));
+
+        assertThat(node.begun()).isEqualTo("promote db:0");
+        assertThat(node.commands()).isEmpty();
     }
 }

@@ -95,6 +95,9 @@ final class Excuses {
             case Command.WentAlone went when went.warrant() != Warrant.OUT ->
                 state.voters().awaited().forEach(other -> fenced(other.name()));
             case Command.NodeLost _ -> mayMove |= world.hasRoles(SimulatedCib.DB);
+            // The services may have been placed before this node came, and may prefer it.
+            case Command.NodeJoined joined -> mayMove |= !entry.before().nodes().containsKey(joined.node())
+                    && !entry.before().resources().isEmpty();
             case Command.NodeLeaving _,Command.ChangeVoters _ -> mayMove = true;
             default -> {
             }

@@ -206,6 +206,7 @@ public final class Planner {
         }
         var waits = new ArrayList<>(PrematureStarts.of(look.situation(), look.steps(), ties, denied));
         waits.addAll(OverfullNodes.waits(look, restraints.frozen(), failing));
+        waits.addAll(PostponedRecoveries.waits(look.situation(), look.steps(), ties));
         for (var wait : waits) {
             denied.add(new Denied(wait.resource(), List.of(wait.reason()), true));
             (wait.isBanned() ? bans : frozen).add(wait.resource());
