@@ -238,12 +238,6 @@ class SeedsSimulationTest {
             "2613408469, 3",
             // A daemon that served without a majority restarted in the middle of a stop.
             "2613628823, 2+1",
-            // A service started on a dependency that had failed, while a third node's daemon restarted.
-            "2712323620, 3",
-            // An instance that had been restarted by hand was demoted, and promoted again on short terms.
-            "2712351409, 2+1",
-            // Simulator bug: a move to a preferred node that joined late counted as harm.
-            "2712344825, 2+1",
             // Simulator bugs: a lease outlived its incarnation; a restart lengthened the quorum-grace; a new
             // voter was not upgraded; a resource that was found unexpectedly had a promise.
             "2612302387, 2+1", "2612304061, 2+1", "2612308073, 2+1", "2612301778, 3"})
@@ -251,6 +245,20 @@ class SeedsSimulationTest {
         var scenario = Scenario.draw(seed, ClusterShape.of(shape).orElseThrow());
 
         assertThat(ScenarioRunner.run(scenario, Trace.Reader.NOBODY).violation()).isEmpty();
+    }
+
+    /** Seeds that found a bug around restarts, by hand or of a daemon, and late joins. */
+    @Listed("fixed seed")
+    @ParameterizedTest(name = "{0} on {1} nodes")
+    @CsvSource({
+            // A service started on a dependency that had failed, while a third node's daemon restarted.
+            "2712323620, 3",
+            // An instance that had been restarted by hand was demoted, and promoted again on short terms.
+            "2712351409, 2+1",
+            // Simulator bug: a move to a preferred node that joined late counted as harm.
+            "2712344825, 2+1"})
+    void whatASeedWithRestartsOnceFoundStaysMended(long seed, String shape) {
+        whatASeedWithGracesOnceFoundStaysMended(seed, shape);
     }
 
     /** Seeds that found a bug, with {@code --migrating 1}. */
