@@ -1,6 +1,6 @@
 #!/bin/sh
-# Collects the licences and notices of what a distribution bundles: notices.sh JARS-FOLDER OUTPUT-FOLDER
-# It fails for a jar that packaging/src/package/libraries does not list.
+# Collects the licences and notices of what a distribution bundles: notices.sh JARS-FOLDER OUTPUT-FOLDER JDK
+# It fails for a jar that packaging/src/package/libraries does not list, and for one that is left without a licence.
 set -eu
 known=${0%/*}/src/package/libraries
 mkdir -p "$2"
@@ -24,5 +24,19 @@ for jar in "$1"/*.jar; do
     echo "$name: $line" >>"$2/README"
     # 11 says that the jar has no such file.
     unzip -qq -C -j -o "$jar" '*LICENSE*' '*NOTICE*' -x '*.class' -d "$2/$name" 2>/dev/null || [ $? -eq 11 ]
-    rmdir --ignore-fail-on-non-empty "$2/$name" 2>/dev/null || :
+    [ -z "$(ls -A "$2/$name" 2>/dev/null)" ] || continue
+    # These jars bring no text. The JDK has JLine's, and SLF4J has the MIT licence.
+    mkdir -p "$2/$name"
+    holders=$(awk -v name="$name" 'index(name, $1) == 1 { $1 = $2 = $3 = ""; sub(/^ +/, ""); print }' "$known")
+    case $name:$line:$holders in
+    jline-*) sed '1,/<pre>/d; /<\/pre>/,$d' "$3/legal/jdk.internal.le/jline.md" ;;
+    *:MIT\ *:[0-9]*)
+        printf 'Copyright (c) %s\n\n' "$holders"
+        unzip -p "$1"/slf4j-api-*.jar META-INF/LICENSE.txt | sed -n '/^Permission/,$p'
+        ;;
+    esac >"$2/$name/LICENSE"
+    if ! grep -q WARRANT "$2/$name/LICENSE"; then
+        echo "notices: $name has no licence text" >&2
+        exit 1
+    fi
 done

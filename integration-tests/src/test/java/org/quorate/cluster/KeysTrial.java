@@ -5,19 +5,25 @@ import static org.quorate.cluster.BareMachines.CALM;
 import static org.quorate.cluster.BareMachines.KILL;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.quorate.crmsh.lab.LabCommand;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.faults.ProgressPrinter;
 
 /**
- * {@code ./verify --keys}: kills joins at each sync, and rotations and restores at timed moments, and uses
- * the rarer ways.
+ * {@code ./verify --keys}: kills joins, rotations and restores before each of their steps, and uses the rarer
+ * ways.
  */
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class KeysTrial {
 
     private static final String SECRET = "crm configure primitive db ocf:quorate:Dummy && crm -w resource "
@@ -26,6 +32,7 @@ class KeysTrial {
     private static final String STARTS = "grep -c 'start db on' /var/log/quorate/quorated.log";
     /** More than any of these makes. */
     private static final int MOST_STEPS = 60;
+    private static final String MORTAL = "LD_PRELOAD=/run/shared/kill-at-step.so ";
 
     private final BareMachines lab = new BareMachines("n1", "n2", "arb", "n3");
 
@@ -42,21 +49,76 @@ class KeysTrial {
         lab.must("arb", lab.joinLine("n1") + " --arbiter");
     }
 
-    /** Each step that counts ends with a sync or a rename, so a kill before each of those meets them all. */
-    private static String killedAt(int step, String call) {
-        return "strace -f -o /dev/null -e trace=" + call + " -e "
-                + "inject=" + call + ":signal=KILL:when=" + step + " ";
+    /** Each step that counts ends with a sync or a call, so a kill before each of those meets them all. */
+    private void makeMortal(String... nodes) throws IOException {
+        var node = lab.node(nodes[0]);
+        Files.writeString(node.seenFromHere(Path.of("/run/shared/kill-at-step.c")),
+                BundledScript.of(KeysTrial.class, "kill-at-step.c"));
+        lab.must(nodes[0], "cd /run/shared && gcc -O2 -Wall -Wextra -Werror -shared -fPIC -o kill-at-step.so "
+                + "kill-at-step.c");
+        for (var name : nodes) {
+            lab.must(name, "head -c 1 /dev/zero >/run/kill-at-step");
+        }
+    }
+
+    private void killAt(String node, int step) throws IOException {
+        assertThat(step).isLessThan(MOST_STEPS);
+        Files.write(lab.node(node).seenFromHere(Path.of("/run/kill-at-step")), new byte[]{(byte) step},
+                StandardOpenOption.WRITE);
+    }
+
+    /** Ends the count. True if the step had not come. */
+    private boolean isSpared(String node) throws IOException {
+        boolean isSpared = Files
+                .readAllBytes(lab.node(node).seenFromHere(Path.of("/run/kill-at-step")))[0] != 0;
+        killAt(node, 0);
+        return isSpared;
+    }
+
+    /**
+     * Kills the node's daemon before each step of the work in turn, and has the cluster checked after its
+     * return.
+     */
+    private void killDaemonAtEachStep(String victim, String what, Step work, Step check) throws IOException {
+        lab.must(victim, "crm cluster stop && " + MORTAL + "crm cluster start");
+        int step = 0;
+        for (boolean isThrough = false; !isThrough; step++) {
+            lab.eventually("n1", "crm cluster wait && " + WHOLE);
+            killAt(victim, step + 1);
+            work.run();
+            isThrough = isSpared(victim);
+            lab.eventually(victim, MORTAL + "crm cluster start && crm status | grep '4 of 4'");
+            lab.eventually("n1", WHOLE);
+            check.run();
+        }
+        ProgressPrinter.say(what + " has " + (step - 1) + " steps on " + victim);
+        assertThat(step).isGreaterThan(1);
+    }
+
+    private interface Step {
+
+        void run() throws IOException;
+    }
+
+    /** The service runs on a node that is never killed. Returns the count of its starts. */
+    private String formWithBystander() throws IOException {
+        form();
+        lab.must("n3", lab.joinLine("n1"));
+        lab.must("n1", "crm -w configure location apart db inf: n3");
+        makeMortal("n1", "n2", "arb");
+        return lab.must("n3", STARTS);
     }
 
     @Test
     void aJoinThatIsKilledAtAnyStepIsRepeated() throws IOException {
         form();
+        makeMortal("n3");
         int step = 0;
         for (boolean isThrough = false; !isThrough; step++) {
-            assertThat(step).isLessThan(MOST_STEPS);
+            killAt("n3", step + 1);
             var line = lab.joinLine("n1");
             var words = line.split(" ", -1);
-            isThrough = lab.type("n3", "echo " + words[5] + " | " + killedAt(step + 1, "fsync")
+            isThrough = lab.type("n3", "echo " + words[5] + " | " + MORTAL
                     + "quorated enrol /etc/quorate/quorated.conf /var/lib/quorate " + words[3]
                     + " '' '' n3 node 10.77.0.4:7480 10.77.0.4:7481").succeeded();
             lab.must("n3", "if [ -e /etc/quorate/quorated.conf ]; then crm cluster start; else " + line + "; "
@@ -71,48 +133,48 @@ class KeysTrial {
         assertThat(step).isGreaterThan(5);
     }
 
-    /** A rotation has four entries for each voter, in half a second, on several threads. */
-    @Test
-    void aRotationSurvivesTheKillOfAnyDaemon() throws IOException {
-        form();
-        lab.must("n3", lab.joinLine("n1"));
-        lab.must("n1", "crm -w configure location apart db inf: n3");
-        var starts = lab.must("n3", STARTS);
-        for (var victim : List.of("n1", "n2", "arb")) {
-            for (int delayMs = 0; delayMs <= 600; delayMs += 100) {
-                var killer = lab.node(victim).start(LabCommand.of("sh", "-c", "until [ -e /run/shared/go ]; "
-                        + "do sleep 0.005; done; rm /run/shared/go; sleep " + delayMs / 1000.0 + "; " + KILL
-                        + "; touch /run/shared/killed"));
-                lab.type("n1", "touch /run/shared/go; crm cluster rotate-keys");
-                lab.eventually(victim, "test -e /run/shared/killed");
-                lab.eventually(victim, "rm -f /run/shared/killed; crm cluster start && crm status | grep '4 "
-                        + "of 4'");
-                lab.eventually("n1", WHOLE);
-                assertThat(lab.must("n2", "crm resource secret db show fake")).contains("geheim");
-                assertThat(killer.isAlive()).isFalse();
-            }
-        }
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2", "arb"})
+    void aRotationSurvivesTheKillOfADaemonAtAnyStep(String victim) throws IOException {
+        var starts = formWithBystander();
+
+        killDaemonAtEachStep(victim, "a rotation", () -> lab.type("n1", "crm cluster rotate-keys"),
+                () -> assertThat(lab.must("n2", "crm resource secret db show fake")).contains("geheim"));
+
         assertThat(lab.must("n3", STARTS)).isEqualTo(starts);
     }
 
     @Test
-    void aRestoreThatIsKilledLeavesTheOldConfigurationOrTheNew() throws IOException {
-        form();
+    void aRestoreThatIsKilledAtAnyStepLeavesTheOldConfigurationOrTheNew() throws IOException {
+        var starts = formWithBystander();
         lab.must("n1", "echo 'correct horse' | crm cluster backup /run/web");
-        var saved = lab.must("n1", "crm configure show");
-        var restore = "crm cluster restore /run/web";
-        var change = "crm configure primitive later ocf:quorate:Dummy >/dev/null 2>&1; crm cluster wait; ";
-        boolean isThrough = false;
-        for (int step = 1; !isThrough; step++) {
-            assertThat(step).isLessThan(MOST_STEPS);
-            var other = lab.must("n1", change + "crm configure show");
-            isThrough = lab.type("n1", "echo 'correct horse' | timeout -s "
-                    + "KILL " + step / 10.0 + " " + restore)
-                    .succeeded();
-            assertThat(lab.must("n1", "crm cluster wait; crm configure show")).isIn(saved, other);
+        var show = "crm cluster wait && crm configure show";
+        var saved = lab.must("n1", show);
+        var change = "crm configure primitive later ocf:quorate:Dummy meta target-role=Stopped >/dev/null "
+                + "2>&1; " + show;
+        var other = lab.must("n1", change);
+        var restore = "echo 'correct horse' | %scrm cluster restore /run/web";
+        var seen = new HashSet<String>();
+        Step check = () -> {
+            seen.add(lab.must("n1", show));
+            assertThat(seen).isSubsetOf(saved, other);
+            lab.must("n1", change);
+        };
+
+        for (int step = 1; true; step++) {
+            killAt("n1", step);
+            lab.type("n1", restore.formatted(MORTAL));
+            boolean isThrough = isSpared("n1");
+            check.run();
+            if (isThrough) {
+                ProgressPrinter.say("a restore has " + (step - 1) + " steps in the shell");
+                break;
+            }
         }
-        lab.must("n1", change + "! echo 'correct horse' | " + killedAt(1, "rename") + restore);
-        assertThat(lab.must("n1", "crm configure show")).isEqualTo(saved);
+        assertThat(seen).hasSize(2);
+        killDaemonAtEachStep("n1", "a restore", () -> lab.type("n1", restore.formatted("")), check);
+
+        assertThat(lab.must("n3", STARTS)).isEqualTo(starts);
     }
 
     @Test

@@ -20,14 +20,14 @@ import org.quorate.state.Voters;
 record Applicant(VoterChange.Add place, Optional<NodeName> formerly) {
 
     /** The node attribute that holds the old name until the configuration has the new one. */
-    private static final String FORMERLY = "formerly";
+    private static final String RENAMED_FROM = "quorate-renamed-from";
 
     static Applicant of(JsonAt request) {
         return new Applicant(
                 new VoterChange.Add(request.field("node").as(NodeName::new),
                         request.field("kind").word(NodeStatus.Kind.class), request.text("log"),
                         request.list("heartbeats", JsonAt::text)),
-                request.maybe(FORMERLY).map(name -> name.as(NodeName::new)));
+                request.maybe("formerly").map(name -> name.as(NodeName::new)));
     }
 
     NodeName name() {
@@ -62,7 +62,7 @@ record Applicant(VoterChange.Add place, Optional<NodeName> formerly) {
         return formerly.filter(old -> !old.equals(name()) && place.kind() == NodeStatus.Kind.NODE)
                 .map(old -> List.<ConfigurationEdit>of(
                         new ConfigurationEdit.SetNodeAttribute(name(), "standby", "on"),
-                        new ConfigurationEdit.SetNodeAttribute(name(), FORMERLY, old.value())))
+                        new ConfigurationEdit.SetNodeAttribute(name(), RENAMED_FROM, old.value())))
                 .orElse(List.of());
     }
 }

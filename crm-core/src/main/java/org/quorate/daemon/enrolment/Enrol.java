@@ -1,5 +1,6 @@
 package org.quorate.daemon.enrolment;
 
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -28,12 +29,12 @@ import org.quorate.model.Printable;
 /**
  * {@code quorated enrol}, which {@code crm cluster join --token} and {@code change-node} run: makes this
  * machine's key, asks the desk, and writes the node's files. The settings are written last. Until then it can
- * be run again.
+ * be run again. With {@code --check} it only asks whether the machine would be admitted.
  */
 public final class Enrol {
 
-    private static final String USAGE = "expected SETTINGS DATA HOST WATCHDOG FORMER-NAME NODE node|arbiter "
-            + "LOG HEARTBEAT..., and a token on standard input";
+    private static final String USAGE = "expected [--check] SETTINGS DATA HOST WATCHDOG FORMER-NAME NODE "
+            + "node|arbiter LOG HEARTBEAT..., and a token on standard input";
     private static final int FIXED_WORDS = 8;
     private static final int CONNECT_MS = 5000;
     private static final int ANSWER_MS = 40_000;
@@ -64,7 +65,9 @@ public final class Enrol {
     }
 
     /** Returns the exit code. */
-    public static int run(List<String> args, InputStream in, PrintStream err) {
+    public static int run(List<String> words, InputStream in, PrintStream err) {
+        boolean isCheck = !words.isEmpty() && words.getFirst().equals("--check");
+        var args = words.subList(isCheck ? 1 : 0, words.size());
         try {
             if (args.size() <= FIXED_WORDS) {
                 throw new IOException(USAGE);
@@ -73,11 +76,27 @@ public final class Enrol {
                     .parse(new String(in.readNBytes(LONGEST_TOKEN), StandardCharsets.UTF_8).strip())
                     .orElseThrow(() -> new IOException("that is no token: it has 32 hexadecimal digits, a "
                             + "dot and 32 more; paste the whole line"));
-            new Enrol(args).join(token);
+            if (isCheck) {
+                new Enrol(args).check(token);
+            } else {
+                new Enrol(args).join(token);
+            }
             return 0;
         } catch (IOException | GeneralSecurityException | CodecException | IllegalArgumentException e) {
             err.println(Printable.line(String.valueOf(e.getMessage())));
             return 1;
+        }
+    }
+
+    /** The node's daemon still runs, and keeps the ports that do not change. */
+    private void check(JoinToken token) throws IOException, GeneralSecurityException {
+        var present = files.addressesOf(formerly);
+        try (var probe = new PortProbe()) {
+            listen(probe, address -> !present.contains(address));
+            var answer = ask(token, request(token).put("check", true));
+            if (answer.has("refused")) {
+                throw new IOException(answer.text("refused"));
+            }
         }
     }
 
@@ -90,7 +109,7 @@ public final class Enrol {
         var folder = files.settings().resolveSibling("");
         boolean isNew = !Files.exists(folder);
         try (var probe = new PortProbe()) {
-            listen(probe);
+            listen(probe, _ -> true);
             if (!isKeyNeeded) {
                 ClusterSetup.privateFolder(folder);
                 var keys = Pem.newKeys();
@@ -108,9 +127,12 @@ public final class Enrol {
         }
     }
 
-    private void listen(PortProbe probe) throws IOException {
+    private void listen(PortProbe probe, Predicate<String> isNew) throws IOException {
         try {
-            probe.listen(HostPort.parse(place.get(2)), links().stream().map(HostPort::parse).toList());
+            if (isNew.test(place.get(2))) {
+                probe.listen(HostPort.parse(place.get(2)));
+            }
+            probe.echo(links().stream().filter(isNew).map(HostPort::parse).toList());
         } catch (IOException e) {
             throw new IOException("this machine cannot listen at " + place.get(2) + " and "
                     + String.join(" ", links()) + ": " + e.getMessage(), e);
@@ -124,10 +146,12 @@ public final class Enrol {
     private JsonAt admitted(JoinToken token) throws IOException, GeneralSecurityException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         boolean wasNeeded = isKeyNeeded;
-        var answer = ask(token);
+        var request = request(token).put("key", Files.readString(files.newPublicKey())).put("proof",
+                JoinWire.proof(Pem.privateKey(Files.readString(files.newPrivateKey())), token.secret()));
+        var answer = ask(token, request);
         while (answer.has("busy") && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(PAUSE.toNanos());
-            answer = ask(token);
+            answer = ask(token, request);
         }
         if (answer.has("refused")) {
             isKeyNeeded = wasNeeded;
@@ -139,7 +163,13 @@ public final class Enrol {
         return answer;
     }
 
-    private JsonAt ask(JoinToken token) throws IOException, GeneralSecurityException {
+    private Json.Fields request(JoinToken token) {
+        return Json.object().put("secret", token.secret()).put("node", place.get(0)).put("kind", place.get(1))
+                .put("log", place.get(2)).put("heartbeats", Json.texts(links()))
+                .putUnlessEmpty("formerly", formerly);
+    }
+
+    private JsonAt ask(JoinToken token, Json.Fields request) throws IOException, GeneralSecurityException {
         try (var socket = (SSLSocket) JoinWire.ofCaller(token).getSocketFactory().createSocket()) {
             connect(socket);
             var log = new HostPort(desk.host(), desk.port() - JoinWire.ABOVE_THE_LOG);
@@ -149,13 +179,7 @@ public final class Enrol {
             }
             isKeyNeeded = true;
             try {
-                JoinWire.send(socket, Json.object().put("secret", token.secret()).put("node", place.get(0))
-                        .put("kind", place.get(1)).put("log", place.get(2))
-                        .put("heartbeats", Json.texts(links()))
-                        .put("key", Files.readString(files.newPublicKey()))
-                        .putUnlessEmpty("formerly", formerly).put("clock", Instant.now().toString())
-                        .put("proof", JoinWire.proof(Pem.privateKey(Files.readString(files.newPrivateKey())),
-                                token.secret())));
+                JoinWire.send(socket, request.put("clock", Instant.now().toString()));
                 return JoinWire.receive(socket, JoinWire.LONGEST_ANSWER);
             } catch (IOException e) {
                 throw new IOException(desk + " gave no answer (" + e.getMessage() + "); type this line "

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.ClusterControl;
 import org.quorate.api.Watch;
 import org.quorate.codec.Json;
@@ -57,7 +58,7 @@ final class JoinRequests {
     /** A token that is known stays as it is: the log may tell of it again. */
     synchronized void expect(String digest, Instant until) throws IOException {
         if (tokens.entries(clock.instant()).stream().noneMatch(entry -> entry.digest().equals(digest))) {
-            tokens.put(new TokenBook.Entry(digest, until, "", ""), clock.instant());
+            tokens.put(TokenBook.Entry.unused(digest, until), clock.instant());
         }
     }
 
@@ -84,19 +85,28 @@ final class JoinRequests {
         // A token of an earlier CA is not found.
         var found = tokens.find(JoinToken.of(request.text("secret"), Pem.certificate(authority.own())).text(),
                 clock.instant());
-        var publicKey = Pem.publicKey(request.text("key"));
         var applicant = Applicant.of(request);
         if (found.isEmpty()) {
             return refused("this node has not made that token; check it, or make one: crm cluster token");
         }
+        if (request.has("check")) {
+            return checked(applicant, found.get(), request.field("clock").instant());
+        }
+        var publicKey = Pem.publicKey(request.text("key"));
         if (!JoinWire.proves(request.text("proof"), publicKey, request.text("secret"))) {
             return refused("this machine's private key does not belong to its public key");
         }
-        var used = new TokenBook.Entry(found.get().digest(), found.get().until(), applicant.name().value(),
-                TokenBook.digest(request.text("key")));
-        boolean isRepeated = found.get().equals(used) && voters().awaited(applicant.name()).isPresent();
-        var objection = objection(found.get(), used, request.field("clock").instant())
-                .or(() -> isRepeated ? Optional.empty() : taken(applicant)).or(() -> unfit(applicant));
+        int present = voters().all().stream().filter(voter -> voter.name().equals(applicant.name()))
+                .mapToInt(Voter::number).findFirst().orElse(TokenBook.Entry.NO_VOTER);
+        var used = found.get().usedBy(applicant.name().value(), TokenBook.digest(request.text("key")),
+                present);
+        boolean isRepeated = found.get().hasServed(used) && voters().awaited(applicant.name()).isPresent()
+                && present != found.get().replaces();
+        var objection = Optional.of(found.get())
+                .filter(known -> !known.node().isEmpty() && !known.hasServed(used)).map(JoinRequests::spent)
+                .or(() -> untimely(found.get(), request.field("clock").instant()))
+                .or(() -> isRepeated ? Optional.empty() : taken(applicant, found.get()))
+                .or(() -> unfit(applicant));
         if (objection.isPresent()) {
             return refused(objection.get());
         }
@@ -112,6 +122,20 @@ final class JoinRequests {
         LOG.info("a token admits node={}", applicant.name());
         var voter = voters().awaited(applicant.name());
         return voter.isEmpty() ? busy("the voters are changing") : welcome(voter.get(), publicKey, authority);
+    }
+
+    /** Judges a node that has not left yet, and changes nothing. Only its new ports can be tried. */
+    private Json.Fields checked(Applicant applicant, TokenBook.Entry token, Instant theirs) {
+        var present = applicant.predecessor(voters()).stream()
+                .flatMap(voter -> Stream.concat(Stream.of(voter.log()), voter.heartbeats().stream()))
+                .toList();
+        return Optional.of(token)
+                .filter(known -> !known.node().isEmpty() && !known.node().equals(applicant.name().value()))
+                .map(JoinRequests::spent)
+                .or(() -> untimely(token, theirs)).or(() -> taken(applicant, token))
+                .or(() -> unfit(applicant))
+                .or(() -> closedPort(applicant.place(), present)).map(JoinRequests::refused)
+                .orElseGet(Json::object);
     }
 
     /** An arbiter is entered as restricted before it gets a key. */
@@ -162,27 +186,26 @@ final class JoinRequests {
     }
 
     /** An awaited voter's name is free, unless another machine is just joining under it. */
-    private Optional<String> taken(Applicant applicant) {
+    private Optional<String> taken(Applicant applicant, TokenBook.Entry own) {
         var name = applicant.name();
         var now = clock.instant();
         boolean isTaken = voters().listed().containsKey(name)
                 ? !applicant.formerly().equals(Optional.of(name))
                 : voters().awaited(name).isPresent() && applicant.formerly().isEmpty()
                         && !control.state().nodes().containsKey(name) && tokens.entries(now).stream()
-                                .anyMatch(other -> other.node().equals(name.value())
+                                .anyMatch(other -> !other.equals(own) && other.node().equals(name.value())
                                         && now.isBefore(other.until()));
         return Optional.of("the name " + name + " is taken; change this machine's host name, or first: crm "
                 + "cluster remove " + name).filter(_ -> isTaken);
     }
 
-    private Optional<String> objection(TokenBook.Entry known, TokenBook.Entry used, Instant theirs) {
+    private static String spent(TokenBook.Entry token) {
+        return "node " + token.node() + " has used this token; make another: crm cluster token";
+    }
+
+    private Optional<String> untimely(TokenBook.Entry known, Instant theirs) {
         var now = clock.instant();
         var apart = Duration.between(now, theirs);
-
-        if (!known.node().isEmpty() && !known.equals(used)) {
-            return Optional.of("node " + known.node() + " has used this token; make another: crm cluster "
-                    + "token");
-        }
         if (now.isAfter(known.until())) {
             return Optional.of("the token expired at " + known.until() + "; make another: crm cluster token");
         }
@@ -199,10 +222,9 @@ final class JoinRequests {
         if (applicant.mustWait(control.state(), voters())) {
             return Optional.of(busy("another change of the voters is under way; see crm cluster status"));
         }
-        var closed = closedPort(applicant.place());
+        var closed = closedPort(applicant.place(), List.of());
         if (closed.isPresent()) {
-            return closed.map(port -> refused("the cluster does not reach this machine at " + port
-                    + "; open that port"));
+            return closed.map(JoinRequests::refused);
         }
         tokens.put(used, clock.instant());
         var delay = commit(asking(applicant.change(voters())));
@@ -225,11 +247,13 @@ final class JoinRequests {
         };
     }
 
-    private static Optional<String> closedPort(VoterChange.Add add) {
-        return PortProbe.accepts(HostPort.parse(add.log()))
-                ? add.heartbeats().stream().filter(link -> !PortProbe.echoes(HostPort.parse(link)))
+    private static Optional<String> closedPort(VoterChange.Add add, List<String> untried) {
+        var closed = untried.contains(add.log()) || PortProbe.accepts(HostPort.parse(add.log()))
+                ? add.heartbeats().stream()
+                        .filter(link -> !untried.contains(link) && !PortProbe.echoes(HostPort.parse(link)))
                         .map(link -> link + " (UDP)").findFirst()
                 : Optional.of(add.log() + " (TCP)");
+        return closed.map(port -> "the cluster does not reach this machine at " + port + "; open that port");
     }
 
     private Origin origin() {
@@ -260,7 +284,7 @@ final class JoinRequests {
     private boolean forget(List<TokenBook.Entry> expired) {
         try {
             for (var entry : expired) {
-                tokens.put(new TokenBook.Entry(entry.digest(), entry.until(), "", ""), clock.instant());
+                tokens.put(TokenBook.Entry.unused(entry.digest(), entry.until()), clock.instant());
             }
             return true;
         } catch (IOException e) {

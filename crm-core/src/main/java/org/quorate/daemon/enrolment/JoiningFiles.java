@@ -41,6 +41,14 @@ record JoiningFiles(Path settings, Path data, List<String> place) {
         }
     }
 
+    /** The addresses that the settings give this voter. */
+    List<String> addressesOf(String voter) throws IOException {
+        return SavedFile.of(Files.readAllBytes(settings)).settings().stream()
+                .map(line -> List.of(line.strip().split("[\\s=]+", -1)))
+                .filter(words -> words.getFirst().equals("peer." + voter))
+                .flatMap(words -> words.stream().skip(2)).toList();
+    }
+
     /** @param watchdog the value of that setting on a new machine; may be empty */
     void write(JsonAt answer, String watchdog) throws IOException {
         var name = new NodeName(place.getFirst());

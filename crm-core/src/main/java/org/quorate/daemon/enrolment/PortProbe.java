@@ -23,11 +23,15 @@ public final class PortProbe implements AutoCloseable {
 
     private final List<Closeable> open = new ArrayList<>();
 
-    /** Listens at the addresses that the daemon will have, and echoes the datagrams of {@link #echoes}. */
-    void listen(HostPort log, List<HostPort> heartbeats) throws IOException {
+    /** Listens where the daemon will have its log. */
+    void listen(HostPort log) throws IOException {
         var server = new ServerSocket();
         open.add(server);
         server.bind(address(log));
+    }
+
+    /** Returns the datagrams of {@link #echoes} where the daemon will have its heartbeats. */
+    void echo(List<HostPort> heartbeats) throws IOException {
         for (var link : heartbeats) {
             var socket = new DatagramSocket(address(link));
             open.add(socket);

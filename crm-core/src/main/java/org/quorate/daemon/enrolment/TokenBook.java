@@ -27,8 +27,25 @@ final class TokenBook {
      *
      * @param node the node that has used it; else empty
      * @param key the digest of that node's public key, with which it may ask again
+     * @param replaces the number that a voter of that name had before; the node never gets it
      */
-    record Entry(String digest, Instant until, String node, String key) {}
+    record Entry(String digest, Instant until, String node, String key, int replaces) {
+
+        static final int NO_VOTER = -1;
+
+        static Entry unused(String digest, Instant until) {
+            return new Entry(digest, until, "", "", NO_VOTER);
+        }
+
+        Entry usedBy(String name, String keyDigest, int number) {
+            return new Entry(digest, until, name, keyDigest, number);
+        }
+
+        /** Whether the same machine has used it before. */
+        boolean hasServed(Entry use) {
+            return node.equals(use.node) && key.equals(use.key);
+        }
+    }
 
     private final Path file;
     private List<Entry> entries = List.of();
@@ -39,7 +56,8 @@ final class TokenBook {
         try {
             if (Files.exists(file)) {
                 entries = JsonAt.root(Json.read(Files.readAllBytes(file))).list("tokens", in -> new Entry(
-                        in.text("digest"), in.field("until").instant(), in.text("node"), in.text("key")));
+                        in.text("digest"), in.field("until").instant(), in.text("node"), in.text("key"),
+                        in.has("replaces") ? (int) in.whole("replaces") : Entry.NO_VOTER));
             }
         } catch (IOException | CodecException e) {
             LoggerFactory.getLogger(TokenBook.class).warn("the tokens in {} are void: "
@@ -69,7 +87,8 @@ final class TokenBook {
         }
         DurableFile.replaceSecret(file, Json.object().put("tokens", Json.list(kept,
                 one -> Json.object().put("digest", one.digest()).put("until", one.until().toString())
-                        .put("node", one.node()).put("key", one.key()).done()))
+                        .put("node", one.node()).put("key", one.key()).put("replaces", one.replaces())
+                        .done()))
                 .done().line());
         entries = kept;
     }

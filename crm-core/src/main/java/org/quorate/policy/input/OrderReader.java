@@ -220,8 +220,8 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
     }
 
     /**
-     * The last resource of one set comes before the first of the next set. If a set is not sequential, all
-     * its resources take part.
+     * The last resource of one set comes before the first of the next set. Unless a set says
+     * {@code sequential=true} itself, all its resources take part, as in Pacemaker.
      */
     private void addBetween(Element constraint, Element firsts, Element thens, Set<Relation> relations) {
         var left = names.of(firsts, constraint.id());
@@ -236,14 +236,18 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
         if (left.isEmpty() || right.isEmpty()) {
             return;
         }
-        var from = ConstraintSets.isSequential(firsts) ? List.of(left.getLast()) : left;
-        var to = ConstraintSets.isSequential(thens) ? List.of(right.getFirst()) : right;
+        var from = isJoinedAtItsEnd(firsts) ? List.of(left.getLast()) : left;
+        var to = isJoinedAtItsEnd(thens) ? List.of(right.getFirst()) : right;
         for (var first : from) {
             for (var then : to) {
                 add(constraint, Ordering.End.of(first, action(firsts)), Ordering.End.of(then, action(thens)),
                         relations);
             }
         }
+    }
+
+    private static boolean isJoinedAtItsEnd(Element set) {
+        return set.attribute("sequential").filter(BooleanWords::isTrue).isPresent();
     }
 
     /** What depends on one member of a set may depend on any. So all of them stop before what they need. */
@@ -269,8 +273,8 @@ record OrderReader(Cluster cluster, ResourceNames names, ConstraintSets sets) {
                     relations));
             return;
         }
-        var from = ConstraintSets.isSequential(later) ? List.of(left.getFirst()) : left;
-        var to = ConstraintSets.isSequential(earlier) ? List.of(right.getLast()) : right;
+        var from = isJoinedAtItsEnd(later) ? List.of(left.getFirst()) : left;
+        var to = isJoinedAtItsEnd(earlier) ? List.of(right.getLast()) : right;
         for (var first : from) {
             for (var then : to) {
                 add(constraint, Ordering.End.of(first, undoLeft.get()),

@@ -60,7 +60,8 @@ class JoinRequestsTest {
         try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.74.82"))) {
             place = new HostPort("127.0.74.82", free.getLocalPort());
         }
-        machine.listen(place, List.of(place));
+        machine.listen(place);
+        machine.echo(List.of(place));
         desk().expect(TokenBook.digest(token.text()), made.plusSeconds(60));
     }
 
@@ -102,6 +103,22 @@ class JoinRequestsTest {
                 .containsExactly("refused");
         assertThat(ask(keys, Duration.ZERO).whole("number")).isEqualTo(first.whole("number"));
         assertThat(folder.resolve("tokens")).content().doesNotContain(token.secret());
+    }
+
+    @Test
+    void aRepeatedRequestNeverGetsTheNumberOfTheVoterThatItReplaces() throws Exception {
+        long first = ask(keys, Duration.ZERO).whole("number");
+        now = made.plusSeconds(61);
+        token = JoinToken.make(Pem.certificate(authority.own()));
+        var again = Pem.newKeys();
+        // What a daemon leaves that dies before it has committed the replacement.
+        new TokenBook(folder.resolve("tokens")).put(
+                TokenBook.Entry.unused(TokenBook.digest(token.text()), now.plusSeconds(60))
+                        .usedBy(NEW.value(), TokenBook.digest(Pem.text(again.getPublic())), (int) first),
+                now);
+
+        assertThat(ask(again, Duration.ZERO).whole("number")).isEqualTo(first + 1);
+        assertThat(ask(again, Duration.ZERO).whole("number")).isEqualTo(first + 1);
     }
 
     @Test

@@ -91,22 +91,27 @@ final class ChangeNodeCommand {
             throw Refusal.because("the name " + name + " is taken; nothing was done");
         }
         var ticket = given.orElseGet(this::invitation);
+        var enrolment = Hosts.line(Stream.concat(
+                Stream.of(session.place().settings().toAbsolutePath().toString(),
+                        settings.getOrDefault("data", "data"), ticket.host(), "", before, name),
+                place.stream()).toArray(String[]::new));
         if (wasRunning) {
+            enrol("--check " + enrolment, ticket, "This node goes on as before.");
             stop.run();
         }
-        var enrolled = hosts.run(Hosts.HERE,
-                Hosts.program("quorated", "enrol", session.place().settings().toAbsolutePath().toString(),
-                        settings.getOrDefault("data", "data"), ticket.host(), "", before, name) + " "
-                        + Hosts.line(place.toArray(String[]::new)),
-                ticket.token().getBytes(StandardCharsets.UTF_8));
-        if (enrolled.exit() != 0) {
-            throw Refusal.because("not changed: " + enrolled.error() + "\n  To go on as before: crm cluster "
-                    + "start. Or " + WITH_TOKEN);
-        }
+        enrol(enrolment, ticket, "To go on as before: crm cluster start. Or " + WITH_TOKEN);
         new DaemonStarter(session).start(Optional.empty());
         session.api().waitUntil("member:" + name, session.options().limit());
         session.say(name + " is online at " + place.get(1));
         finish(name);
+    }
+
+    private void enrol(String words, Ticket ticket, String otherwise) {
+        var enrolled = hosts.run(Hosts.HERE, Hosts.program("quorated", "enrol") + " " + words,
+                ticket.token().getBytes(StandardCharsets.UTF_8));
+        if (enrolled.exit() != 0) {
+            throw Refusal.because("not changed: " + enrolled.error() + "\n  " + otherwise);
+        }
     }
 
     private Ticket invitation() {
@@ -116,7 +121,7 @@ final class ChangeNodeCommand {
             var said = session.api().accept(reply);
             return new Ticket(said.text("host"), said.text("token"));
         } catch (Refusal refusal) {
-            throw Refusal.because(String.join("; ", refusal.lines()) + "\n  Nothing was changed. "
+            throw Refusal.because(String.join("; ", refusal.lines()) + "\n  This node goes on as before. "
                     + "Or " + WITH_TOKEN);
         }
     }
@@ -127,7 +132,7 @@ final class ChangeNodeCommand {
     private boolean finish(String name) {
         var staging = new Staging(session);
         var former = staging.now().node(new NodeName(name))
-                .map(node -> node.attributes().values().get("formerly"));
+                .map(node -> node.attributes().values().get("quorate-renamed-from"));
         former.map(old -> new NodeRenaming(old, name)).ifPresent(renaming -> {
             var wanted = renaming.in(staging.now());
             staging.workspace().stage(List.of(new ConfigurationEdit.Replace(wanted)));
